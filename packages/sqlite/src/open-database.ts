@@ -11,7 +11,6 @@ import { DATABASE_FOLDER, markDatabaseIn } from "@quorate/storage-file/internal"
 import { start } from "quorate";
 import type { Database } from "./database.ts";
 import { checkOptions, type DatabaseOptions } from "./options.ts";
-import { mayHaveOutsideWrites } from "./start/outside-writes.ts";
 import { checkPlatform } from "./start/platform.ts";
 import { startDatabase } from "./start/start-database.ts";
 
@@ -70,7 +69,6 @@ export async function openDatabase<S extends State = Record<string, never>>(
     clock: systemClock,
     random: secureRandom,
     limits: pageLimits,
-    checksPagesAtStart: mayHaveOutsideWrites(directory),
     startNode: (extension) => start({ ...composed, host: { extension } }),
   });
   if (options.storage === undefined) database.node.monitor.dataDirectory = resolve(data);

@@ -1,6 +1,6 @@
 // `openDatabase` with its worker thread and real files, on one member.
 
-import { utimesSync } from "node:fs";
+import { rmdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
@@ -39,12 +39,12 @@ describe("a member that runs alone", () => {
     const data = temporaryDirectory();
     const first = await openDatabase({ data });
     await first.migrate([...steps, "insert into orders (item) values ('tea')"]);
-    await first.node.takeSnapshot();
     await first.close();
-    utimesSync(join(data, "sqlite", "database-0.checksums"), 0, 0);
+    rmdirSync(join(data, "sqlite", "database-0.sqlite-shm"));
     const outside = new DatabaseSync(join(data, "sqlite", "database-0.sqlite"));
     outside.exec("update orders set item = 'gin'");
     outside.close();
+    utimesSync(join(data, "sqlite", "database-0.sqlite"), 1, 1);
 
     const read = async () => {
       await using second = await openDatabase({ data, onEvent: () => {} });

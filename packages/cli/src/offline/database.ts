@@ -59,6 +59,9 @@ function checkIntact({ damage }: DatabaseReport): void {
   throw new QuorateError({
     code: damage.code,
     message: `${damage.file} is damaged: expected ${damage.expected}, found ${damage.found}`,
-    hint: "Use the directory of another member, or restore a backup.",
+    hint:
+      "Use the directory of another member, or restore a backup. To export the intact data, " +
+      "pass a copy of sqlite/database-*.sqlite to a new cluster " +
+      'as the option from. See "Export the intact data" in the guide on SQLite disks.',
   });
 }

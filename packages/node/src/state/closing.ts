@@ -2,12 +2,13 @@
 //
 // 1. The hooks of the application run. Meanwhile, the node hands over its leadership and its vote.
 // 2. The node is removed from the cluster. Its calls no longer work then.
-// 3. The node stops.
+// 3. A database completes its file, and the node stops.
 //
 // One time limit covers all steps, because a supervisor kills a slow process.
 
 import { type Clock, messageOf } from "@quorate/contracts";
 import type { NodeWarning } from "../api.ts";
+import type { Extension } from "./extension.ts";
 import type { StateRaft } from "./state-raft.ts";
 
 /** Work that must end before the node stops. The signal aborts when the time is over. */
@@ -36,6 +37,7 @@ const SHARE_WITH_CLEAN_UP = 0.95;
 
 type Parts = {
   readonly raft: Pick<StateRaft, "close" | "leave">;
+  readonly machine: { readonly extension?: Extension | undefined };
   readonly clock: Clock;
   /** Aborted when the node is closed or has failed. */
   readonly ending: AbortController;
@@ -112,13 +114,14 @@ export class Closing {
   }
 
   async #runSteps(): Promise<void> {
-    const { raft } = this.#parts;
+    const { raft, machine } = this.#parts;
     if (this.#hooks.size > 0) {
       // If the process is killed during a long hook, the cluster already works without it.
       void raft.leave("duties");
       await this.#runHooks();
     }
     await raft.leave("cluster");
+    await machine.extension?.beforeStop?.();
     this.#stop();
   }
 

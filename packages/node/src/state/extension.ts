@@ -31,6 +31,8 @@ export type Extension = {
   problems(): Iterable<Problem>;
   /** Runs an operator's query on this member's copy. It can neither write nor stall the member. */
   inspect(query: string): Promise<Inspection>;
+  /** The last work of an orderly close, after the hand-over. Must not reject. */
+  beforeStop?(): Promise<void>;
   /** Answers `askExtension` of another member. Must not throw. */
   answer(question: Uint8Array): Uint8Array;
 };

@@ -6,14 +6,15 @@ import { Damage } from "../repair/damage.ts";
 import { type PageLimits, ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Summary } from "../replication/summary.ts";
 import { DatabaseFiles } from "../wal/database-files.ts";
+import { findForeignWriter, protectFromWrites } from "../wal/write-protection.ts";
 import { ReadViews } from "./read-views.ts";
 import { Reader } from "./reader.ts";
 import { RequestRunner, type RunnerSettings } from "./request-runner.ts";
 
 export type ReplicaSettings = RunnerSettings & {
   readonly limits: PageLimits;
-  /** Called for the first damaged page. No SQL may run until that damage is repaired. */
-  readonly onDamage: (pageNumber: number) => void;
+  /** Called for the first damaged page, or without a page if all pages need a check. */
+  readonly onDamage: (pageNumber?: number) => void;
   /** Called if another program has removed or replaced a file. It must stop the member. */
   readonly onFileLost: (error: QuorateError) => void;
 };
@@ -29,11 +30,14 @@ export class OpenReplica {
   hasUnsealedCalls = false;
   /** True until the next undo, if pending writes or results may rest on a damaged page. */
   isTainted = false;
+  readonly #onFileLost: ReplicaSettings["onFileLost"];
 
   /** `summary` describes the database file. */
   constructor(name: FilesName, summary: Summary, settings: ReplicaSettings) {
     const { limits, setup } = settings;
     const onDamage = (pageNumber: number): void => this.damage.report(pageNumber);
+    this.#onFileLost = settings.onFileLost;
+    protectFromWrites(name);
     this.files = new DatabaseFiles(name, settings.onFileLost);
     this.pages = new ReplicatedPages({ files: this.files, limits, onDamage }, summary);
     this.reader = new Reader(this.pages.versions, setup);
@@ -47,6 +51,14 @@ export class OpenReplica {
     this.damage.check(1);
   }
 
+  /** Suspends SQL if another program has written to the database. */
+  noticeOutsideWrites(): void {
+    if (this.damage.isSuspended) return;
+    const error = findForeignWriter(this.files.pathOf(undefined));
+    if (error !== undefined) this.#onFileLost(error);
+    if (error !== undefined || this.damage.outsideWrites.take()) this.damage.suspect();
+  }
+
   close(): void {
     this.runner.reset();
     this.reader.close();
@@ -56,7 +68,7 @@ export class OpenReplica {
 
   /** Closes the connections, because their caches may have the damaged bytes. */
   #suspend(): void {
-    this.isTainted = this.hasUnsealedCalls || this.pages.writes.isSpreading;
+    this.isTainted ||= this.hasUnsealedCalls || this.pages.writes.isSpreading;
     this.runner.reset("the leader has found a damaged page");
     this.reader.close();
     this.views.closeAll();

@@ -44,9 +44,10 @@ export type EngineSettings = ReplicaSettings &
     readonly onUnblocked: () => void;
     /** Called after each request that leaves the write lock taken. */
     readonly onLocked: () => void;
-    /** Compares every page with its checksum before any SQL runs. */
-    readonly checksPagesAtStart?: boolean | undefined;
   };
+
+/** A look at the files before every read would make a small read half as fast. */
+const NOTICE_EVERY_MS = 1;
 
 export class SqlEngine implements Engine {
   /** `node:sqlite` cannot interrupt a statement. A time limit would only discard finished work. */
@@ -60,6 +61,8 @@ export class SqlEngine implements Engine {
   /** Until the node has started, a full disk fails `restore`. Later it only delays that step. */
   #hasStarted = false;
   #isClosed = false;
+  #areWritesBlocked = false;
+  #nextNoticeMs = -Infinity;
   /** True while the old files are closed, and the disk has no space to open the new files. */
   #isBetweenFiles = false;
 
@@ -156,9 +159,14 @@ export class SqlEngine implements Engine {
 
   isBlocked(request: Uint8Array): boolean {
     const { pages, runner } = this.#open;
-    if (pages.writes.isSpreading || this.isSuspended) return true;
+    if (pages.writes.isSpreading || this.isSuspended || this.#areWritesBlocked) return true;
     const isLockFree = runner.lock.holder === undefined && !this.#throttle.blocks(pages);
     return !isLockFree && runner.lock.isNeededBy(decodeRequest(request).ticket);
+  }
+
+  /** Lets no further write run, because the member is about to stop. */
+  blockWrites(): void {
+    this.#areWritesBlocked = true;
   }
 
   run(request: Uint8Array, { elapsedMs }: EngineContext): EngineRun {
@@ -201,6 +209,8 @@ export class SqlEngine implements Engine {
 
   seal(): Uint8Array | undefined {
     const replica = this.#open;
+    // The calls may have copied foreign values to other pages, which would pass every checksum.
+    if (replica.hasUnsealedCalls) this.#lookAtFiles();
     if (replica.isTainted) return undefined;
     replica.hasUnsealedCalls = false;
     return this.#settings.longWork.run(() => replica.pages.seal());
@@ -226,6 +236,14 @@ export class SqlEngine implements Engine {
     return this.#applier.apply(effects);
   }
 
+  /** Sets `isSuspended` if another program has written to the database. Call it before a read. */
+  noticeOutsideWrites(): void {
+    const nowMs = this.#settings.clock.now();
+    if (nowMs < this.#nextNoticeMs || this.#isClosed || this.#isBetweenFiles) return;
+    this.#nextNoticeMs = nowMs + NOTICE_EVERY_MS;
+    this.#lookAtFiles();
+  }
+
   /** Runs statements on the committed version. Throws their error. */
   read(statements: readonly Statement[]): Result[] {
     const read = () => this.#open.reader.read(statements);
@@ -235,7 +253,11 @@ export class SqlEngine implements Engine {
   /** Returns a view that keeps seeing the committed version. The caller closes it. */
   openView(): ReadView {
     const { read, close } = withFullError(() => this.#open.views.open());
-    return { read: (statements) => this.#settings.longWork.run(() => read(statements)), close };
+    const readIntact: ReadView["read"] = (statements) => {
+      this.noticeOutsideWrites();
+      return this.#settings.longWork.run(() => read(statements));
+    };
+    return { read: readIntact, close };
   }
 
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
@@ -245,9 +267,13 @@ export class SqlEngine implements Engine {
     this.#trimWal();
     const { pages, damage } = this.#open;
     const { pieces, end } = pages.checkpoints.begin((pageNumber) => damage.report(pageNumber));
+    damage.outsideWrites.beginOwnWrite();
     const endAndTrim = (isStored: boolean): void => {
       end(isStored);
       if (this.#isClosed || this.#isBetweenFiles) return;
+      // A received database may have replaced the files meanwhile.
+      if (damage === this.damage) damage.outsideWrites.endOwnWrite();
+      if (!this.isSuspended) this.damage.outsideWrites.save();
       this.#trimWal();
       this.wake();
     };
@@ -271,8 +297,11 @@ export class SqlEngine implements Engine {
     // Old copies of both files would match each other, but this member's hashes would be wrong. As
     // a leader, it would then stop every follower.
     this.damage.verifyChecksums();
-    const { checksPagesAtStart, clock } = this.#settings;
-    if (checksPagesAtStart === true && !this.#hasStarted) await this.damage.checkAll(clock);
+    const { outsideWrites } = this.damage;
+    // After the start, the files come from the store, which has just verified them.
+    const isVerified = this.#hasStarted || outsideWrites.isAsSaved;
+    if (!isVerified) await this.damage.checkAll(this.#settings.clock);
+    if (!this.isSuspended) outsideWrites.save();
   }
 
   /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
@@ -295,6 +324,12 @@ export class SqlEngine implements Engine {
     this.#throttle.close();
     this.#replica?.close();
     this.#applier.wake();
+  }
+
+  #lookAtFiles(): void {
+    this.#replica?.noticeOutsideWrites();
+    // The check would read a stored page from the WAL, and miss a change of that page in the file.
+    if (this.#replica?.damage.isSuspected === true) this.#trimWal();
   }
 
   #onCommitted(): void {

@@ -11,6 +11,7 @@ import type { PageRecord } from "../pages/page-stream.ts";
 import type { Part } from "../replication/effects.ts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import { checksumsDamaged } from "./errors.ts";
+import { OutsideWrites } from "./outside-writes.ts";
 import { PageSet } from "./page-set.ts";
 
 /** The pages that `checkAll` reads before it lets other work run. */
@@ -24,23 +25,39 @@ export class Damage {
   foundCount = 0;
   /** The pages for which a peer is being asked. */
   requested: readonly number[] = [];
+  /** True from a write of another program until all pages are checked and repaired. */
+  isSuspected = false;
+  readonly outsideWrites: OutsideWrites;
   readonly #replicated: ReplicatedPages;
-  readonly #onFirst: (pageNumber: number) => void;
+  readonly #onFirst: (pageNumber?: number) => void;
   #isDiscarded = false;
 
-  /** `onFirst` is called when `isSuspended` becomes true. */
-  constructor(replicated: ReplicatedPages, onFirst: (pageNumber: number) => void) {
+  /** `onFirst` is called for the first damaged page, and without a page for a suspicion. */
+  constructor(replicated: ReplicatedPages, onFirst: (pageNumber?: number) => void) {
     this.#replicated = replicated;
     this.#onFirst = onFirst;
+    this.outsideWrites = new OutsideWrites(replicated.versions.files);
   }
 
-  /** True from the first damaged page until the repair resets `foundCount`. No SQL may run. */
+  /** True from a suspicion or a damaged page until `resume`. No SQL may run. */
   get isSuspended(): boolean {
-    return this.foundCount > 0;
+    return this.foundCount > 0 || this.isSuspected;
   }
 
   get pageCount(): number {
     return this.#replicated.versions.committed.summary.pageCount;
+  }
+
+  /** Suspends SQL, because any page may be damaged. */
+  suspect(): void {
+    this.isSuspected = true;
+    this.#onFirst();
+  }
+
+  /** Lets SQL run again. */
+  resume(): void {
+    this.foundCount = 0;
+    this.isSuspected = false;
   }
 
   report(pageNumber: number): void {
@@ -103,6 +120,8 @@ export class Damage {
     if (version === undefined) return true;
     const { frame } = version;
     if (frame !== undefined && checkpoints.isInProgress) return false;
+    this.outsideWrites.beginOwnWrite();
+    using _ = { [Symbol.dispose]: () => this.outsideWrites.endOwnWrite() };
     versions.files.overwrite(version, copy);
     // The frame is dropped soon, and no later checkpoint copies it.
     if (frame !== undefined && checkpoints.hasStored(frame)) {
@@ -135,7 +154,7 @@ export class Damage {
   discard(): void {
     this.#isDiscarded = true;
     this.pages = new PageSet();
-    this.foundCount = 0;
+    this.resume();
   }
 }
 

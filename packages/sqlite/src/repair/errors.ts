@@ -1,6 +1,7 @@
 // The warnings and errors of a repair.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
+import { exportStep, rebuildOrExport } from "../pages/remedies.ts";
 
 /** A page, and the file in which it is damaged. */
 export type DamagedPage = { readonly pageNumber: number; readonly path: string };
@@ -21,20 +22,20 @@ export function damageRepaired(count: number, directory: string): QuorateError {
   });
 }
 
-export function damagedAlone(page: DamagedPage): QuorateError {
-  const restore = "restore a backup: open it with the option from, in a new data directory";
+export function damagedAlone(page: DamagedPage, salvaged: string): QuorateError {
+  const restore = exportStep(salvaged);
   // A start deletes the WAL, and applies the log again.
   const remedy = page.path.endsWith("-wal") ? `start again. If that fails, ${restore}` : restore;
   return corrupt(`${describe(page)}, and this member runs alone`, `check the disk, and ${remedy}`);
 }
 
-export function noCopy(page: DamagedPage, waitedMs: number): QuorateError {
+export function noCopy(page: DamagedPage, waitedMs: number, salvaged: string): QuorateError {
   const message = `${describe(page)}, and no other member has supplied a copy in ${waitedMs} ms`;
-  return corrupt(message, rebuildOrRestore);
+  return corrupt(message, rebuildOrExport(salvaged));
 }
 
 export function checksumsDamaged(path: string): QuorateError {
-  return corrupt(`the checksums in ${path} are damaged or outdated`, rebuildOrRestore);
+  return corrupt(`the checksums in ${path} are damaged or outdated`, rebuildOrExport());
 }
 
 /** The error of a call that has waited for a repair until its timeout. */
@@ -42,7 +43,9 @@ export function notRepairedYet(directory: string, timeoutMs: number): QuorateErr
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `the database in ${directory} is damaged, and was not repaired in ${timeoutMs} ms`,
-    hint: "use another member, or try again. The repair needs a connection to the other members",
+    hint:
+      "use another member, or try again. The repair needs a connection to the other members. " +
+      `If all members have the damage, ${exportStep()}`,
     retryable: true,
   });
 }
@@ -52,14 +55,10 @@ export function checkFailed(directory: string, cause: unknown): QuorateError {
   return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, cause });
 }
 
-const rebuildOrRestore =
-  "check the disk. If other members have an intact database, start this member with an empty " +
-  "directory: it copies the database. Otherwise keep its files, and restore a backup";
-
 function corrupt(message: string, hint: string): QuorateError {
   return new QuorateError({ code: "QUORATE_STATE_CORRUPT", message, hint });
 }
 
 function describe({ pageNumber, path }: DamagedPage): string {
-  return `page ${pageNumber} in ${path} is damaged`;
+  return `page ${pageNumber} in ${path} is damaged or was changed by another program`;
 }

@@ -2,6 +2,8 @@
 //
 //   damage.ts          which pages are damaged, and how they are overwritten
 //   scrub.ts           looks for damage in the background
+//   outside-writes.ts  notices the writes of other programs
+//   salvage.ts         exports the intact data if no repair is possible
 //   fetch.ts           one round of questions to the peers
 //   page-question.ts   the bytes of such a question
 //
@@ -24,6 +26,7 @@ import {
 } from "./errors.ts";
 import { type Fetched, fetchPages, peersOf } from "./fetch.ts";
 import { pagesPerQuestion } from "./page-question.ts";
+import { salvage } from "./salvage.ts";
 import { Scrub } from "./scrub.ts";
 import { Waiters } from "./waiters.ts";
 
@@ -107,14 +110,18 @@ export class Repair {
     return true;
   }
 
-  /** Call it when the engine has suspended its SQL. */
-  onDamage(pageNumber: number): void {
+  /** Call it when the engine has suspended its SQL. Without a page, all pages are suspected. */
+  onDamage(pageNumber: number | undefined): void {
     const { node, engine } = this.#parts;
     // A received database may have replaced the damaged files since the finding.
     if (node.signal.aborted || !engine.isSuspended) return;
-    node.warn(damageFound({ pageNumber, path: engine.damage.pathOf(pageNumber) }));
-    // Damage is rarely limited to one page.
-    this.#scrub.hurry();
+    if (pageNumber === undefined) {
+      this.#scrub.restart();
+    } else {
+      node.warn(damageFound({ pageNumber, path: engine.damage.pathOf(pageNumber) }));
+      // Damage is rarely limited to one page.
+      this.#scrub.hurry();
+    }
     this.#hasPassFoundDamage = true;
     if (!this.#isRepairing) this.#run().catch((error: unknown) => this.#fail(error));
   }
@@ -134,7 +141,7 @@ export class Repair {
       const fetched = pageNumber === undefined ? "obstructed" : await this.#fetch(pageNumbers);
       lastPage = pageNumbers.at(-1) ?? 0;
       if (fetched !== "fruitless" || pageNumber === undefined) hopefulAtMs = clock.now();
-      else this.#giveUpIfHopeless(pageNumber, clock.now() - hopefulAtMs);
+      else await this.#giveUpIfHopeless(pageNumber, clock.now() - hopefulAtMs);
       if (fetched !== "repaired") await this.#waiters.next(clock.now() + PAUSE_MS);
     }
     this.#finish();
@@ -145,15 +152,15 @@ export class Repair {
    * would see thousands of old pages. But one bad page must not stop a large database for minutes.
    */
   #expectsMoreDamage(repairingMs: number): boolean {
-    const { foundCount } = this.#parts.engine.damage;
-    return this.#scrub.isFast && (foundCount > 1 || repairingMs < SAMPLE_MS);
+    const { foundCount, isSuspected } = this.#parts.engine.damage;
+    return this.#scrub.isFast && (isSuspected || foundCount > 1 || repairingMs < SAMPLE_MS);
   }
 
   /** Lets SQL run again. */
   #finish(): void {
     const { node, engine, directory, checkpoint } = this.#parts;
     const count = engine.damage.foundCount;
-    engine.damage.foundCount = 0;
+    engine.damage.resume();
     this.#isRepairing = false;
     this.repairedPages += count;
     this.#cancelTransfer();
@@ -172,11 +179,15 @@ export class Repair {
     }
   }
 
-  #giveUpIfHopeless(pageNumber: number, fruitlessMs: number): void {
+  async #giveUpIfHopeless(pageNumber: number, fruitlessMs: number): Promise<void> {
     const { node, engine } = this.#parts;
+    const isAlone = peersOf(node).length === 0;
+    if (!isAlone && fruitlessMs < GIVE_UP_MS) return;
     const page = { pageNumber, path: engine.damage.pathOf(pageNumber) };
-    if (peersOf(node).length === 0) throw damagedAlone(page);
-    if (fruitlessMs >= GIVE_UP_MS) throw noCopy(page, GIVE_UP_MS);
+    // A member that has just started has not applied its log yet. On a full disk, it cannot.
+    if (isAlone) await node.catchUp({ timeoutMs: GIVE_UP_MS }).catch(() => {});
+    const salvaged = salvage(engine.pages);
+    throw isAlone ? damagedAlone(page, salvaged) : noCopy(page, GIVE_UP_MS, salvaged);
   }
 
   /** A damaged leader blocks the SQL of the whole cluster. */
@@ -191,6 +202,7 @@ export class Repair {
   }
 
   #mustWait(reason: "forRepair" | "forPass"): boolean {
+    this.#parts.engine.noticeOutsideWrites();
     return this.#parts.engine.isSuspended || (reason === "forPass" && this.#scrub.isFast);
   }
 

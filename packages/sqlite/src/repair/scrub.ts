@@ -40,7 +40,11 @@ export class Scrub {
 
   /** Begins a fast pass over all pages, unless one is in progress. */
   hurry(): void {
-    if (this.isFast) return;
+    if (!this.isFast) this.restart();
+  }
+
+  /** Begins a fast pass over all pages, including those that a pass in progress has checked. */
+  restart(): void {
     this.isFast = true;
     this.#passedPages = 0;
     this.#stepAfter(0);

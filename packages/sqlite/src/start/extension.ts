@@ -26,6 +26,7 @@ import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { DatabaseMonitor } from "./database-monitor.ts";
 import { DiskSpace } from "./disk-space.ts";
 import { HolderWatch } from "./holder-watch.ts";
+import { checkpointBeforeLeaving, checkpointBeforeStop } from "./last-checkpoint.ts";
 import { encodeOrigin } from "./origin.ts";
 import { questionTypes } from "./questions.ts";
 
@@ -36,7 +37,6 @@ export type ExtensionSettings = {
   readonly from?: string | undefined;
   readonly setup?: Setup | undefined;
   readonly statementHangMs?: number | undefined;
-  readonly checksPagesAtStart?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
   /** Tests use small limits. */
@@ -171,7 +171,12 @@ export class SqlExtension implements Extension {
     this.#node = node;
     const checkpoint = () => void this.#checkpoint("now");
     this.#repair = new Repair({ ...this.#settings, node, engine: this.engine, checkpoint });
+    node.beforeClose(() => checkpointBeforeLeaving(node, this.engine));
     this.#started.resolve(node);
+  }
+
+  async beforeStop(): Promise<void> {
+    if (this.#node !== undefined) await checkpointBeforeStop(this.#node, this.engine);
   }
 
   /** Makes a checkpoint of the committed version, and opens it. The caller closes the reader. */

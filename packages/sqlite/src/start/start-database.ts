@@ -6,6 +6,7 @@ import type { State } from "@quorate/state";
 import { Driver } from "../calls/driver.ts";
 import { LeaderLink } from "../calls/leader-link.ts";
 import { Database } from "../database.ts";
+import { peersOf } from "../repair/fetch.ts";
 import { untilCreated } from "./creation.ts";
 import { type ExtensionSettings, SqlExtension } from "./extension.ts";
 import { reportProgress } from "./progress.ts";
@@ -40,6 +41,8 @@ export async function startDatabase<S extends State>(
     // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.
     await node.ready(patient);
     await untilCreated({ ...settings, driver, extension }, patient);
+    // Without a peer, damage ends in a stop. The start must report it, and not the first query.
+    if (peersOf(node).length === 0) await extension.repair.whenIntact(() => {}, patient);
     return new Database(node, driver, extension);
   } catch (error) {
     await node?.close({ timeoutMs: 0 });

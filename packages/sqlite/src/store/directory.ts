@@ -5,6 +5,7 @@ import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import { numbersIn, type Place } from "@quorate/storage-file/internal";
 import { checksumsPath, databasePath } from "../pages/file-names.ts";
+import { rebuildOrExport } from "../pages/remedies.ts";
 
 export type Paths = { readonly pages: string; readonly checksums: string };
 
@@ -78,9 +79,7 @@ export function unusableFile(details: {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `${details.file} belongs to the latest snapshot, but ${details.problem}.`,
-    hint:
-      "Check the disk, and start this member with an empty data directory: it copies the " +
-      "database from the leader. If no other member has the data, restore a backup.",
+    hint: rebuildOrExport(),
     details,
   });
 }

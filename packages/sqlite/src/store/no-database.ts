@@ -51,7 +51,8 @@ function databaseWithoutSnapshot(file: string): QuorateError {
     code: "QUORATE_STORAGE_MISMATCH",
     message: `${file} contains a database, but this member has no snapshot that includes it.`,
     hint:
-      "Put back the log and the snapshots that belong to this file. Or move the whole data " +
+      "If another program has written this file, move only the file aside. Otherwise " +
+      "put back the log and the snapshots that belong to this file. Or move the whole data " +
       "directory away and start with an empty one: the member copies the database from the " +
       "leader. To begin a new cluster with this data, pass a copy of the file as `from`.",
     details: { file },

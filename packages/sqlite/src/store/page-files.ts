@@ -49,7 +49,17 @@ export class PageFiles {
       const problem = `it ends after ${Math.floor(counts[part])} of ${pageCount} ${part}`;
       throw unusableFile({ file: this.paths[part], problem });
     }
-    if (counts.pages > pageCount || counts.checksums > pageCount) await this.resize(pageCount);
+    if (counts.pages === pageCount && counts.checksums === pageCount) return;
+    // Another program has added pages. Without them, no tool could export its tables any more.
+    if (counts.checksums === pageCount && counts.pages === (await this.#countInHeader())) return;
+    await this.resize(pageCount);
+  }
+
+  /** "Database File Format", section 1.3.7. */
+  async #countInHeader(): Promise<number> {
+    const field = Buffer.alloc(4);
+    await this.#pages.read(field, 28);
+    return field.readUInt32BE();
   }
 
   /** Returns the records of the pages, unverified. */

@@ -68,6 +68,11 @@ export class DatabaseFiles {
     }
   }
 
+  /** The modification time of the database file. */
+  get modifiedMs(): number {
+    return this.#database.stats.mtimeMs;
+  }
+
   /** Opens a connection. The caller closes it before these files. */
   connect(options: DatabaseSyncOptions): DatabaseSync {
     this.checkInPlace();

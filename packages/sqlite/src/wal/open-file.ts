@@ -7,6 +7,7 @@ import {
   ftruncateSync,
   openSync,
   readSync,
+  type Stats,
   statSync,
   writeSync,
 } from "node:fs";
@@ -29,6 +30,10 @@ export class OpenFile {
   get isAtPath(): boolean {
     const found = statSync(this.path, { bigint: true, throwIfNoEntry: false });
     return found?.ino === fstatSync(this.#open, { bigint: true }).ino;
+  }
+
+  get stats(): Stats {
+    return fstatSync(this.#open);
   }
 
   /** Fills `target`. Bytes beyond the end of the file are zeros. */

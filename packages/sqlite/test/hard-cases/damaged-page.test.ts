@@ -46,14 +46,20 @@ function overwrite(path: string, position: number, bytes: Uint8Array): void {
   closeSync(file);
 }
 
+/** Changes bytes as a faulty disk does, which leaves no trace in the modification time. */
+function decay(database: Database, position: number, bytes: Uint8Array): void {
+  overwrite(databasePath(nameOf(database)), position, bytes);
+  if (!database.node.signal.aborted) database.extension.engine.damage.outsideWrites.take();
+}
+
 /** Changes the text of the first row, which SQLite does not notice. */
 function damage(database: Database, pageNumber: number): void {
-  overwrite(databasePath(nameOf(database)), pageNumber * PAGE_BYTES - 6, Buffer.from("broken"));
+  decay(database, pageNumber * PAGE_BYTES - 6, Buffer.from("broken"));
 }
 
 function zero(database: Database, firstPage: number, count = 1): void {
   const zeros = new Uint8Array(count * PAGE_BYTES);
-  overwrite(databasePath(nameOf(database)), (firstPage - 1) * PAGE_BYTES, zeros);
+  decay(database, (firstPage - 1) * PAGE_BYTES, zeros);
 }
 
 /** Changes the versions of the page `HOT` in the WAL. */

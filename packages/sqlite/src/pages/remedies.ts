@@ -1,0 +1,18 @@
+// The ways back from a damaged database file, for the hints of the engine and of the store.
+
+const ANY_FILE = "sqlite/database-*.sqlite";
+
+export function exportStep(file: string = ANY_FILE): string {
+  return (
+    `restore a backup, or export the intact data: pass a copy of ${file} as the option from, ` +
+    'with a new data directory. See "Export the intact data" in the guide on SQLite disks'
+  );
+}
+
+export function rebuildOrExport(file?: string): string {
+  return (
+    "check the disk. If other members have an intact database, move the data directory aside, " +
+    "and start with an empty data directory: this member copies the database. " +
+    `Otherwise ${exportStep(file)}`
+  );
+}

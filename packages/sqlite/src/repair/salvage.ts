@@ -1,0 +1,46 @@
+// Leaves an ordinary SQLite file with all intact data, before a member stops with damage that no
+// peer can repair. After a crash, the latest writes are only in the log, which no other tool reads.
+//
+// A checkpoint would add those writes too. But the operator may still have the undamaged file, and
+// could no longer put it back.
+
+import { copyFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { messageOf } from "@quorate/contracts";
+import { databasePath } from "../pages/file-names.ts";
+import { PAGE_BYTES } from "../pages/page.ts";
+import type { ReplicatedPages } from "../replication/replicated-pages.ts";
+import type { Versions } from "../replication/versions.ts";
+import { checkFits } from "../space/disk.ts";
+import { OpenFile } from "../wal/open-file.ts";
+
+/** Returns the path of the most complete file, for a hint. Never changes the member's own files. */
+export function salvage({ versions, checkpoints }: ReplicatedPages): string {
+  const { name } = versions.files;
+  if (checkpoints.unstoredFrames === 0) return databasePath(name);
+  const path = join(name.directory, "salvaged.db");
+  try {
+    rmSync(path, { force: true });
+    const sizeBytes = versions.committed.summary.pageCount * PAGE_BYTES;
+    checkFits({ work: "a complete copy", directory: name.directory, sizeBytes });
+    copyFileSync(databasePath(name), path);
+    addCommittedFrames(versions, path);
+    return path;
+  } catch (error) {
+    rmSync(path, { force: true });
+    return `${databasePath(name)} (which lacks the latest writes: ${messageOf(error)})`;
+  }
+}
+
+function addCommittedFrames({ files, committed }: Versions, path: string): void {
+  const page = new Uint8Array(PAGE_BYTES);
+  const copy = new OpenFile(path, "existing");
+  try {
+    for (const version of committed.pages.values()) {
+      files.read(version, page);
+      copy.write(page, (version.pageNumber - 1) * PAGE_BYTES);
+    }
+  } finally {
+    copy.close();
+  }
+}

@@ -1,0 +1,63 @@
+// Measures a disk, so that work which cannot fit is refused before it fills that disk.
+
+import { statfsSync } from "node:fs";
+import { QuorateError } from "@quorate/contracts";
+
+export type Space = {
+  readonly freeBytes: number;
+  /** The part of the free space that is kept for the log, for checkpoints and for deleting rows. */
+  readonly reserveBytes: number;
+};
+
+type Need = {
+  /** The subject of the error's sentence. */
+  readonly work: string;
+  readonly directory: string;
+  readonly sizeBytes: number;
+};
+
+const MiB = 2 ** 20;
+const MAX_RESERVE_BYTES = 128 * MiB;
+const RESERVE_SHARE = 1 / 8;
+const unknown: Space = { freeBytes: Infinity, reserveBytes: 0 };
+
+/** A file system that reports no size counts as unlimited. Its writes still report a full disk. */
+export function spaceIn(directory: string): Space {
+  try {
+    const { bavail, blocks, bsize } = statfsSync(directory);
+    if (blocks === 0) return unknown;
+    const reserveBytes = Math.min(MAX_RESERVE_BYTES, RESERVE_SHARE * blocks * bsize);
+    return { freeBytes: bavail * bsize, reserveBytes };
+  } catch {
+    return unknown;
+  }
+}
+
+/** Throws `QUORATE_STORAGE_FULL` unless the disk of the directory has this many free bytes. */
+export function checkFits({ work, directory, sizeBytes }: Need): void {
+  const { freeBytes } = spaceIn(directory);
+  if (sizeBytes <= freeBytes) return;
+  throw noSpace({ work, place: directory, sizeBytes, freeBytes });
+}
+
+export type Shortage = Omit<Need, "directory"> & {
+  /** A directory or a member. */
+  readonly place: string;
+  readonly freeBytes: number;
+};
+
+export function noSpace(shortage: Shortage): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STORAGE_FULL",
+    message: describeShortage(shortage),
+    hint: "enlarge that disk or free space on it, and try again",
+    retryable: false,
+    outcome: "none",
+  });
+}
+
+export function describeShortage({ work, place, sizeBytes, freeBytes }: Shortage): string {
+  const needed = Math.ceil(sizeBytes / MiB);
+  const free = Math.max(0, Math.floor(freeBytes / MiB));
+  return `${work} needs ${needed} MiB of free space, but the disk of ${place} has ${free} MiB`;
+}
