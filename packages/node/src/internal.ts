@@ -16,3 +16,4 @@ export type { Extension, Inspection } from "./state/extension.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
 export { LongWork } from "./worker/long-work.ts";
+export { memoryOfProcess } from "./state/memory.ts";

@@ -1,13 +1,14 @@
 // Writes the pages of the latest snapshot to an ordinary SQLite file.
 
 import { randomUUID } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { realpath, rename, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { isQuorateError, messageOf, QuorateError, type SnapshotReader } from "@quorate/contracts";
 import { nodeFileSystem, type OpenFile } from "@quorate/storage-file/internal";
 import { PAGE_BYTES, setJournalMode } from "./pages/page.ts";
 import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
+import { checkFits, spaceIn } from "./space/disk.ts";
 import type { SqlExtension } from "./start/extension.ts";
 
 const PAGES_PER_READ = 256;
@@ -22,6 +23,7 @@ export async function writeBackup(
   const unfinished = `${path}.${randomUUID()}.tmp`;
   try {
     await checkTarget(path, extension.directory);
+    checkSpace(dirname(path), extension);
     const file = await nodeFileSystem.open(unfinished, "create");
     try {
       await copySnapshot(extension, file, signal);
@@ -44,6 +46,14 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   // SQLite would apply the old journal to the new file, and damage it.
   const journal = [`${path}-wal`, `${path}-journal`].find((each) => existsSync(each));
   if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
+}
+
+/** A backup that filled the member's own disk would stop its writes. */
+function checkSpace(directory: string, { engine, directory: own }: SqlExtension): void {
+  const isOwnDisk = statSync(directory).dev === statSync(own).dev;
+  const keptBytes = isOwnDisk ? spaceIn(own).reserveBytes + engine.owedFrames * PAGE_BYTES : 0;
+  const sizeBytes = engine.summary.pageCount * PAGE_BYTES + keptBytes;
+  checkFits({ work: "the backup", directory, sizeBytes });
 }
 
 async function copySnapshot(extension: SqlExtension, file: OpenFile, signal?: AbortSignal) {

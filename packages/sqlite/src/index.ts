@@ -9,6 +9,7 @@
 //   sql/           one connection of SQLite, and the statements that it refuses
 //   replication/   from changed pages to the log, and back
 //   repair/        finds damaged pages, and fetches them from other members
+//   space/         refuses work that does not fit the disks, and reports a full disk
 //   inspection/    runs the SQL of the cluster page in a process of its own
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread

@@ -10,10 +10,11 @@ import { create, importPages } from "./importer.ts";
 import { answered, failed } from "./outcomes.ts";
 import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
 import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, WriteLock } from "./write-lock.ts";
-import { Writer } from "./writer.ts";
+import { type Admit, Writer } from "./writer.ts";
 
 export type RunnerSettings = {
   readonly setup: Setup | undefined;
+  readonly admit: Admit;
   readonly random: Random;
   readonly clock: Clock;
   /** Limits the results of a `write`, which the log carries and every member keeps in memory. */
@@ -39,7 +40,7 @@ export class RequestRunner {
     this.#onSqlError = onSqlError;
     this.lock = new WriteLock(random);
     this.#pages = pages;
-    this.#writer = new Writer(pages, setup);
+    this.#writer = new Writer(pages, setup, settings.admit);
     this.#clock = clock;
     this.#maxResultBytes = maxResultBytes;
   }

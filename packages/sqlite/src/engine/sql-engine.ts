@@ -143,6 +143,11 @@ export class SqlEngine implements Engine {
     return this.#replica?.pages.checkpoints.unstoredFrames ?? 0;
   }
 
+  /** The frames for which the next checkpoint needs space. One in progress is taking its space. */
+  get owedFrames(): number {
+    return this.#replica?.pages.checkpoints.isInProgress === true ? 0 : this.unstoredFrames;
+  }
+
   get lockHolder(): Holder | undefined {
     return this.#replica?.runner.lock.holder;
   }
@@ -226,6 +231,7 @@ export class SqlEngine implements Engine {
     if (this.#isClosed || replica === undefined) return;
     replica.runner.reset();
     replica.pages.undo();
+    if (!this.#applier.isInProgress && !this.#isBetweenFiles) replica.pages.writes.releaseFrames();
     replica.hasUnsealedCalls = false;
     replica.isTainted = false;
   }

@@ -1,21 +1,27 @@
 // Runs writing SQL on the leader, on top of all pending writes. Each commit of SQLite appends
 // frames to the WAL, and becomes the new pending version.
 
-import { QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Catalog } from "../replication/summary.ts";
+import type { TransactionSize } from "../space/admission.ts";
 import { Connection, type Setup } from "../sql/connection.ts";
 import { refused, sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { migrate } from "./migration.ts";
 import type { Work } from "./requests.ts";
 
+/** Throws if the disks cannot take a transaction. */
+export type Admit = (transaction: TransactionSize) => void;
+
 export class Writer {
   readonly #pages: ReplicatedPages;
   readonly #setup: Setup | undefined;
+  readonly #admit: Admit | undefined;
   #connection: Connection | undefined;
 
-  constructor(pages: ReplicatedPages, setup: Setup | undefined) {
+  constructor(pages: ReplicatedPages, setup: Setup | undefined, admit?: Admit) {
+    this.#admit = admit;
     this.#pages = pages;
     this.#setup = setup;
   }
@@ -57,7 +63,14 @@ export class Writer {
 
   /** Runs statements in the open transaction. */
   execute(statements: readonly Statement[]): Result[] {
-    return this.#connect().runAll(statements, "transaction");
+    try {
+      return this.#connect().runAll(statements, "transaction");
+    } catch (error) {
+      // A write with too many rows has failed, but SQLite has kept its changes.
+      const hasEnded = codeOf(error) === "QUORATE_TOO_LARGE" || !this.isInTransaction;
+      if (hasEnded) this.#abandon();
+      throw error;
+    }
   }
 
   /** Commits the open transaction. If this method throws, the transaction is rolled back. */
@@ -73,7 +86,7 @@ export class Writer {
   }
 
   rollback(): void {
-    if (this.isInTransaction) this.#connect().runOwn("rollback");
+    if (this.isInTransaction) this.#abandon();
   }
 
   /**
@@ -109,10 +122,16 @@ export class Writer {
     return results;
   }
 
-  /** Returns true if SQLite has written pages. */
+  /** Returns true if SQLite has written pages. Throws after it has discarded too many pages. */
   #addPending(catalog?: Catalog): boolean {
     const { files, pending } = this.#pages.versions;
     const header = files.index.readHeader();
+    try {
+      this.#admit?.(this.#pages.writes.sizeOf(header));
+    } catch (error) {
+      this.#discardCommit();
+      throw error;
+    }
     this.#pages.writes.add({ header, catalog: catalog ?? pending.catalog });
     return header !== pending.header;
   }
@@ -121,8 +140,10 @@ export class Writer {
   #afterFailure(cause: unknown): QuorateError {
     const error = sqlErrorOf(cause);
     if (this.isInTransaction) this.#connection?.runOwn("rollback");
+    if (error.code === "QUORATE_TOO_LARGE") this.#discardCommit();
     // `INSERT OR FAIL` and a script outside of a transaction keep their work before the failure.
     const hasWritten = this.#addPending();
+    this.#pages.writes.releaseFrames();
     if (this.#connection?.hasUsedTemporaryObject) this.close();
     if (!hasWritten) return error;
     const { code, message, hint, details } = error;
@@ -135,6 +156,12 @@ export class Writer {
     versions.files.index.readHeader();
     versions.rewindTo(versions.pending);
     this.close();
+    this.#pages.writes.releaseFrames();
+  }
+
+  #abandon(): void {
+    if (this.isInTransaction) this.#connect().runOwn("rollback");
+    this.#pages.writes.releaseFrames();
   }
 
   #checkTemporaryObjects(connection: Connection): void {

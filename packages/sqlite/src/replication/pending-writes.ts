@@ -1,6 +1,9 @@
 // Divides the leader's transactions into batches. Usually, a batch has all transactions since the
 // previous batch. A large transaction gets batches of its own, so that it is never whole in memory.
 
+import { PAGE_BYTES } from "../pages/page.ts";
+import type { TransactionSize } from "../space/admission.ts";
+import type { WalHeader } from "../wal/wal-index.ts";
 import { Capture, type Captured } from "./capture.ts";
 import type { Pending, Versions } from "./versions.ts";
 
@@ -40,6 +43,21 @@ export class PendingWrites {
     if (this.isSpreading) return 0;
     const { pending, latest } = this.#versions;
     return (pending.header.frameCount - latest.header.frameCount) * BYTES_PER_FRAME;
+  }
+
+  /** Describes the transaction that SQLite has committed on top of the pending version. */
+  sizeOf({ frameCount, pageCount }: WalHeader): TransactionSize {
+    const before = this.#versions.pending.header;
+    const frames = frameCount - before.frameCount;
+    const isLarge = frames > this.#limits.largeFrames;
+    return { sizeBytes: frames * PAGE_BYTES, isLarge, grows: pageCount > before.pageCount };
+  }
+
+  /** Frees the space of a large transaction that was taken back. No transaction may be open. */
+  releaseFrames(): void {
+    const { files, pending } = this.#versions;
+    const { frameCount } = pending.header;
+    if (files.allocatedFrames - frameCount > this.#limits.largeFrames) files.shrinkWal(frameCount);
   }
 
   /** Makes the result of a transaction the pending version. */

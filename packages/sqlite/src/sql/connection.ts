@@ -7,6 +7,7 @@ import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, type Traits } from "./authorizer.ts";
 import { inBatch, refused, setupFailed, sqlErrorOf } from "./errors.ts";
 import { checkPlace, type Place, type Situation } from "./places.ts";
+import { RowBudget } from "./row-budget.ts";
 import {
   isBlank,
   keywordOf,
@@ -40,6 +41,7 @@ export class Connection {
   hasUsedTemporaryObject = false;
   readonly #database: DatabaseSync;
   readonly #authorizer = new Authorizer();
+  readonly #budget = new RowBudget();
   readonly #cache = new Map<string, Compiled>();
   readonly #own = new Map<string, StatementSync>();
   /** True if a rollback could still change the columns of a statement. */
@@ -78,6 +80,7 @@ export class Connection {
 
   /** Runs the user's statements in order. Throws a `QuorateError` for the first that fails. */
   runAll(statements: readonly Statement[], place: Place): Result[] {
+    this.#budget.reset();
     return statements.map((statement, position) => {
       try {
         return statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place);
@@ -94,7 +97,9 @@ export class Connection {
     const statement = cached ?? this.#prepare(sql);
     // SQLite runs a pragma while it compiles it.
     if (cached === undefined && !sql.startsWith("pragma")) this.#own.set(sql, statement);
-    return rowsOf(statement, []);
+    const rows: unknown = statement.all();
+    // The statement returns arrays, which the types of Node do not express.
+    return rows as Value[][];
   }
 
   /** Rolls an open transaction back. */
@@ -210,7 +215,7 @@ export class Connection {
       this.#hasUncommittedSchema = true;
     }
     if (place === "read" || !rowKeywords.has(keyword)) {
-      const rows = rowsOf(statement, args);
+      const rows = this.#budget.collect(rowsOf(statement, args));
       if (place !== "read" && traits.analyzes) this.#database.exec(CHANGE_SCHEMA_NUMBER);
       return { ...noResult, ...columns, rows };
     }
@@ -219,7 +224,7 @@ export class Connection {
       return { ...noResult, ...changesOf(traits, [changes, lastInsertRowid]) };
     }
     const [before] = this.runOwn("select total_changes()")[0] ?? [];
-    const rows = rowsOf(statement, args);
+    const rows = this.#budget.collect(rowsOf(statement, args));
     const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
     // `with` may begin a query, after which SQLite still reports the previous write.
     return { ...noResult, ...columns, rows, ...(after !== before && changesOf(traits, counts)) };
@@ -251,10 +256,13 @@ function changesOf({ inserts }: Traits, [count, rowid]: readonly Value[]) {
   return { changes, lastInsertRowid };
 }
 
-function rowsOf(statement: StatementSync, args: NonNullable<Statement["args"]>): Value[][] {
-  const rows: unknown = statement.all(...parametersOf(args));
+function rowsOf(
+  statement: StatementSync,
+  args: NonNullable<Statement["args"]>,
+): IterableIterator<Value[]> {
+  const rows: unknown = statement.iterate(...parametersOf(args));
   // The statement returns arrays, which the types of Node do not express.
-  return rows as Value[][];
+  return rows as IterableIterator<Value[]>;
 }
 
 /** Counts a character as one byte. */

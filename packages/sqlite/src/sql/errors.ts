@@ -19,7 +19,7 @@ const INDEX_CANNOT_GROW = 4874;
 
 const fullHint =
   "free space on the leader's disk, or on this member's disk if a read has failed; " +
-  "a restart is not necessary";
+  "a restart is not necessary. Sorts and VACUUM also need space in SQLITE_TMPDIR or /var/tmp";
 const damageHint =
   "try again: the member that ran the statement checks its pages, and repairs damaged ones. " +
   "If the error stays, run PRAGMA integrity_check";

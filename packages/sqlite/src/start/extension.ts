@@ -21,10 +21,11 @@ import { PAGE_BYTES } from "../pages/page.ts";
 import { answerWithPages } from "../repair/page-question.ts";
 import { Repair } from "../repair/repair.ts";
 import type { PageLimits } from "../replication/replicated-pages.ts";
+import { ClusterSpace } from "../space/cluster-space.ts";
+import { FullDisk } from "../space/full-disk.ts";
 import type { Setup } from "../sql/connection.ts";
 import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { DatabaseMonitor } from "./database-monitor.ts";
-import { DiskSpace } from "./disk-space.ts";
 import { HolderWatch } from "./holder-watch.ts";
 import { checkpointBeforeLeaving, checkpointBeforeStop } from "./last-checkpoint.ts";
 import { encodeOrigin } from "./origin.ts";
@@ -48,6 +49,12 @@ const defaultLimits: PageLimits = { checkpointFrames: 8192, largeFrames: 2048, p
 const DEFAULT_STATEMENT_HANG_MS = 60_000;
 /** Large tables make the WAL at most this many times as large. */
 const MAX_WAL_GROWTH = 8;
+/**
+ * A checkpoint is due at this share of the free space, but not below 1 MiB. The WAL may then reach
+ * four times that size, and the log and the checkpoint each need as much again.
+ */
+const SHARE_OF_FREE_SPACE = 1 / 16;
+const MIN_CHECKPOINT_FRAMES = 256;
 const MAX_RESULT_BYTES = 16 * 2 ** 20;
 /** The pause before the next checkpoint, after the disk had no space for one. */
 const RETRY_WHEN_FULL_MS = 10_000;
@@ -60,7 +67,8 @@ export class SqlExtension implements Extension {
   /** Differs between the runs of a member. */
   readonly runId: string;
   readonly #settings: ExtensionSettings;
-  readonly #space: DiskSpace;
+  readonly #space: ClusterSpace;
+  readonly #fullDisk: FullDisk;
   readonly #inspector: Inspector;
   /** The node applies its log before its start resolves, so the engine may need it earlier. */
   readonly #started = Promise.withResolvers<DatabaseNode>();
@@ -77,10 +85,14 @@ export class SqlExtension implements Extension {
     this.directory = settings.directory;
     this.longWork = new LongWork(settings.statementHangMs ?? DEFAULT_STATEMENT_HANG_MS);
     const tableBytes = (): number => this.#node?.machine.tables.size.bytes ?? 0;
+    const owedBytes = (): number => this.engine.owedFrames * PAGE_BYTES + tableBytes();
+    const isSpreading = (): boolean => this.engine.hasBacklog;
+    this.#space = new ClusterSpace({ ...settings, owedBytes, isSpreading });
     this.engine = new SqlEngine({
       ...settings,
       setup: settings.setup,
-      limits: growingWithTables({ ...defaultLimits, ...settings.limits }, tableBytes),
+      limits: adapting({ ...defaultLimits, ...settings.limits }, tableBytes, this.#space),
+      admit: (transaction) => this.#space.admit(transaction),
       longWork: this.longWork,
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
@@ -91,15 +103,15 @@ export class SqlExtension implements Extension {
         void this.#started.promise.then(() => this.repair.onDamage(pageNumber));
       },
       onFileLost: (loss) => void this.#started.promise.then((node) => node.raft.fail(loss)),
-      onWaitingForSpace: () => this.#space.onWriteFailed(),
+      onWaitingForSpace: () => this.#fullDisk.onWriteFailed(),
       onSqlError: (code) => {
-        if (mayBeForLackOfSpace(code)) this.#space.onWriteFailed();
+        if (mayBeForLackOfSpace(code)) this.#fullDisk.onWriteFailed();
         this.#repair?.suspect(code);
       },
     });
     this.monitor = new DatabaseMonitor(this.engine, settings.clock);
     this.#inspector = new Inspector(this.engine);
-    this.#space = new DiskSpace({
+    this.#fullDisk = new FullDisk({
       ...settings,
       engine: this.engine,
       report: (isShort) => {
@@ -140,6 +152,7 @@ export class SqlExtension implements Extension {
   answer(question: Uint8Array): Uint8Array {
     if (question[0] === questionTypes.origin) return encodeOrigin(this.#settings.from);
     if (question[0] === questionTypes.runId) return new TextEncoder().encode(this.runId);
+    if (question[0] === questionTypes.space) return this.#space.answer();
     if (question[0] !== questionTypes.pages) return new Uint8Array(0);
     try {
       return answerWithPages(this.engine.damage, question);
@@ -155,6 +168,9 @@ export class SqlExtension implements Extension {
     this.#holderWatch = holderWatch;
     const unsubscribe = node.monitor.history.subscribe((event) => {
       if (event.type === "peerDisconnected") holderWatch.onDisconnected(event.peer);
+      if (event.type === "leaderChanged" || event.type === "configurationChanged") {
+        this.#space.refresh();
+      }
       // The store has met a damaged page while it read the database for a peer or a backup.
       if (event.type === "nodeWarning") this.#repair?.suspect(event.code);
     });
@@ -162,13 +178,14 @@ export class SqlExtension implements Extension {
       unsubscribe();
       holderWatch.close();
       this.#cancelRetry();
-      this.#space.close();
+      this.#fullDisk.close();
       this.engine.close();
     };
     if (node.signal.aborted) close();
     node.signal.addEventListener("abort", close);
     this.engine.start();
     this.#node = node;
+    this.#space.start(node);
     const checkpoint = () => void this.#checkpoint("now");
     this.#repair = new Repair({ ...this.#settings, node, engine: this.engine, checkpoint });
     node.beforeClose(() => checkpointBeforeLeaving(node, this.engine));
@@ -222,16 +239,20 @@ export class SqlExtension implements Extension {
 }
 
 /**
+ * On a nearly full disk, a checkpoint comes early, while it still fits.
+ *
  * Every checkpoint also writes all tables of the option `state`. If they are larger than the usual
  * WAL, the WAL may grow to their size. Otherwise they would be most of what the disk writes.
  */
-function growingWithTables(limits: PageLimits, tableBytes: () => number): PageLimits {
+function adapting(limits: PageLimits, tableBytes: () => number, space: ClusterSpace): PageLimits {
   const usual = limits.checkpointFrames;
   return {
     ...limits,
     get checkpointFrames() {
       const tableFrames = Math.floor(tableBytes() / PAGE_BYTES);
-      return Math.min(Math.max(usual, tableFrames), MAX_WAL_GROWTH * usual);
+      const wanted = Math.min(Math.max(usual, tableFrames), MAX_WAL_GROWTH * usual);
+      const fitting = Math.floor((SHARE_OF_FREE_SPACE * space.freeBytes) / PAGE_BYTES);
+      return Math.min(wanted, Math.max(fitting, MIN_CHECKPOINT_FRAMES));
     },
   };
 }

@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
 import { PAGE_BYTES } from "../pages/page.ts";
+import { checkImportFits } from "../space/import-space.ts";
 import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
@@ -33,6 +34,7 @@ export async function importFile(from: string, parts: Parts, options: CallOption
   const path = join(parts.directory, COPY_NAME);
   const { node } = parts.driver.link;
   const isEnded = (): boolean => node.signal.aborted || options.signal?.aborted === true;
+  await checkImportFits(from, parts);
   try {
     await copyDatabase(from, { to: path, setup: parts.setup, isEnded });
     if (isEnded()) return;

@@ -1,4 +1,4 @@
 // The questions between the databases of two members.
 
-/** The first byte of a question. See origin.ts, repair/page-question.ts and holder-watch.ts. */
-export const questionTypes = { origin: 1, pages: 2, runId: 3 } as const;
+/** The first byte of a question. `answer` of extension.ts leads to the file of each type. */
+export const questionTypes = { origin: 1, pages: 2, runId: 3, space: 4 } as const;

@@ -1,7 +1,8 @@
 // Writes a stream of the kind `whole`, from the leader or a backup, into a new generation of files.
 // The files have temporary names until they are complete and durable.
 
-import type { StreamHeader } from "../pages/page-stream.ts";
+import { RECORD_BYTES, type StreamHeader } from "../pages/page-stream.ts";
+import { checkFits } from "../space/disk.ts";
 import { pathsOf, receivedPaths, remove } from "./directory.ts";
 import type { Draft, DraftContext } from "./draft.ts";
 import { NO_JOURNAL } from "./manifest.ts";
@@ -22,6 +23,8 @@ export async function beginGeneration(
   const { place, index: generation } = context;
   const { fileSystem, directory } = place;
   const { pageCount } = header;
+  // Each attempt would otherwise fill the disk, and so stall the log.
+  checkFits({ work: "the received database", directory, sizeBytes: pageCount * RECORD_BYTES });
   const temporary = receivedPaths(place, context.id);
   const final = pathsOf(place, generation);
   const ownPaths = Object.values(temporary);

@@ -166,6 +166,11 @@ export class DatabaseFiles {
     this.index.add(0, pageNumbers);
   }
 
+  /** The frames for which the WAL has space, including those that no version uses. */
+  get allocatedFrames(): number {
+    return Math.floor(this.#wal.stats.size / FRAME_BYTES);
+  }
+
   /** Returns the space beyond this many frames to the file system. */
   shrinkWal(frameCount: number): void {
     this.#wal.truncate(endOfFrames(frameCount));

@@ -21,7 +21,7 @@ const CHECK_EVERY_MS = 1000;
 /** The disk counts as full while it cannot take this many bytes. */
 const PROBE_BYTES = 256 * 1024;
 
-export class DiskSpace {
+export class FullDisk {
   readonly #parts: Parts;
   /** Defined while the disk is full. */
   #cancelCheck: (() => void) | undefined;
