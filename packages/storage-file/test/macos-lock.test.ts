@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { createServer } from "node:net";
 import { dirname, join } from "node:path";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { socketClaims } from "../src/disk/socket-claims.ts";
 import { withSocketPath } from "../src/disk/socket-path.ts";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
@@ -63,19 +63,28 @@ test("the short path fits macOS, needs no /proc, and is removed without the data
   expect(readdirSync(directory)).toEqual([name]);
 });
 
+// The present time is years after these times, as after a jump of the clock.
+const createdAt = new Date("2020-01-06T12:00:00Z");
+const before = "echo Mon Jan  6 11:59:00 2020";
+const after = "echo Mon Jan  6 12:01:00 2020";
+
 test.each([
-  { creator: "is alive", pid: process.ppid, createdAt: new Date(), state: "held" },
-  { creator: "has ended", pid: 4_194_305, createdAt: new Date(), state: "dead" },
-  { creator: "ran before a reboot", pid: process.ppid, createdAt: new Date(0), state: "dead" },
+  { creator: "is alive", pid: process.ppid, ps: before, state: "held" },
+  { creator: "has ended", pid: 4_194_305, ps: "exit 1", state: "dead" },
+  { creator: "has left its id to another process", pid: process.ppid, ps: after, state: "dead" },
+  { creator: "cannot be examined", pid: process.ppid, ps: "exit 2", state: "held" },
 ])("a socket that refuses connections is $state if its creator $creator", async (each) => {
   const directory = temporaryDirectory();
+  writeFileSync(join(directory, "ps"), `#!/bin/sh\n${each.ps}\n`, { mode: 0o700 });
+  vi.stubEnv("PATH", directory);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const path = join(directory, `lock-${each.pid}-0123456789ab.sock`);
   await withSocketPath(join(directory, "new"), async (socketPath) => {
     await using server = createServer().listen(socketPath);
     await once(server, "listening");
     renameSync(socketPath, path);
   });
-  utimesSync(path, each.createdAt, each.createdAt);
+  utimesSync(path, createdAt, createdAt);
 
-  expect(await socketClaims.probe(path)).toBe(each.state);
+  expect(await socketClaims.probe(path, each.pid)).toBe(each.state);
 });

@@ -15,7 +15,7 @@ export type Claims = {
    */
   create(path: string, state: () => ClaimState): Promise<{ remove(): Promise<void> }>;
   /** In doubt, the result is not `dead`: the process of the claim may still write to the log. */
-  probe(path: string): Promise<ClaimState | "dead">;
+  probe(path: string, creatorId: number): Promise<ClaimState | "dead">;
 };
 
 /** Never rejects, because the file of a dead claim does not lock the directory. */

@@ -111,6 +111,7 @@ async function* probeAll({ directory, lockName, ending }: Selection, skippedName
     const processId = pattern.exec(name)?.[1];
     if (processId === undefined || name === skippedName) continue;
     const path = join(directory, name);
-    yield { path, state: await claims.probe(path), holder: `process ${processId}` };
+    const state = await claims.probe(path, Number(processId));
+    yield { path, state, holder: `process ${processId}` };
   }
 }

@@ -2,11 +2,11 @@
 // replies to a connection with its state. The socket of a dead process refuses the connection.
 
 import { once } from "node:events";
-import { rename, stat } from "node:fs/promises";
+import { rename } from "node:fs/promises";
 import { connect, createServer } from "node:net";
-import { uptime } from "node:os";
 import { codeOf } from "@quorate/contracts";
 import { type Claims, type ClaimState, removeClaimFile } from "./claims.ts";
+import { creatorMayLive } from "./claim-creator.ts";
 import { withSocketPath } from "./socket-path.ts";
 
 const answerWithinMs = 150;
@@ -14,12 +14,12 @@ const answerWithinMs = 150;
 export const socketClaims: Claims = {
   ending: "sock",
   create,
-  async probe(path) {
+  async probe(path, creatorId) {
     const state = await withSocketPath(path, probe);
     // macOS also refuses a connection if the queue of the socket is full. Repeated starts beside a
     // suspended process fill that queue, and the next start would take the lock from it.
     const isInDoubt = state === "dead" && process.platform === "darwin";
-    return isInDoubt && (await creatorMayLive(path)) ? "held" : state;
+    return isInDoubt && (await creatorMayLive(path, creatorId)) ? "held" : state;
   },
 };
 
@@ -67,16 +67,4 @@ function probe(path: string): Promise<ClaimState | "dead"> {
       resolve(["ECONNREFUSED", "ENOENT"].includes(codeOf(error) ?? "") ? "dead" : "held"),
     );
   }).finally(() => socket.destroy());
-}
-
-/** Looks for the process whose id is in the name of a claim. Ids are reused after a reboot. */
-async function creatorMayLive(path: string): Promise<boolean> {
-  const pid = Number(/-(\d+)-\w+\.\w+$/.exec(path)?.[1]);
-  const bootedAt = Date.now() - uptime() * 1000;
-  try {
-    const { mtimeMs } = await stat(path);
-    return mtimeMs > bootedAt && pid !== process.pid && process.kill(pid, 0);
-  } catch (error) {
-    return codeOf(error) === "EPERM";
-  }
 }
