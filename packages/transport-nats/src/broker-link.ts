@@ -177,7 +177,9 @@ export class BrokerLink {
         // The connection was lost. This method runs again after the reconnect.
         return;
       }
-      if (!isCurrent()) return;
+      // The library reports a reconnect for each refused login too. All those calls of this method
+      // wait in `flush`, and continue together when a login succeeds.
+      if (!isCurrent() || this.#isUp) return;
       const obstacle = this.#obstacle(connection);
       if (obstacle === undefined) {
         this.#succeed();

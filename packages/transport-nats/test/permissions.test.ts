@@ -107,3 +107,18 @@ test("a refused publication is reported with its peer", async () => {
     ]),
   );
 });
+
+test("a connection after several refused logins is reported once", async () => {
+  await using stage = await Stage.open(config);
+  let logins = 0;
+  const authenticator = () => {
+    logins += 1;
+    return { user: "n1", pass: logins === 1 || logins > 4 ? "secret-of-n1" : "wrong" };
+  };
+  const n1 = await stage.start("n1", { authenticator });
+  await stage.broker.restart();
+  const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
+  await stage.untilDelivered(n1, n2);
+  expect(eventsOf(n1, "brokerDisconnected")).toHaveLength(1);
+  expect(eventsOf(n1, "brokerConnected")).toHaveLength(2);
+});
