@@ -84,9 +84,9 @@ export type FaultyNetwork = {
   readonly counts: FaultCounts;
 };
 
-const { callback, duration, object, optional, port, wholeNumber } = shape;
+const { callback, duration, exactObject, optional, port, wholeNumber } = shape;
 
-const networkOptions = object<FaultyNetworkOptions>({
+const networkOptions = exactObject<FaultyNetworkOptions>({
   clock: port("a clock", "now", "schedule", "defer"),
   random: optional(callback),
   holdMs: optional(duration),

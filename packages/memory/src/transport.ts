@@ -73,7 +73,7 @@ type Member = {
   readonly inFlight: { fromPeers: number; fromOthers: number };
 };
 
-const networkOptions = shape.object<MemoryNetworkOptions>({
+const networkOptions = shape.exactObject<MemoryNetworkOptions>({
   defer: shape.optional(shape.callback),
   maxInFlight: shape.optional(shape.wholeNumber({ from: 1 })),
 });

@@ -100,7 +100,7 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
 
 /** Returns the absolute path of the option `directory`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function directoryOf(options: { readonly directory: string }): string {
-  check(shape.object({ directory: shape.text }), {
+  check(exactObject({ directory: shape.text }), {
     name: "",
     value: options,
     hint: "Pass { directory }.",

@@ -118,29 +118,44 @@ const MiB = 1024 * KiB;
 /** The largest control message. Real control messages are much smaller. */
 export const maxControlBytes: number = 16 * KiB;
 
-const { object, optional, port } = shape;
+const { exactObject, onlyKeys, optional, port } = shape;
 
 /** Checks only the types. The functions below check the bounds and the addresses. */
-const transportOptions = object<CommonOptions>({
+const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
+  // The error of a shape would contain the value, and with it a password.
+  servers: () => undefined,
+  authenticator: optional(shape.callback),
+  tls: optional(shape.anyObject),
+  connection: optional(port("a connection", "publish", "subscribe")),
   codec: port("a codec", "encode", "decode"),
   subjectPrefix: optional(shape.text),
-  limits: optional(object({})),
-  timeouts: optional(object({})),
-  reconnect: optional(object({})),
+  limits: optional(
+    onlyKeys<NatsLimits>(
+      "maxMessageBytes",
+      "controlInFlightBytes",
+      "appendQueueBytes",
+      "snapshotQueueBytes",
+      "totalQueueBytes",
+      "windowBytes",
+    ),
+  ),
+  timeouts: optional(onlyKeys<NatsTimeouts>("connectMs", "startMs", "pingMs", "closeMs")),
+  reconnect: optional(onlyKeys<NatsReconnect>("minMs", "maxMs")),
 });
 
 const hint = "Correct this option of natsTransport. The other options are not checked yet.";
 
 /** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`, which names the option. */
 export function readOptions(options: NatsTransportOptions): Settings {
-  check(transportOptions, { name: "", value: options, hint });
-  if ("secret" in options) {
+  if ("secret" in Object(options)) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: "natsTransport has no option secret: members do not connect to each other.",
       hint: "Use the accounts and the TLS of the broker, or tcp({ secret }).",
     });
   }
+  check(transportOptions, { name: "", value: options, hint });
+  if (options.connection !== undefined) checkNoOwnConnection(options);
   const carriedBytes = options.connection?.info?.max_payload ?? MiB;
   return {
     connectTo:
@@ -153,6 +168,15 @@ export function readOptions(options: NatsTransportOptions): Settings {
     timeouts: readTimeouts(options.timeouts),
     reconnect: readReconnect(options.reconnect),
   };
+}
+
+/** An open connection would ignore these options, so `tls` would not encrypt it. */
+function checkNoOwnConnection(options: object): void {
+  for (const name of ["servers", "authenticator", "tls"]) {
+    if (Reflect.get(options, name) === undefined) continue;
+    const message = `${name} has no effect together with connection: remove one.`;
+    throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+  }
 }
 
 function readLimits(given: NatsLimits, defaultMessageBytes: number): Required<NatsLimits> {
@@ -199,6 +223,9 @@ export function readOwnConnection({
   tls,
 }: NatsOwnConnection): BrokerOptions {
   const texts = typeof servers === "string" ? [servers] : servers;
+  if (shape.listOf(shape.string)(texts, "servers") !== undefined) {
+    throw invalid("servers must be a string or an array of strings.");
+  }
   if (texts.length === 0) throw invalid("servers is empty.");
   const urls = texts.map(readUrl);
   const logins = urls.map(loginOf).filter((login) => Object.keys(login).length > 0);

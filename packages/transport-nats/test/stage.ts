@@ -42,7 +42,7 @@ export class Stage {
     return new Stage(await NatsServer.start({ config }));
   }
 
-  make(settings: Settings = {}): NatsTransport {
+  make({ identity: _identity, ...settings }: Settings = {}): NatsTransport {
     const transport = natsTransport({
       servers: this.broker.url,
       codec: plainCodec(),

@@ -124,10 +124,10 @@ const maxControlBytes = 64 * 1024;
 
 const hint = "Correct this option of the transport. The other options are not checked yet.";
 
-const { callback, flag, is, object, optional, wholeNumber } = shape;
+const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber } = shape;
 
 /** Checks only the types. The functions below check the bounds. */
-const transportOptions = object<TcpTransportOptions>({
+const transportOptions = exactObject<TcpTransportOptions>({
   listen: object({}),
   peers: is(
     "an object with the addresses of the peers, or a function",
@@ -136,12 +136,22 @@ const transportOptions = object<TcpTransportOptions>({
   codec: shape.port("a codec", "encode", "decode"),
   // `Secret` checks it, because the error of a shape would contain the value.
   secret: () => undefined,
-  tls: optional(object({})),
+  tls: optional(
+    onlyKeys<TcpTls>("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock"),
+  ),
   dnsServers: optional(is("a list of IP addresses, with optional ports", areDnsServers)),
   insecure: optional(flag),
-  limits: optional(object({})),
-  timeouts: optional(object({})),
-  backoff: optional(object({})),
+  limits: optional(
+    onlyKeys<TcpLimits>(
+      "maxMessageBytes",
+      "controlQueueBytes",
+      "appendQueueBytes",
+      "snapshotQueueBytes",
+      "maxConnections",
+    ),
+  ),
+  timeouts: optional(onlyKeys<TcpTimeouts>("handshakeMs", "keepAliveMs", "idleMs", "frameMs")),
+  backoff: optional(onlyKeys<TcpBackoff>("minMs", "maxMs")),
   clock: optional(shape.port("a clock", "now", "schedule", "defer")),
   random: optional(callback),
 });

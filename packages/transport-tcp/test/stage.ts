@@ -27,7 +27,7 @@ export class Stage {
   readonly #transports: TcpTransport[] = [];
 
   /** Makes a transport that listens on a free port and looks peers up among those started here. */
-  make(settings: Settings = {}): TcpTransport {
+  make({ identity: _identity, ...settings }: Settings = {}): TcpTransport {
     const transport = tcpTransport({
       listen: { host: "127.0.0.1", port: 0 },
       peers: (nodeId) => this.#addresses.get(nodeId),

@@ -7,7 +7,7 @@ import { codeOf, messageOf, QuorateError } from "../errors.ts";
 import {
   check,
   checkArgument,
-  object,
+  exactObject,
   optional,
   port,
   type Shape,
@@ -41,7 +41,7 @@ export type CodecFormat = {
 };
 
 const defaultMaxBytes = 8 * 1024 * 1024;
-const optionsShape: Shape = object<CodecOptions>({
+const optionsShape: Shape = exactObject<CodecOptions>({
   maxBytes: optional(wholeNumber({ from: 1024 })),
 });
 

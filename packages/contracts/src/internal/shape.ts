@@ -200,6 +200,11 @@ export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]
   };
 }
 
+/** An object without other properties than these. The caller checks their values. */
+export function onlyKeys<T>(...names: readonly (keyof T & string)[]): Shape {
+  return exactObject(Object.fromEntries(names.map((name) => [name, () => undefined])));
+}
+
 function isObject(value: unknown): value is object {
   return typeof value === "object" && value !== null;
 }

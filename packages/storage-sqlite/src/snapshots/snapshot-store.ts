@@ -39,7 +39,7 @@ export function openSqliteSnapshotStore(
   maxPages?: number,
 ): SnapshotStore {
   const hint = "Correct this option of the store.";
-  check(shape.object<SqliteSnapshotStoreOptions>({ directory: shape.text }), {
+  check(shape.exactObject<SqliteSnapshotStoreOptions>({ directory: shape.text }), {
     name: "",
     value: options,
     hint,

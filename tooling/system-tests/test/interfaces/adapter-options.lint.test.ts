@@ -1,0 +1,44 @@
+// Every adapter rejects an unknown option, because a misspelled option would otherwise be ignored.
+
+import { jsonCodec } from "@quorate/codec-json";
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import { systemClock } from "@quorate/contracts";
+import { faultyNetwork, memoryNetwork } from "@quorate/memory";
+import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
+import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
+import { natsTransport } from "@quorate/transport-nats";
+import { tcp } from "@quorate/transport-tcp";
+import { expect, test } from "vitest";
+
+const typo: object = { typo: 1 };
+const codec = msgpackCodec();
+const store = { directory: "unused", ...typo };
+const overNats = (more: object) => () => natsTransport({ servers: "broker", codec, ...more });
+const overTcp = (more: object) => () => tcp({ codec, ...more })("127.0.0.1:7100");
+
+test.each<[string, () => unknown]>([
+  ["jsonCodec", () => jsonCodec(typo)],
+  ["msgpackCodec", () => msgpackCodec(typo)],
+  ["memoryNetwork", () => memoryNetwork(typo)],
+  ["faultyNetwork", () => faultyNetwork({ clock: systemClock, ...typo })],
+  ["fileLogStorage", () => fileLogStorage(store)],
+  ["fileSnapshotStore", () => fileSnapshotStore(store)],
+  ["sqliteLogStorage", () => sqliteLogStorage(store)],
+  ["sqliteSnapshotStore", () => sqliteSnapshotStore(store)],
+  ["natsTransport", overNats(typo)],
+  ["limits of NATS", overNats({ limits: typo })],
+  ["timeouts of NATS", overNats({ timeouts: typo })],
+  ["reconnect of NATS", overNats({ reconnect: typo })],
+  ["tcp", overTcp(typo)],
+  ["limits of TCP", overTcp({ limits: typo })],
+  ["timeouts of TCP", overTcp({ timeouts: typo })],
+  ["backoff of TCP", overTcp({ backoff: typo })],
+  ["tls of TCP", overTcp({ tls: typo })],
+])("%s rejects an unknown option", (_, create) => {
+  expect(create).toThrow('not "typo"');
+});
+
+test("natsTransport rejects options that an open connection would ignore", () => {
+  const connection = { publish() {}, subscribe() {} };
+  expect(overNats({ connection, servers: undefined, tls: {} })).toThrow("tls has no effect");
+});
