@@ -1,12 +1,12 @@
 // Reads and changes the list of members, and waits until members have caught up.
 
-import { setTimeout as pause } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { MemberWarning } from "@quorate/node";
 import type { ListedMember } from "@quorate/server/http";
 import { type Cli, UsageError } from "../program/cli.ts";
 import type { Body } from "./http.ts";
 import { askCluster, type ClusterRequest } from "./requests.ts";
+import { pause } from "./pause.ts";
 
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];

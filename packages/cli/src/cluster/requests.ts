@@ -1,7 +1,6 @@
 // Requests to the administrative routes, which every node has: to the leader, or to one given node.
 // The search for the leader is that of @quorate/client.
 
-import { setTimeout as pause } from "node:timers/promises";
 import { clusterIdHeader, searchLeader } from "@quorate/client/internal";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { baseOf, type Cli } from "../program/cli.ts";
@@ -14,6 +13,7 @@ import {
   problemOf,
   sendJson,
 } from "./http.ts";
+import { pause } from "./pause.ts";
 
 export type ClusterRequest = JsonRequest & {
   /** The remedy if the request may have taken effect. */

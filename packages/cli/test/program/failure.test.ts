@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readAuthority } from "../../src/tls/authority.ts";
 import { run } from "../support/run.ts";
+import { inVirtualTime } from "../support/virtual-time.ts";
 
 function temporaryDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), "quorate-failure-"));
@@ -43,7 +44,7 @@ test.each(["status", "doctor", "members list", "snapshot take", "snapshot save u
     cause.name = "HTTPParserError";
     const fetch = () => Promise.reject(new TypeError("fetch failed", { cause }));
     const argv = `${command} --endpoints 127.0.0.1:7101 --timeout-ms 50`.split(" ");
-    const { stdout, stderr } = await run(argv, {}, { fetch });
+    const { stdout, stderr } = await inVirtualTime(() => run(argv, {}, { fetch }));
     expect(stdout + stderr).toContain(cause.message);
     expect(stdout + stderr).toContain("peer port");
   },

@@ -4,7 +4,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { defineState, refusal, table } from "@quorate/state";
 import { afterAll, expect, onTestFinished, test } from "vitest";
@@ -13,6 +12,7 @@ import { startService } from "../../src/service/start-service.ts";
 import { noLeader } from "../support/errors.ts";
 import { oneNode } from "../support/fake-node.ts";
 import { reaching, type Run, run, runProgram } from "../support/run.ts";
+import { inVirtualTime } from "../support/virtual-time.ts";
 
 const sales = defineState({
   tables: { sold: table<number>("sold") },
@@ -58,7 +58,7 @@ type RunOptions = {
   readonly flags?: readonly string[];
   /** The node executes the calls with this item, but their responses are lost. */
   readonly lostItem?: string;
-  /** The calls with this item arrive 50 ms late. */
+  /** The calls with this item arrive 100 turns of the event loop late. */
   readonly slowItem?: string;
   /** Returns the node that receives the next request. */
   readonly nodeOf?: () => typeof service;
@@ -73,7 +73,8 @@ function runAction(action: (cli: Context) => Promise<unknown>, options: RunOptio
   };
   const handle = async (request: Request): Promise<Response> => {
     const body = await request.clone().text();
-    if (slowItem !== undefined && body.includes(slowItem)) await pause(50);
+    const turns = slowItem !== undefined && body.includes(slowItem) ? 100 : 0;
+    for (let turn = 0; turn < turns; turn += 1) await new Promise(setImmediate);
     const response = await nodeOf().handle(request);
     const isLost = lostItem !== undefined && body.includes(lostItem);
     return isLost ? new Response("<html>") : response;
@@ -136,7 +137,9 @@ test("refusals alone have the outcome none, and name the node, the leader and th
 test("a missing leader is reported with the node and its term", async () => {
   const { service: node, nodes } = oneNode();
   node.failure = noLeader;
-  const ended = await run(["members", "list", "--timeout-ms", "100", "-o", "json"], nodes);
+  const ended = await inVirtualTime(() =>
+    run(["members", "list", "--timeout-ms", "100", "-o", "json"], nodes),
+  );
   expect(errorOf(ended).details).toMatchObject({ node: "n1", term: expect.any(Number) });
 });
 
@@ -177,7 +180,7 @@ test.each(["members add n4 --wait", "members replace n2 n4"])(
       return response;
     };
     const argv = `${line} --peer h:1 --http h:2 --timeout-ms 300 -o json`.split(" ");
-    const ended = await run(argv, nodes, { fetch });
+    const ended = await inVirtualTime(() => run(argv, nodes, { fetch }));
     expect(errorOf(ended)).toMatchObject({ outcome: "unknown", retryable: false });
     expect(ended.exitCode).toBe(4);
   },
