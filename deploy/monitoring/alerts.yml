@@ -160,3 +160,14 @@ groups:
         annotations:
           summary: "{{ $labels.member }} drops log lines"
           description: Check the program that reads its standard output.
+
+      - alert: QuorateJobFailing
+        expr: >-
+          max by (raft_cluster, name) (
+            quorate_job_failing and on (raft_cluster, member) quorate_role{role="leader"} == 1
+          ) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The job {{ $labels.name }} of {{ $labels.raft_cluster }} is failing"
+          description: quorate jobs show names the run and its instance.

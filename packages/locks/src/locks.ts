@@ -268,7 +268,7 @@ export class Locks {
     return this.#checkLeasesAfter(this.#parts.caller.read.locks.list({ prefix, after, limit }));
   }
 
-  /** Returns a page of the jobs, each as `inspectJob` returns it, with `state` and `lastRun`. */
+  /** Returns a page of the jobs, each as `inspectJob` returns it, with `name` and `state`. */
   async listJobs(options: inputs.ListOptions = {}): Promise<JobPage> {
     checkArgument(shapes.list, "options", options);
     const { prefix, after, limit } = options;

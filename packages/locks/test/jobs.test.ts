@@ -85,10 +85,24 @@ test("a run that throws passes its error on and is finished", async () => {
   const failing = a.locks.runOnce(name, { dueAt: 1 }, () => Promise.reject(new Error("no paper")));
   await expect(settle(failing)).rejects.toThrow("no paper");
   expect(await settle(a.locks.inspectJob(name))).toEqual({
+    lastRun: expect.objectContaining({ outcome: "failed" }),
+    isFailing: true,
     latestDueAt: 1,
     running: [],
     incomplete: [],
   });
+});
+
+test("a job is failing from an interrupted run until a run succeeds", async () => {
+  const { a, b } = await startCluster();
+  await settle(b.locks.runOnce(name, { dueAt: 1, ttlMs: 500 }, b.isolate));
+  await pass(500);
+  const seen: unknown[] = [];
+  const look = async () => void seen.push((await a.locks.inspectJob(name))?.isFailing);
+  await settle(look());
+  await settle(a.locks.runOnce(name, { dueAt: 2, onIncomplete() {} }, look));
+  await settle(look());
+  expect(seen).toEqual([true, true, false]);
 });
 
 test("jobs are listed in pages, with their state and their last run", async () => {
@@ -147,6 +161,8 @@ test("after a reset, a job continues, and lists only past due times as missed", 
   await pass(2000);
   expect(started.slice(3)).toEqual([6000, 7000]);
   expect(await settle(b.locks.inspectJob(name))).toEqual({
+    lastRun: expect.objectContaining({ outcome: "succeeded" }),
+    isFailing: false,
     latestDueAt: start + 7000,
     running: [],
     incomplete: [

@@ -32,6 +32,7 @@ const job = v.object({
   latestDueAt: v.number(),
   blockedForMs: optional(v.number(), "Present if a wrong clock has blocked the job."),
   lastRun: optional(run, "The run that has finished last."),
+  isFailing: v.boolean(),
   running: v.array(run),
   incomplete: v.array(run),
 });

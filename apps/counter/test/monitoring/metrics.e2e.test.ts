@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { locks } from "@quorate/locks";
 import { metricsOf } from "@quorate/node";
 import { provideProgram } from "@quorate/testkit/debian-package";
 import { programs } from "@quorate/testkit/programs";
@@ -199,6 +200,15 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
       "a node lists only itself",
       ["MembershipProblem"],
       (cluster) => cluster.startEmpty("n3", { members: { n3: { http: "http://n3.test" } } }),
+    ],
+    [
+      "a job throws",
+      ["JobFailing"],
+      (cluster) => {
+        const jobs = locks(cluster.service("n1").node, { clock: cluster.clock });
+        const run = jobs.runOnce("backup", { dueAt: 1 }, () => Promise.reject(new Error("full")));
+        return cluster.settle(run.catch(() => {}));
+      },
     ],
     ["a state differs", ["StateDiverged"], (cluster) => cluster.damage("n3", "other")],
     ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],

@@ -20,12 +20,12 @@ export function addJobCommands(cli: Cli): void {
         jobs.push(...page.jobs);
         after = page.next;
       } while (after !== undefined);
-      const head = ["JOB", "STATE", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
+      const head = ["JOB", "STATE", "LAST RUN", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
       cli.report({ jobs }, tableText(head, jobs.map(rowOf)));
     });
 
   addClusterOptions(group.command("show <name>"))
-    .description("print the latest due time of a job, and its running and incomplete runs")
+    .description("print the latest due time of a job, and its last, running and incomplete runs")
     .action(async (name: string) => {
       await using session = await openLocks(cli);
       const job = await session.locks.inspectJob(name);
@@ -41,15 +41,23 @@ export function addJobCommands(cli: Cli): void {
     });
 }
 
-function rowOf({ name, state, latestDueAt, running, incomplete }: ListedJob) {
+function rowOf({ name, state, lastRun, latestDueAt, running, incomplete }: ListedJob) {
   const owners = running.map(({ owner }) => owner).join(", ");
-  return [name, state, dateText(latestDueAt), owners || undefined, incomplete.length];
+  return [
+    name,
+    state,
+    lastRun?.outcome,
+    dateText(latestDueAt),
+    owners || undefined,
+    incomplete.length,
+  ];
 }
 
 function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
   if (job === undefined) return "never started\n";
   const lines = [
     `latest       ${dateText(job.latestDueAt)}`,
+    ...describeLastRun(job.lastRun),
     ...job.running.map(({ dueAt, owner }) => `running      ${dateText(dueAt)} ${quoteName(owner)}`),
     ...job.incomplete.map(describeIncomplete),
   ];
@@ -60,6 +68,13 @@ function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
     );
   }
   return `${lines.join("\n")}\n`;
+}
+
+function describeLastRun(run: ListedJob["lastRun"]): readonly string[] {
+  if (run === undefined) return [];
+  const line = `${run.outcome.padEnd(12)} ${dateText(run.dueAt)} ${quoteName(run.owner)}`;
+  if (run.outcome === "succeeded") return [line];
+  return [line, "             The error is in the output of that instance."];
 }
 
 function describeIncomplete(run: IncompleteRun): string {

@@ -34,6 +34,10 @@ export type JobInfo = {
   readonly blockedForMs: number | undefined;
   readonly running: readonly { readonly dueAt: number; readonly owner: string }[];
   readonly incomplete: readonly IncompleteRun[];
+  /** The run that finished most recently. */
+  readonly lastRun: FinishedRun | undefined;
+  /** True while the job is blocked, and from a failed or interrupted run until a run succeeds. */
+  readonly isFailing: boolean;
 };
 
 /** A job, as `listJobs` returns it. */
@@ -41,8 +45,6 @@ export type ListedJob = JobInfo & {
   readonly name: string;
   /** A job is `interrupted` from the interruption of a run until the next start. */
   readonly state: "idle" | "running" | "interrupted" | "blocked";
-  /** The run that finished most recently. */
-  readonly lastRun: FinishedRun | undefined;
 };
 
 /** A page of locks. Pass `next` as `after` to get the next page. The last page has no `next`. */
@@ -96,7 +98,7 @@ export function listJobs(tables: Readable, options: ListOptions, context: Contex
   const { entries, next } = tables.lockJobs.page(options);
   const jobs = entries.map(([name, row]): ListedJob => {
     const info = describeJob(tables, { name, row }, context);
-    return { name, state: stateOf(row, info), lastRun: row.lastRun, ...info };
+    return { name, state: stateOf(row, info), ...info };
   });
   return next === undefined ? { jobs } : { jobs, next };
 }
@@ -107,7 +109,16 @@ function describeJob(
   context: Context,
 ): JobInfo {
   const { running, interrupted } = runsOf(tables, name, row);
+  const hasFailed = row.lastRun?.outcome === "failed";
+  // A job that ends its process each time never finishes a run, and is often `running`.
+  const wasInterrupted =
+    interrupted.some(({ number }) => number > row.finishedRun) ||
+    row.incomplete.some(
+      ({ run, foundBy }) => run.reason === "interrupted" && foundBy > row.finishedRun,
+    );
   return {
+    lastRun: row.lastRun,
+    isFailing: hasFailed || wasInterrupted || isBlocked(row, context),
     latestDueAt: row.latestDueAt,
     blockedForMs: isBlocked(row, context) ? row.latestDueAt - context.now : undefined,
     running: running.map(({ dueAt, owner }) => ({ dueAt, owner })),

@@ -24,6 +24,7 @@ export type MonitoredNode = {
     | "divergence"
     | "outdated"
     | "effects"
+    | "jobs"
     | "extension"
   >;
 };

@@ -3,6 +3,7 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
+import type { Job } from "../state/jobs.ts";
 import { DAY_MS, healthOf, type MonitoredNode, nodeShape } from "./health.ts";
 import { Histogram } from "./measurements.ts";
 
@@ -75,6 +76,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
     ...healthMetrics(node),
     ...measuredMetrics(node),
     ...stateMetrics(node),
+    ...jobMetrics(node),
     ...databaseMetrics(node),
     ...more,
   };
@@ -275,6 +277,23 @@ function stateMetrics({ machine }: MonitoredNode): OwnMetrics {
     quorate_answers_limit_bytes: [
       "The quota of those answers",
       () => machine.limits.maxAnswerBytes,
+    ],
+  };
+}
+
+function jobMetrics({ machine }: MonitoredNode): OwnMetrics {
+  if (machine === undefined) return {};
+  // Prometheus uses the label `job` for its targets.
+  const byName = (read: (job: Job) => Value) => () =>
+    machine.jobs().map((job): Series => [{ name: job.name }, read(job)]);
+  return {
+    quorate_job_failing: [
+      "1 if the last run of a job has failed or was interrupted, or if the job is blocked",
+      byName(({ isFailing }) => isFailing),
+    ],
+    quorate_job_last_run_timestamp_seconds: [
+      "End of the last finished run of a job, since 1970",
+      byName(({ lastRun }) => lastRun && lastRun.finishedAt / 1000),
     ],
   };
 }

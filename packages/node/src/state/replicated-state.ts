@@ -28,6 +28,7 @@ import {
   withSnapshots,
 } from "../raft/snapshots/streaming-machine.ts";
 import type { Extension } from "./extension.ts";
+import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
 
 export type ReplicatedStateParts = {
   readonly limits: StateLimits;
@@ -54,23 +55,34 @@ export type StateSize = AnswersSize & {
 /** The runs of one command on this member, and the size of their writes and answers. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
+type Hashes = { readonly tables: string; readonly extension: string | undefined };
+
 /** One member's copy of the state: its records, sessions, limits and watches. */
 export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;
   readonly tables: TableEngine;
+  /** The name of `locks.state` among the definitions, if the state has it. */
+  readonly nameOfLocks: string | undefined;
   readonly extension: Extension | undefined;
   readonly layer: CallLayer;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
+  /**
+   * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow batch is
+   * partly applied. The present hashes are those of no index, so a healthy member would look
+   * damaged to an operator who compares it with another.
+   */
+  #hashesBefore: Hashes | undefined;
   #isRestoring = false;
   #isInUserCode = false;
 
   constructor(state: State, parts: ReplicatedStateParts) {
     const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
     this.limits = limits;
+    this.nameOfLocks = nameOfLocksIn(state);
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
@@ -128,15 +140,33 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   /** Returns the machine that the Raft node drives. */
   makeDurable(parts: SnapshotParts): DurableStateMachine<Call, unknown, undefined> {
-    return this.extension?.makeDurable(this, parts) ?? withSnapshots(this, parts);
+    const durable = this.extension?.makeDurable(this, parts) ?? withSnapshots(this, parts);
+    return {
+      snapshots: durable.snapshots,
+      apply: (batch) => durable.apply(batch),
+      query: (call) => durable.query(call),
+      persist: (position) => durable.persist(position),
+      install: async (snapshot) => {
+        this.#hashesBefore = this.#presentHashes();
+        await durable.install(snapshot);
+        this.#hashesBefore = undefined;
+      },
+    };
   }
 
   /** Returns undefined for each entry, because the call layer answers the callers itself. */
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
     if (this.#isInUserCode) return this.#applyLater(entries);
     const results = entries.map(() => undefined);
+    // Only an extension applies asynchronously.
+    const hashes = this.extension && this.#presentHashes();
     const applying = this.layer.apply(entries);
-    return applying ? applying.then(() => results) : results;
+    if (applying === undefined) return results;
+    this.#hashesBefore = hashes;
+    return applying.then(() => {
+      this.#hashesBefore = undefined;
+      return results;
+    });
   }
 
   /** Answers a query. Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_DATA_INVALID`, or its own error. */
@@ -162,11 +192,19 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return this.#watches.add(call, watcher);
   }
 
-  /** Returns 16 hexadecimal digits that are equal on members with equal records. */
+  /** Returns 16 hexadecimal digits that are equal on members with equal `lastApplied`. */
   stateHash(): string {
-    if (this.extension === undefined) return this.tables.hash;
-    const combined = BigInt(`0x${this.tables.hash}`) ^ BigInt(`0x${this.extension.engine.hash}`);
+    const { tables, extension } = this.#hashesBefore ?? this.#presentHashes();
+    if (extension === undefined) return tables;
+    const combined = BigInt(`0x${tables}`) ^ BigInt(`0x${extension}`);
     return combined.toString(16).padStart(16, "0");
+  }
+
+  /** Returns the first jobs by name, or no jobs while this member cannot answer queries. */
+  jobs(): readonly Job[] {
+    const canRead = !this.#isRestoring && this.outdated === undefined;
+    if (this.nameOfLocks === undefined || !canRead) return [];
+    return readJobs(this, this.nameOfLocks);
   }
 
   size(): StateSize {
@@ -182,6 +220,10 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** Ends the timers of the watches. */
   close(): void {
     this.#watches.close();
+  }
+
+  #presentHashes(): Hashes {
+    return { tables: this.tables.hash, extension: this.extension?.engine.hash };
   }
 
   #runUserCode<T>(around: (run: () => T) => T, run: () => T): T {

@@ -132,3 +132,22 @@ test("a client cannot call the extension", async () => {
   });
   expect(tape.runs).toEqual([]);
 });
+
+test("a member reports the hash of its last applied entry while a batch is half applied", async () => {
+  const { cluster, leader, follower } = await started();
+  const hash = vi.spyOn(Tape.prototype, "hash", "get").mockReturnValue("0");
+  onTestFinished(() => hash.mockRestore());
+  const before = follower.machine.stateHash();
+  const space = Promise.withResolvers<void>();
+  const slow = vi.spyOn(Tape.prototype, "apply").mockReturnValue(space.promise);
+  onTestFinished(() => slow.mockRestore());
+
+  await cluster.settle(Promise.all([leader.call.counters.add(hit), send(leader, 1)]));
+  await cluster.clock.run(200);
+  const during = follower.machine.stateHash();
+  space.resolve();
+  await cluster.clock.run(200);
+
+  expect(during).toBe(before);
+  expect(follower.machine.stateHash()).not.toBe(before);
+});

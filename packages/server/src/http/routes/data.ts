@@ -3,7 +3,7 @@
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
-import type { Definition, State } from "@quorate/state";
+import type { State } from "@quorate/state";
 import { storedNamesOf } from "@quorate/state/internal";
 import { Hono } from "hono";
 import * as v from "valibot";
@@ -37,9 +37,8 @@ const sql = v.pipe(
   v.maxLength(MAX_SQL_LENGTH, `must have at most ${MAX_SQL_LENGTH} characters`),
 );
 
-export function dataRoutes({ state, machine: { extension } }: Node): Hono {
+export function dataRoutes({ state, machine: { extension, nameOfLocks } }: Node): Hono {
   const tables = Array.from(storedNamesOf(state).keys());
-  const [locks] = Object.entries(state).find(([, definition]) => isLocks(definition)) ?? [];
   const app = new Hono();
 
   app.get(
@@ -56,7 +55,7 @@ export function dataRoutes({ state, machine: { extension } }: Node): Hono {
         role: roles.findLast((role) => caller.hasRole(role)) ?? "read",
         tables: visible,
         hiddenTables: tables.length - visible.length,
-        locks,
+        locks: nameOfLocks,
         hasDatabase: extension !== undefined,
       };
       return c.json(contents, 200, noStore);
@@ -82,12 +81,6 @@ export function dataRoutes({ state, machine: { extension } }: Node): Hono {
   );
 
   return app;
-}
-
-/** An application may give `locks.state` any name, and may use its tables in other definitions. */
-function isLocks({ tables, queries }: Definition): boolean {
-  const hasLockTable = Object.values(tables).some(({ name }) => name === "locks.claims");
-  return hasLockTable && "list" in queries && "listJobs" in queries;
 }
 
 async function mayRead(table: string, permissions: Permissions | undefined): Promise<boolean> {
