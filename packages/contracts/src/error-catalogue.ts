@@ -113,7 +113,8 @@ const descriptions = {
   ),
   QUORATE_PEER_MISMATCH: permanent(
     "Another node uses the address of a peer",
-    "Correct the addresses of the members.",
+    "Check the volume of that node, because an empty directory gives it a new id. " +
+      "If the volume is right, check the addresses of the members.",
   ),
   QUORATE_DUPLICATE_ID: permanent(
     "Two nodes have the same id",

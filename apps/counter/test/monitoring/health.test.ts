@@ -134,6 +134,11 @@ test.each<Fault>([
     },
     "the event loop of n1 is slow",
   ],
+  [
+    "two nodes have stopped, but still serve HTTP",
+    (c) => Promise.all(["n1", "n2"].map((id) => c.service(id).node.close({ timeoutMs: 0 }))),
+    "n1, n2 has stopped",
+  ],
   ["messages vanish", () => {}, "votes do not arrive"],
 ])("doctor names the cause when %s", async (_name, inject, cause) => {
   await using cluster = await VirtualCluster.start();
@@ -141,7 +146,33 @@ test.each<Fault>([
   await inject(cluster);
   await cluster.clock.run(1500);
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
-  expect([exitCode, stdout.split("Cause: ")[1]]).toEqual([3, expect.stringContaining(cause)]);
+  expect([exitCode, /^Cause: .*/.exec(stdout)?.[0]]).toEqual([3, expect.stringContaining(cause)]);
+});
+
+test.each<Fault>([
+  ["a stopped node", (c) => c.kill("n3"), "n3: http://n3.test did not respond"],
+  ["a full disk", (c) => c.fullDisks.add("n3"), "n3: the disk of n3 is full"],
+  ["a lost broker", (c) => c.report("n3", brokerDown), "n3: cannot reach the broker"],
+])(
+  "doctor begins with %s, and not with its symptom on the leader",
+  async (_name, inject, cause) => {
+    await using cluster = await VirtualCluster.start();
+    cluster.loses = ({ from }) => from === "n3";
+    await inject(cluster);
+    await cluster.clock.run(1500);
+    expect((await cluster.cli(["doctor"])).stdout).toMatch(new RegExp(`^Cause: ${cause}.*To do`));
+  },
+);
+
+test("doctor names the lost disks of a majority that has no HTTP addresses", async () => {
+  const members = { n1: "n1", n2: "n2", n3: "n3" };
+  await using cluster = await VirtualCluster.start({ members });
+  await Promise.all(["n2", "n3"].map((id) => cluster.kill(id)));
+  await cluster.clock.run(1000);
+  await Promise.all(["n2", "n3"].map((id) => cluster.startEmpty(id, { members })));
+  await cluster.clock.run(7000);
+  const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
+  expect(stdout).toMatch(/^Cause: .*with other disks run in the place of n2, n3.*quorate recover/);
 });
 
 test("a bundle has events and metrics of all nodes, and neither passwords nor data", async () => {

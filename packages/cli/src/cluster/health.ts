@@ -54,7 +54,8 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const leaderId = latestFirst[0] && leaderIdOf(latestFirst[0]);
   const view =
     latestFirst.find(({ role }) => role === "leader") ??
-    statuses.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
+    // After a restart, the commit index of a node with data can be 0, like that of an empty node.
+    statuses.toSorted((a, b) => b.commitIndex - a.commitIndex || b.lastIndex - a.lastIndex)[0];
   const voters = view?.members.filter(({ voter }) => voter).map(({ id }) => id) ?? [];
   const quorum = Math.floor(voters.length / 2) + 1;
   const isHealthy = ({ id, cluster, broker, problems }: NodeStatus): boolean =>

@@ -45,6 +45,9 @@ function explainAbsentVoters(
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
   if (unlocated.length > 0) {
+    // The node reaches the voters at their peer addresses, so it knows more than this command.
+    const ofNode = explanationOf(health.view);
+    if (ofNode !== undefined) return ofNode;
     // These voters may run, so this text must not lead the operator to `recover`.
     return (
       `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
@@ -54,7 +57,9 @@ function explainAbsentVoters(
   const cause =
     `${quorumText(health)}, and ${down.join(", ")} cannot be reached. ` +
     `Start ${quorum - running.length} of them.`;
-  if (statuses.length === running.length) return cause;
+  if (statuses.length === running.length) {
+    return `${cause} Only if their data is lost, use quorate recover.`;
+  }
   return `${cause} Other nodes cannot replace them: if their data is lost, use quorate recover.`;
 }
 
@@ -68,6 +73,8 @@ function explainImpairedVoters(
       .filter(matches)
       .map(({ id }) => id)
       .join(", ");
+  const stopped = idsOf(({ problems }) => problems.some(({ code }) => code === "QUORATE_CLOSED"));
+  if (stopped !== "") return `${stopped} has stopped. Repair the cause in its log, and restart it.`;
   const misnamed = idsOf(({ cluster }) => cluster !== view?.cluster);
   if (misnamed !== "") {
     return (
@@ -85,7 +92,8 @@ function explainImpairedVoters(
   if (full !== "") return `The disk of ${full} is full. Free some space.`;
   const withData = running.filter(hasData).length;
   if (connected.length < (withData === 0 ? voters.length : quorum)) {
-    return "The voters run, but too few reach each other. Repair the connections above.";
+    const remedy = explanationOf(view) ?? "Repair the connections below.";
+    return `The voters run, but too few reach each other. ${remedy}`;
   }
   if (withData === 0 || withData >= quorum) return undefined;
   const empty = idsOf((status) => !hasData(status));
@@ -107,6 +115,12 @@ function explainSlowElection(running: readonly NodeStatus[]): string {
   }
   const details = [...new Set(slow.map(({ detail }) => detail))].join("; ");
   return `The election is slow: ${details}. The timeouts grow until it succeeds.`;
+}
+
+/** Returns a node's own explanation with its remedy. It has one after 5 s without a leader. */
+function explanationOf(status: NodeStatus | undefined): string | undefined {
+  const problem = status?.problems.find(({ code }) => code === "QUORATE_NO_LEADER");
+  return problem?.detail.includes("To do: ") === true ? `${problem.detail}.` : undefined;
 }
 
 function quorumText({ quorum, voters }: ClusterHealth): string {

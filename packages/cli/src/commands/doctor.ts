@@ -1,29 +1,22 @@
-// The command `doctor`. It lists the problems of every reachable node with their remedies, and
-// names the cause if the cluster has no leader.
+// The command `doctor`. It names the one cause to repair first, and then lists the problems of every
+// reachable node with their remedies.
 
 import type { ServiceEvent } from "@quorate/server/http";
-import { describeCode, exitCodes } from "../program/exit-codes.ts";
+import { exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import {
-  ADDRESS_HINT,
   checkHealth,
   type ClusterHealth,
   databaseLinesOf,
-  diagnosisOf,
-  foreignClusterOf,
   jsonOf,
-  leaderIdOf,
-  problemsOf,
   summaryOf,
 } from "../cluster/health.ts";
-import { wrongPortHintOf } from "../cluster/http.ts";
+import { type Finding, listFindings } from "../cluster/findings.ts";
 import { explainMissingLeader } from "../cluster/missing-leader.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { openResponse } from "../cluster/requests.ts";
-
-type Finding = { readonly node: string; readonly detail: string; readonly hint?: string };
 
 const TIMEOUT_MS = 5000;
 const RECENT_MS = 600_000;
@@ -38,13 +31,11 @@ export function addDoctorCommand(cli: Cli): void {
     )
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       const health = await checkHealth(cli);
-      const findings = health.reports.flatMap((report) => findingsOf(report, health));
-      for (const node of health.unlocated) {
-        findings.push({ node, detail: "has no known HTTP address", hint: ADDRESS_HINT });
-      }
+      const metrics = await download(cli, health, "/metrics");
+      const findings = listFindings(health, metrics);
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
-      const result = { ...jsonOf(health), cause: explainMissingLeader(health) ?? null, findings };
+      const result = { ...jsonOf(health), cause: causeOf(health, findings) ?? null, findings };
       cli.print(result, cli.programName.translate(textOf(health, findings, events)));
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.length > 0;
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
@@ -53,68 +44,19 @@ export function addDoctorCommand(cli: Cli): void {
         ...result,
         time: new Date(),
         events,
-        metrics: await download(cli, health, "/metrics"),
+        metrics,
       };
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
       cli.io.stderr(`wrote ${bundle}\n`);
     });
 }
 
-function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
-  const { view, clusterId } = health;
-  const { id, endpoint, status, error, confirmsLeader } = report;
-  const node = id ?? endpoint;
-  const foreign = foreignClusterOf(report, clusterId);
-  if (foreign !== undefined) {
-    const hint = "Remove its address from the endpoints, or start it with its own data directory.";
-    return [{ node, detail: foreign.detail, hint }];
-  }
-  const portHint = wrongPortHintOf(endpoint, error?.cause);
-  if (error !== undefined && portHint !== undefined) {
-    return [{ node, detail: error.message, hint: portHint }];
-  }
-  const own = status === undefined ? [] : problemsOf(status, health);
-  const problems = error === undefined ? own : [{ code: error.code, detail: error.message }];
-  const findings = problems.map((problem) => findingOf(node, problem));
-  if (status === undefined || view === undefined) return findings;
-  if (status.diagnosis === undefined && !confirmsLeader) {
-    findings.push({ node, detail: `cannot confirm that ${leaderIdOf(status)} still leads` });
-  }
-  const diagnosis = diagnosisOf(status);
-  if (diagnosis.length > 0) {
-    findings.push({ node, detail: diagnosis.join(" ") });
-  }
-  if (health.dispute !== undefined && status.clusterId !== null) {
-    // `view` may be of the other cluster, so a comparison with it could blame the healthy node.
-    return [...findings, { node, detail: `has the data of the cluster ${status.clusterId}` }];
-  }
-  for (const key of ["cluster", "version"] as const) {
-    if (status[key] !== view[key]) {
-      findings.push({
-        node,
-        detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}`,
-      });
-    }
-  }
-  const isComparable = status.cluster === view.cluster && status.lastApplied === view.lastApplied;
-  if (isComparable && status.stateHash !== view.stateHash) {
-    const { hint } = describeCode("QUORATE_STATE_DIVERGED");
-    findings.push({
-      node,
-      detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`,
-      hint,
-    });
-  }
-  return findings;
-}
-
-/**
- * Prefers the remedy at the end of a problem's detail, which names nodes and values, to the general
- * remedy of its code.
- */
-function findingOf(node: string, problem: { code: string; detail: string }): Finding {
-  const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
-  return problem.code === "QUORATE_NO_LEADER" ? { node, detail } : { node, detail, hint };
+/** Returns the one cause to repair first, with its remedy. */
+function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
+  if (health.leaderId === undefined) return explainMissingLeader(health);
+  if (first === undefined || first.kind === "notice") return undefined;
+  const fact = `${first.node}: ${first.detail.replace(/\.$/, "")}.`;
+  return first.hint === undefined ? fact : `${fact} To do: ${first.hint}`;
 }
 
 function textOf(
@@ -122,7 +64,9 @@ function textOf(
   findings: readonly Finding[],
   events: readonly ServiceEvent[],
 ): string {
-  const lines = [summaryOf(health), ...databaseLinesOf(health)];
+  const cause = causeOf(health, findings);
+  const lines = cause === undefined ? [] : [`Cause: ${cause}`, ""];
+  lines.push(summaryOf(health), ...databaseLinesOf(health));
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
   for (const { timeMs, node, text } of recent) {
@@ -135,8 +79,7 @@ function textOf(
     const isSharedWithNext = hint === findings[position + 1]?.hint;
     if (hint !== undefined && !isSharedWithNext) lines.push(`      To do: ${hint}`);
   }
-  const cause = explainMissingLeader(health);
-  lines.push("", cause === undefined ? `${health.leaderId} leads and answers.` : `Cause: ${cause}`);
+  if (health.leaderId !== undefined) lines.push("", `${health.leaderId} leads and answers.`);
   return `${lines.join("\n")}\n`;
 }
 

@@ -22,13 +22,13 @@ async function quorate(words: string): Promise<string> {
 }
 
 /** Runs the present due time of a job while all clocks are ahead. */
-async function runAhead(name: string, aheadMs: number): Promise<boolean> {
+async function runAhead(name: string, aheadMs: number, work = () => {}): Promise<boolean> {
   const fetch = (url: string, init: RequestInit) => cluster.fetch(url, init);
   const state = { locks: locks.state };
   await using client = connect<typeof state>({ endpoints: ["http://n1.test"], fetch });
   clocks.aheadMs = aheadMs;
   try {
-    return await locks(client).runOnce(name, { dueAt: Date.now() }, () => {});
+    return await locks(client).runOnce(name, { dueAt: Date.now() }, work);
   } finally {
     clocks.aheadMs = 0;
   }
@@ -44,8 +44,20 @@ test("a job that a wrong clock has blocked is shown, and runs again after a rese
   await expect(runAhead("report", 0)).rejects.toMatchObject({ code: "QUORATE_JOB_BLOCKED" });
   expect(await quorate("jobs show report")).toMatch(/^latest .*\nblocked .*quorate jobs reset/s);
   expect(await quorate("jobs show report -o json")).toContain('"blockedForMs":');
-  expect(await quorate("jobs list")).toMatch(/^JOB .*\nreport +blocked +\S+Z +- +0\n$/);
+  expect(await quorate("jobs list")).toMatch(/^JOB .*\nreport +blocked +succeeded +\S+Z +- +0\n$/);
   expect(await quorate("jobs reset report")).toBe("reset\n");
   expect(await runAhead("report", 1000)).toBe(true);
-  expect(await quorate("jobs show report")).toMatch(/^latest +\S+Z\n$/);
+  expect(await quorate("jobs show report")).toMatch(/^latest +\S+Z\nsucceeded .*\n$/);
+});
+
+test("list, show and doctor report a failed run until a run succeeds", async () => {
+  const failing = runAhead("backup", 0, () => {
+    throw new Error("no bucket");
+  });
+  await expect(failing).rejects.toThrow("no bucket");
+  expect(await quorate("jobs list")).toMatch(/^backup +idle +failed/m);
+  expect(await quorate("jobs show backup")).toMatch(/^failed +\S+Z/m);
+  expect(await quorate("doctor")).toContain('the job "backup" is failing');
+  await runAhead("backup", 1000);
+  expect(await quorate("doctor")).not.toContain("backup");
 });

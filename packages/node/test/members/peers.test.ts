@@ -71,6 +71,18 @@ describe("a list", () => {
     });
   });
 
+  test("is not blamed if a majority has lost its disks", async () => {
+    const options = listing(1, 2, 3);
+    const [one, ...lost] = await fleet.form(options);
+    await fleet.crash(lost);
+    await fleet.startEach([2, 3], options);
+    await fleet.run(15_000);
+    expect(reported(one).join()).not.toContain("MEMBERS_OUTDATED");
+    expect(one.raft.explain()).toMatch(
+      /with other disks run in the place.*volumes.*quorate recover/,
+    );
+  });
+
   test("follows two lost disks in quick succession", async () => {
     const options = listing(1, 2, 3);
     const [one, ...lost] = await fleet.form(options);

@@ -33,6 +33,8 @@ export type Leaderless = {
   readonly voters: readonly NodeId[];
   /** The voters that do not reply. */
   readonly silent: readonly NodeId[];
+  /** The voters in whose place a node with another disk runs. They may also be silent. */
+  readonly replaced: readonly NodeId[];
   readonly gap: Gap | undefined;
   /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
@@ -41,14 +43,19 @@ export type Leaderless = {
 
 /** Explains why a node with data has no leader. */
 export function noLeader(node: Leaderless): MemberWarning {
-  const { id, voters, silent, gap, isAlone, peers } = node;
-  const answering = voters.length - silent.length;
+  const { id, voters, replaced, gap, isAlone, peers } = node;
+  const silent = node.silent.filter((voter) => !replaced.includes(voter));
+  const answering = voters.length - silent.length - replaced.length;
   const hasMajority = 2 * answering > voters.length;
   const facts = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
   const hints = hasMajority
     ? ["see the warnings of the other voters, and check that they reach each other"]
-    : hintsWithoutMajority(node);
+    : hintsWithoutMajority({ ...node, silent });
   if (isAlone) hints.unshift("this data belongs to a cluster of several members, so set peers");
+  if (replaced.length > 0) {
+    facts.push(`Nodes with other disks run in the place of ${list(replaced)}`);
+    hints.unshift(`keep the directory of ${id}, and check the volumes of those nodes`);
+  }
   if (silent.length > 0) facts.push(`No answer: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
     const [reason, hint] = describeGap(gap);
@@ -163,15 +170,16 @@ function describeGap(gap: Gap): ReasonAndHint {
 }
 
 /** Servers that refuse a connection run. A recovery would drop their writes for no reason. */
-function hintsWithoutMajority({ voters, silent, gap, peers }: Leaderless): string[] {
+function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderless): string[] {
   // A refusing address has no id. It may belong to a voter that is counted already.
   const refusingAddresses = gap?.type === "refused" ? gap.addresses.length : 0;
   const refusing = Math.max(countRefusing(silent, peers), refusingAddresses);
-  const down = silent.length - refusing;
+  const down = silent.length + replaced.length - refusing;
   const hints = refusing > 0 ? [REFUSAL_HINT] : [];
   if (2 * down >= voters.length) {
     hints.push(
-      "start a majority of the voters with their data, or recover the cluster if that is lost",
+      "start a majority of the voters with their data, or recover the cluster if that is lost " +
+        "(quorate recover)",
     );
   } else if (down > 0) {
     hints.push("start the voters that are down, with their data");

@@ -72,7 +72,7 @@ export class Problems {
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates } = this.#dependencies;
     const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
-    const ofLists = this.#watchLists(nowMs);
+    const ofLists = this.#watchLists(nowMs, leaderlessMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
     const ofElections = leaderlessMs >= NO_LEADER_MS ? this.#explainNoLeader(nowMs) : [];
     const ofEmptyStore = identity.warnings();
@@ -111,12 +111,31 @@ export class Problems {
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
     const { instances, isAlone } = deployment;
-    return [noLeader({ id, voters, silent, gap: instances?.gap, isAlone, peers })];
+    const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
+    return [noLeader({ id, voters, silent, replaced, gap: instances?.gap, isAlone, peers })];
   }
 
-  #watchLists(nowMs: number): readonly MemberWarning[] {
+  /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
+  #isReplaced(voter: NodeId, nowMs: number): boolean {
+    const { contacts, peers } = this.#dependencies;
+    const address = peers.get(voter)?.route.address;
+    const isInPlace = (id: NodeId): boolean =>
+      id === voter || (address !== undefined && peers.get(id)?.route.address === address);
+    const found = contacts.filter(
+      ({ nodeId, receivedAtMs }) => isInPlace(nodeId) && isRecent(receivedAtMs, nowMs),
+    );
+    const hasOwnDisk = found.some(
+      ({ nodeId, hello }) => nodeId === voter && hello.stage === "member",
+    );
+    return found.length > 0 && !hasOwnDisk;
+  }
+
+  #watchLists(nowMs: number, leaderlessMs: number): readonly MemberWarning[] {
     const { loop, identity, deployment, changes } = this.#dependencies;
-    const ofCore = identity.hasData ? loop.raft.membersThatListTooFew : [];
+    // If most voters have lost their disks, even a complete list of addresses leads to new ids.
+    // The advice to restart the last member with data would not help.
+    const mayLackVoters = deployment.peerDiscovery !== undefined && leaderlessMs > 0;
+    const ofCore = identity.hasData && !mayLackVoters ? loop.raft.membersThatListTooFew : [];
     const ids = [...new Set([...ofCore, ...changes.listingTooFew])];
     this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
     const hasLasted = nowMs - (this.#shortListSinceMs ?? nowMs) >= SHORT_LIST_MS;

@@ -1,0 +1,145 @@
+// The problems that `doctor` lists. One fault causes problems on several nodes, so they are ordered
+// from the likely cause to its symptoms.
+
+import type { Problem } from "@quorate/node";
+import { describeCode } from "../program/exit-codes.ts";
+import {
+  ADDRESS_HINT,
+  type ClusterHealth,
+  diagnosisOf,
+  foreignClusterOf,
+  leaderIdOf,
+  problemsOf,
+} from "./health.ts";
+import { wrongPortHintOf } from "./http.ts";
+import type { NodeReport } from "./node-reports.ts";
+
+/**
+ * - `data`: a node has other data than the cluster.
+ * - `writes`: a node refuses writes.
+ * - `down`: a node has stopped or does not respond.
+ * - `fault`: any other problem that names its cause.
+ * - `symptom`: a problem that many faults cause.
+ * - `job`: a scheduled job is failing.
+ * - `notice`: the cluster still works as usual.
+ */
+const kinds = ["data", "writes", "down", "fault", "symptom", "job", "notice"] as const;
+type Kind = (typeof kinds)[number];
+
+const kindOfCode: Readonly<Record<string, Kind>> = {
+  QUORATE_CLUSTER_MISMATCH: "data",
+  QUORATE_STATE_DIVERGED: "data",
+  QUORATE_UNREACHABLE: "down",
+  QUORATE_CLOSED: "down",
+  QUORATE_COMMIT_STALLED: "symptom",
+  QUORATE_MEMBER_BEHIND: "symptom",
+  QUORATE_NO_LEADER: "symptom",
+  QUORATE_PEER_UNREACHABLE: "symptom",
+  QUORATE_CERTIFICATE_EXPIRING: "notice",
+};
+
+export type Finding = {
+  readonly kind: Kind;
+  readonly node: string;
+  readonly detail: string;
+  readonly hint?: string;
+};
+
+/** `metrics` has the body of `/metrics` for each node id. */
+export function listFindings(
+  health: ClusterHealth,
+  metrics: Readonly<Record<string, string>>,
+): readonly Finding[] {
+  const { reports, view, unlocated } = health;
+  const findings = reports.flatMap((report) => findingsOf(report, health));
+  if (view !== undefined) findings.push(...failingJobsIn(metrics[view.id] ?? "", view.id));
+  for (const node of unlocated) {
+    findings.push({
+      kind: "notice",
+      node,
+      detail: "has no known HTTP address",
+      hint: ADDRESS_HINT,
+    });
+  }
+  return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+}
+
+/** Unlike a query, the metrics need neither a leader nor the name of the definition of the locks. */
+function failingJobsIn(metrics: string, node: string): readonly Finding[] {
+  const series = metrics.matchAll(/^quorate_job_failing\{.*?,name=(".*")\} 1$/gm);
+  return Array.from(series, ([, quotedName]) => ({
+    kind: "job",
+    node,
+    detail: `reports that the job ${quotedName} is failing`,
+    hint: "Find the run and its instance with quorate jobs show.",
+  }));
+}
+
+function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
+  const { view, clusterId } = health;
+  const { id, endpoint, status, error, confirmsLeader } = report;
+  const node = id ?? endpoint;
+  const foreign = foreignClusterOf(report, clusterId);
+  if (foreign !== undefined) {
+    const hint = "Remove its address from the endpoints, or start it with its own data directory.";
+    return [{ kind: "data", node, detail: foreign.detail, hint }];
+  }
+  const portHint = wrongPortHintOf(endpoint, error?.cause);
+  if (error !== undefined && portHint !== undefined) {
+    return [{ kind: "down", node, detail: error.message, hint: portHint }];
+  }
+  const own = status === undefined ? [] : problemsOf(status, health);
+  const problems = error === undefined ? own : [{ code: error.code, detail: error.message }];
+  const findings = problems.map((problem) => findingOf(node, problem));
+  if (status === undefined || view === undefined) return findings;
+  if (status.diagnosis === undefined && !confirmsLeader) {
+    findings.push({
+      kind: "symptom",
+      node,
+      detail: `cannot confirm that ${leaderIdOf(status)} still leads`,
+    });
+  }
+  const diagnosis = diagnosisOf(status);
+  if (diagnosis.length > 0) {
+    findings.push({ kind: "symptom", node, detail: diagnosis.join(" ") });
+  }
+  if (health.dispute !== undefined && status.clusterId !== null) {
+    // `view` may be of the other cluster, so a comparison with it could blame the healthy node.
+    return [
+      ...findings,
+      { kind: "data", node, detail: `has the data of the cluster ${status.clusterId}` },
+    ];
+  }
+  for (const key of ["cluster", "version"] as const) {
+    if (status[key] !== view[key]) {
+      findings.push({
+        kind: key === "cluster" ? "data" : "notice",
+        node,
+        detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}`,
+      });
+    }
+  }
+  const isComparable = status.cluster === view.cluster && status.lastApplied === view.lastApplied;
+  if (isComparable && status.stateHash !== view.stateHash) {
+    const { hint } = describeCode("QUORATE_STATE_DIVERGED");
+    findings.push({
+      kind: "data",
+      node,
+      detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`,
+      hint,
+    });
+  }
+  return findings;
+}
+
+/**
+ * Prefers the remedy at the end of a problem's detail, which names nodes and values, to the general
+ * remedy of its code.
+ */
+function findingOf(node: string, problem: Problem): Finding {
+  const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
+  const kind = kindOfCode[problem.code] ?? (problem.refusesWrites === true ? "writes" : "fault");
+  // A node without a leader may advise a recovery, although the other nodes have a leader.
+  if (problem.code === "QUORATE_NO_LEADER") return { kind, node, detail };
+  return { kind, node, detail, hint };
+}
