@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
 import { connect } from "@quorate/client";
 import { Authority } from "@quorate/testkit/certificates";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ServiceState } from "../src/index.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import type { Unchecked } from "@quorate/cli/src/config/json.ts";
@@ -50,7 +50,15 @@ function start(overrides: Unchecked = {}): Promise<RunningServer> {
   };
   return startServer(definition, checkConfig(raw, "test"), {
     write: (line) => void lines.push(JSON.parse(line)),
+    onWaiting: skipWait,
   });
+}
+
+/** Moves the clock to the end of the wait for a directory or a port. */
+function skipWait(): void {
+  const now = performance.now.bind(performance);
+  const later = vi.spyOn(performance, "now").mockImplementation(() => now() + 30_000);
+  onTestFinished(() => later.mockRestore());
 }
 
 async function increment(server: RunningServer): Promise<Record<string, unknown>> {

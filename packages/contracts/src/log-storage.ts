@@ -104,7 +104,7 @@ export type LogStorage = {
    * Opens the store and returns its state. Called once, before any other method.
    *
    * Rejects with `QUORATE_LOG_CORRUPT` if the data is damaged, and with `QUORATE_DATA_LOCKED` if
-   * another process has the store open.
+   * another process has the store open. After that error, a node calls `load` again for up to 30 s.
    */
   load(): Promise<StoredState>;
   /**

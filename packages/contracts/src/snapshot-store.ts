@@ -102,7 +102,8 @@ export type SnapshotStore = {
    * before any other method.
    *
    * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is damaged, and with
-   * `QUORATE_DATA_LOCKED` if another process has the store open.
+   * `QUORATE_DATA_LOCKED` if another process has the store open. After that error, a node calls
+   * `load` again for up to 30 s.
    */
   load(): Promise<StoredSnapshot | undefined>;
   /**

@@ -126,7 +126,12 @@ export type TransportEvent =
    */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
   /** The transport works but needs attention, for example because a certificate expires soon. */
-  | { readonly type: "transportWarning"; readonly code: string; readonly detail: string }
+  | {
+      readonly type: "transportWarning";
+      readonly code: string;
+      readonly detail: string;
+      readonly hint?: string;
+    }
   /** Messages were dropped. `count` is their number since the previous event of this kind. */
   | {
       readonly type: "messagesDropped";

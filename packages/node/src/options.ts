@@ -97,6 +97,8 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
 /** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
 export type NodeHost = {
   readonly extension?: Extension;
+  /** Ends the start of a worker, which may wait for the directory of another process. */
+  readonly startSignal?: AbortSignal | undefined;
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
   /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
   readonly around?: <T>(run: () => T) => T;

@@ -243,13 +243,14 @@ function transportAt(address: string | undefined, given: StartNodeOptions<State>
 
 async function startInWorker<S extends State>(
   setup: CommonSetup,
-  { worker, storage, snapshots = {}, transport }: WorkerNodeOptions<S>,
+  { worker, storage, snapshots = {}, transport, host }: WorkerNodeOptions<S>,
   address: string | undefined,
 ) {
   const { hangMs = DEFAULT_HANG_MS, maxHeapBytes } = worker === true ? {} : worker;
   const { store, ...tuning } = snapshots;
   const thread = startThread({ storage, store, transport, address }, maxHeapBytes);
-  const raft = await RemoteRaft.start({ ...setup, snapshots: tuning, hangMs }, thread);
+  const remoteSetup = { ...setup, snapshots: tuning, hangMs };
+  const raft = await RemoteRaft.start(remoteSetup, thread, host?.startSignal);
   return { raft, store: raft.store };
 }
 

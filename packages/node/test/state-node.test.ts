@@ -214,3 +214,21 @@ test("calls that wait for the same session end by their own deadline and signal"
   cluster.losesAnswers = false;
   await cluster.settle(ready);
 });
+
+test("a node does nothing while its transport waits for the port", async () => {
+  const waiting = new Cluster();
+  const transport = waiting.network.transport("a");
+  transport.start = async ({ onEvent }) => {
+    onEvent({ type: "transportWarning", code: "QUORATE_ADDRESS_IN_USE", detail: "in use" });
+    await waiting.clock.run(30_000);
+    throw new Error("still in use");
+  };
+  const types: string[] = [];
+  const starting = waiting.start("a", counters, {
+    members: { a: "a" },
+    transport,
+    onEvent: ({ type }) => void types.push(type),
+  });
+  await expect(starting).rejects.toThrow("still in use");
+  expect(types).toEqual(["transportWarning"]);
+});

@@ -14,6 +14,8 @@ import { listenOf, splitList } from "./addresses.ts";
  * Starts a member of a cluster, by default with files in `./data`, TCP and msgpack. Without `peers`
  * and `members` it runs alone and opens no port, and its data can later grow into a cluster.
  *
+ * Waits up to 30 s for a directory or a port that the previous process still has.
+ *
  * Resolves before the cluster has a leader: see `ready()`. Rejects with `QUORATE_OPTIONS_INVALID`
  * for an unknown, wrong or contradictory option, and otherwise like `startNode`.
  *

@@ -1,7 +1,8 @@
 // `serve` opens the HTTP port and the client port of a running node, and closes them in order.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { check, shape } from "@quorate/contracts/internal";
+import { QuorateError } from "@quorate/contracts";
+import { afterPredecessor, check, shape } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl } from "./access/access-control.ts";
@@ -73,7 +74,7 @@ const GRACE_MS = 3000;
 
 /**
  * Serves a node over HTTP and to clients, and resolves when it listens. Closing the service closes
- * the node.
+ * the node. It waits up to 30 s for a port that is in use.
  *
  * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or
  * `QUORATE_TLS_UNUSABLE`; then nothing listens, and the node goes on.
@@ -166,15 +167,31 @@ async function listen<S extends State>(
     if (http !== undefined) {
       const { tls, limits = {} } = http;
       const handler = service.handle;
-      httpListener = await listenHttp({ listen: http, tls, limits, handler, onDefect });
+      httpListener = await whenFree(node, () =>
+        listenHttp({ listen: http, tls, limits, handler, onDefect }),
+      );
     }
-    if (client !== undefined) clientListener = await listenClients(node, client, { access });
+    if (client !== undefined) {
+      clientListener = await whenFree(node, () => listenClients(node, client, { access }));
+    }
     return { httpListener, clientListener };
   } catch (error) {
     await httpListener?.close(0);
     service.close();
     throw error;
   }
+}
+
+/** Waits for a port that the previous process still has, unless the node stops meanwhile. */
+function whenFree<S extends State, Listener>(
+  node: StateNode<S>,
+  open: () => Promise<Listener>,
+): Promise<Listener> {
+  return afterPredecessor(open, {
+    signal: node.signal,
+    onWaiting: ({ code, detail, hint }) =>
+      node.warn(new QuorateError({ code, message: detail, hint })),
+  });
 }
 
 /** Returns an idempotent `close`. Requests in progress still need the node, so it stops last. */

@@ -8,7 +8,7 @@ import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState } from "@quorate/state";
 import { Authority } from "@quorate/testkit/certificates";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { Hono } from "hono";
 import { answer, streamWatch } from "../src/http/index.ts";
 import { call } from "./support/callers.ts";
@@ -103,9 +103,15 @@ test("a follower that cannot redirect, because the members have no HTTP addresse
   });
 });
 
-test("if a port is in use, nothing listens and the node goes on", async () => {
+test("if a port stays in use for 30 s, nothing listens and the node goes on", async () => {
   const { port } = new URL((await start({ http: 0 })).url ?? "");
-  await expect(serve(node, { http: 0, client: Number(port) })).rejects.toMatchObject({
+  const warned = new Promise((resolve) => vi.spyOn(node, "warn").mockImplementation(resolve));
+  const serving = serve(node, { http: 0, client: Number(port) });
+  await warned;
+  const now = performance.now.bind(performance);
+  const later = vi.spyOn(performance, "now").mockImplementation(() => now() + 30_000);
+  onTestFinished(() => later.mockRestore());
+  await expect(serving).rejects.toMatchObject({
     code: "QUORATE_ADDRESS_IN_USE",
   });
   expect(await node.call.counters.add({ name: "hits", by: 1 })).toBe(1);

@@ -12,6 +12,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { type ClientPortOptions, serve as serveNode } from "../src/index.ts";
 import { listenClients } from "../src/client-port/listener.ts";
+import { listenAt } from "../src/sockets/listen.ts";
 import { hit, longNames, type Shop } from "./support/cluster.ts";
 import { httpServer } from "./support/http-server.ts";
 import { singleMember } from "./support/single-member.ts";
@@ -137,7 +138,7 @@ test("a frame that declares 2^32 - 1 bytes costs less than a mebibyte of memory"
 
 test("an address that is in use is refused with the remedy", async () => {
   const { listener } = await serve();
-  await expect(serveNode(node, { client: listener.address })).rejects.toMatchObject({
+  await expect(listenAt(createServer(), listener.address, "listen.client")).rejects.toMatchObject({
     code: "QUORATE_ADDRESS_IN_USE",
   });
 });

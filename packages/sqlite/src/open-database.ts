@@ -69,7 +69,7 @@ export async function openDatabase<S extends State = Record<string, never>>(
     clock: systemClock,
     random: secureRandom,
     limits: pageLimits,
-    startNode: (extension) => start({ ...composed, host: { extension } }),
+    startNode: (extension) => start({ ...composed, host: { extension, startSignal: signal } }),
   });
   if (options.storage === undefined) database.node.monitor.dataDirectory = resolve(data);
   await markDatabaseIn(resolve(data));

@@ -24,15 +24,21 @@ describe("a member that runs alone", () => {
     expect(await second.stale.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
   });
 
-  it("is not disturbed by a second start in its directory", async () => {
+  it("is not disturbed by a second start in its directory, which waits for it", async () => {
     const data = temporaryDirectory();
     await using db = await openDatabase({ data });
     await db.migrate(steps);
 
-    await expect(openDatabase({ data })).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
+    const firstEvent = Promise.withResolvers<unknown>();
+    const opening = openDatabase({ data, onEvent: firstEvent.resolve });
+    expect(await Promise.race([firstEvent.promise, opening])).toMatchObject({
+      code: "QUORATE_DATA_LOCKED",
+    });
 
     await db.sql`insert into orders (item) values (${"tea"})`;
-    expect(await db.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
+    await db.close();
+    await using successor = await opening;
+    expect(await successor.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
   });
 
   it("returns no row that another program has changed while it was stopped", async () => {

@@ -1,6 +1,7 @@
 // The listening port. Limits the number of accepted connections, decides which hellos are refused,
 // and reports refusals.
 
+import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
 import { chooseVersion, listenError, refusalFrame } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
@@ -31,6 +32,8 @@ export class Listener {
       context.certificates?.createServer() ??
       secret?.createServer(timeouts.handshakeMs) ??
       createServer({ noDelay: true });
+    // A connection that cannot be accepted must not end the process.
+    this.#server.on("error", () => {});
     this.#server.on("connection", (socket) => this.#onConnection(socket));
     this.#server.on("secureConnection", (socket: Socket) => this.#onReadable(socket));
     this.#server.on("tlsClientError", (error: Error, socket: Socket) =>
@@ -42,16 +45,15 @@ export class Listener {
    * Resolves with the IP address and the port in use. Rejects with `QUORATE_ADDRESS_IN_USE` or
    * `QUORATE_ADDRESS_UNUSABLE`.
    */
-  listen(): Promise<TcpAddress> {
+  async listen(): Promise<TcpAddress> {
     const { host, port } = this.#context.settings.listen;
-    return new Promise((resolve, reject) => {
-      this.#server.on("error", (error) => reject(listenError(error, { host, port }, "listen")));
-      this.#server.listen({ host: hostToBind(host), port, exclusive: true }, () => {
-        const bound = this.#server.address();
-        const isBound = typeof bound === "object" && bound !== null;
-        resolve(isBound ? { host: bound.address, port: bound.port } : { host, port });
-      });
+    this.#server.listen({ host: hostToBind(host), port, exclusive: true });
+    await once(this.#server, "listening").catch((error: unknown) => {
+      throw listenError(error, { host, port }, "listen");
     });
+    const bound = this.#server.address();
+    const isBound = typeof bound === "object" && bound !== null;
+    return isBound ? { host: bound.address, port: bound.port } : { host, port };
   }
 
   /** Ends all connections. Resolves when the port and every socket are released. */

@@ -13,7 +13,7 @@ import {
   type TransportReceiver,
 } from "@quorate/contracts";
 import { alreadyStarted, printable } from "@quorate/contracts/adapter-kit";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { afterPredecessor, checkArgument, shape } from "@quorate/contracts/internal";
 import { parseAddress, type TcpAddress } from "./address.ts";
 import { Certificates } from "./certificates.ts";
 import type { Context } from "./context.ts";
@@ -47,7 +47,8 @@ export type TcpTransport = Transport & {
  * Messages of one lane arrive in order while the connection lasts. After a reconnect, messages may
  * be missing, but are never repeated. `start` rejects with:
  *
- * - `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE` if it cannot listen,
+ * - `QUORATE_ADDRESS_IN_USE` if another process keeps the port for 30 s,
+ * - `QUORATE_ADDRESS_UNUSABLE` if it cannot listen,
  * - `QUORATE_TLS_UNUSABLE` or `QUORATE_CERTIFICATE_MISMATCH` if this server's certificate is
  *   unusable,
  * - `QUORATE_OPTIONS_INVALID` if the names are too long for a handshake.
@@ -224,8 +225,14 @@ class RunningTransport implements TcpTransport {
       context.emit({ type: "transportWarning", code: "QUORATE_PLAIN_TEXT", detail });
     }
     await context.certificates?.files.start();
-    if (this.#closing !== undefined) throw alreadyStarted("tcpTransport");
-    return listener.listen();
+    const listen = (): Promise<TcpAddress> => {
+      if (this.#closing !== undefined) throw alreadyStarted("tcpTransport");
+      return listener.listen();
+    };
+    return afterPredecessor(listen, {
+      clock: this.#settings.clock,
+      onWaiting: (warning) => context.emit({ type: "transportWarning", ...warning }),
+    });
   }
 
   async #release(): Promise<void> {

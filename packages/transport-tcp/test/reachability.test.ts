@@ -3,7 +3,7 @@
 
 import { createServer } from "node:net";
 import { VirtualClock } from "@quorate/memory";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";
 import { addressOf, beat, eventOf, Stage } from "./stage.ts";
@@ -169,10 +169,16 @@ describe("a peer's state", () => {
 });
 
 describe("listening", () => {
-  test("on a port in use fails with the remedy", async () => {
+  test("on a port that stays in use fails with the remedy", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
-    const second = stage.start("n2", { listen: addressOf(n1) });
+    const clock = new VirtualClock();
+    // The first pause outlasts the wait for the port.
+    vi.spyOn(clock, "schedule").mockImplementationOnce((_atMs, callback) => {
+      void clock.run(30_000).then(callback);
+      return () => {};
+    });
+    const second = stage.start("n2", { listen: addressOf(n1), clock });
     await expect(second).rejects.toMatchObject({
       code: "QUORATE_ADDRESS_IN_USE",
       message: `Cannot listen on 127.0.0.1:${addressOf(n1).port} (listen): another process does.`,

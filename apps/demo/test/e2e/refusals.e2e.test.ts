@@ -1,4 +1,4 @@
-// Starts that must fail. Each exits at once, with an error code and a hint on what to do.
+// Starts that must wait or fail. Each reports an error code and a hint on what to do.
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -33,9 +33,8 @@ function launch(configFile: string): NodeProcess {
 }
 
 async function endOf(node: NodeProcess) {
-  const startedMs = performance.now();
   const { code } = await node.exited;
-  return { code, output: node.output, ms: performance.now() - startedMs };
+  return { code, output: node.output };
 }
 
 async function otherAddresses(id: string): Promise<Config> {
@@ -43,26 +42,42 @@ async function otherAddresses(id: string): Promise<Config> {
   return { [id]: { peer: `127.0.0.1:${peer}`, http: `127.0.0.1:${http}` } };
 }
 
-describe("a start is refused", () => {
-  test("on a data directory that another process uses, within a second more than loading the program takes", async () => {
+function untilOutput(node: NodeProcess, text: string): Promise<true> {
+  return until({ what: text, withinMs: 60_000 }, () => node.output.includes(text) || undefined);
+}
+
+describe("a start waits", () => {
+  test("for a data directory that another process uses, until a signal ends it", async () => {
     const { cluster, client } = await startCluster(1);
     const addresses = await otherAddresses("n1");
-    const loading = await endOf(
-      launchChanged(cluster, "n1", (config) => ({ ...config, colour: "red" })),
-    );
-    expect(loading.code).not.toBe(0);
-    expect(loading.output).toContain("colour");
-
-    const second = await endOf(
-      launchChanged(cluster, "n1", (config) => ({ ...config, members: addresses })),
-    );
-    expect(second.code).not.toBe(0);
-    expect(second.output).toContain("QUORATE_DATA_LOCKED");
+    const second = launchChanged(cluster, "n1", (config) => ({ ...config, members: addresses }));
+    await untilOutput(second, "QUORATE_DATA_LOCKED");
     expect(second.output).toContain(String(cluster.process("n1")?.pid));
-    expect(second.ms - loading.ms).toBeLessThan(1000);
+    second.kill("SIGTERM");
+    expect((await endOf(second)).code).toBe(0);
     await expect(client.call.counters.add({ name: "hits", by: 1 })).resolves.toBe(1);
   });
 
+  test.each(["peer", "http"] as const)("while its %s port is taken", async (kind) => {
+    const { cluster } = await prepareCluster(1);
+    const { url, peer, configFile } = cluster.member("n1");
+    const port = kind === "http" ? Number(new URL(url).port) : Number(peer.split(":")[1]);
+    const occupant = createServer();
+    await new Promise<void>((resolve) => {
+      occupant.listen(port, "127.0.0.1", resolve);
+    });
+    onTestFinished(() => {
+      occupant.close();
+    });
+    const node = launch(configFile);
+    await untilOutput(node, "QUORATE_ADDRESS_IN_USE");
+    expect(node.output).toContain(String(port));
+    occupant.close();
+    await node.ready;
+  });
+});
+
+describe("a start is refused", () => {
   test("on a data directory of another cluster, which it leaves as it is", async () => {
     const { cluster, client, observer } = await startCluster(1);
     await client.call.counters.add({ name: "hits", by: 1 });
@@ -76,23 +91,6 @@ describe("a start is refused", () => {
     await cluster.start("n1");
     await observer.leader();
     await expect(client.read.counters.get("hits")).resolves.toBe(1);
-  });
-
-  test.each(["peer", "http"] as const)("when its %s port is taken", async (kind) => {
-    const { cluster } = await prepareCluster(1);
-    const { url, peer, configFile } = cluster.member("n1");
-    const port = kind === "http" ? Number(new URL(url).port) : Number(peer.split(":")[1]);
-    const occupant = createServer();
-    await new Promise<void>((resolve) => {
-      occupant.listen(port, "127.0.0.1", resolve);
-    });
-    onTestFinished(() => {
-      occupant.close();
-    });
-    const end = await endOf(launch(configFile));
-    expect(end.code).not.toBe(0);
-    expect(end.output).toContain("QUORATE_ADDRESS_IN_USE");
-    expect(end.output).toContain(String(port));
   });
 });
 

@@ -9,6 +9,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { afterPredecessor, type PredecessorOptions } from "@quorate/contracts/internal";
 import { copyStores } from "@quorate/node";
 import { filesOfStorage, type StorageType, storesIn } from "./compose.ts";
 import { storageTypes } from "../config/schema.ts";
@@ -30,6 +31,7 @@ const conversions: readonly Conversion[] = storageTypes.flatMap((from) =>
 export async function convertStorage(
   { data, storage }: Pick<Config, "storage"> & { readonly data: string },
   onStart: (conversion: Conversion) => void,
+  waiting: PredecessorOptions = {},
 ): Promise<void> {
   const has = (type: StorageType): boolean => existsSync(join(data, filesOfStorage[type].identity));
   const interrupted = conversions.find(
@@ -39,7 +41,7 @@ export async function convertStorage(
   const wanted = conversions.find(({ from, to }) => to === storage.type && has(from) && !has(to));
   if (!storage.convert || wanted === undefined) return;
   onStart(wanted);
-  await writeCopy(data, wanted);
+  await writeCopy(data, wanted, waiting);
   await replaceFiles(data, wanted);
 }
 
@@ -47,7 +49,11 @@ function folderOf(data: string, to: StorageType): string {
   return join(data, `converting-to-${to}`);
 }
 
-async function writeCopy(data: string, { from, to }: Conversion): Promise<void> {
+async function writeCopy(
+  data: string,
+  { from, to }: Conversion,
+  waiting: PredecessorOptions,
+): Promise<void> {
   const folder = folderOf(data, to);
   const removeFolders = () =>
     Promise.all(
@@ -56,7 +62,7 @@ async function writeCopy(data: string, { from, to }: Conversion): Promise<void> 
   await using original = storesIn(from, data);
   // `load` locks the directory, so no other process can change the original or the copy until the
   // copy has taken effect.
-  const stored = await original.storage.load();
+  const stored = await afterPredecessor(() => original.storage.load(), waiting);
   await removeFolders();
   await mkdir(folder, { mode: 0o700 });
   try {

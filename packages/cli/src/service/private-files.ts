@@ -1,7 +1,8 @@
 // Removes the permissions of other users from a node's files. The stores create private files, but
 // files from a copy or an archive may be readable by all.
 
-import { chmod, readdir, stat } from "node:fs/promises";
+import { statSync } from "node:fs";
+import { chmod, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { storeFiles } from "./compose.ts";
 
@@ -20,7 +21,8 @@ export async function makeStoreFilesPrivate(directory: string): Promise<readonly
   const changed: string[] = [];
   for (const name of names.filter(storeFiles.isOne)) {
     const path = join(directory, name);
-    const { mode, uid } = await stat(path);
+    // The previous process may still run, and delete files.
+    const { mode = 0, uid } = statSync(path, { throwIfNoEntry: false }) ?? {};
     if ((mode & GROUP_AND_OTHERS) === 0 || uid !== process.getuid?.()) continue;
     await chmod(path, mode & 0o700);
     changed.push(name);

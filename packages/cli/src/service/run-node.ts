@@ -31,11 +31,14 @@ export async function runNode<S extends State>(
     process.stderr.write(escapeControls(name.translate(text)));
   };
   for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
-  const starting = startServer(definition, checked, logToStdout(checked.config, name));
+  const waiting = Promise.withResolvers<undefined>();
+  const log = { ...logToStdout(checked.config, name), onWaiting: () => waiting.resolve(undefined) };
+  const starting = startServer(definition, checked, log);
   // The handlers are installed at once, so that a signal during the start also closes the node.
   const signalHandlers = closeWithGrace({ delay: SHUTDOWN_MS, logger: false }, async ({ err }) => {
     if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);
-    const started = await starting.catch(() => undefined);
+    // A start that still waits for another process would outlast the time for the shutdown.
+    const started = await Promise.race([starting, waiting.promise]).catch(() => undefined);
     await started?.close();
   });
   const server = await starting.catch((error: unknown) => {

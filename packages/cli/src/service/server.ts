@@ -2,6 +2,7 @@
 // `run-node.ts` adds what belongs to the process, such as signals.
 
 import type { Transport } from "@quorate/contracts";
+import { isInUse } from "@quorate/contracts/internal";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/node";
 import { formatHostPort, urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
@@ -27,7 +28,11 @@ export type ServerDefinition<S extends State> = ServiceDefinition<S> & {
 };
 
 /** Receives the log, one JSON object per line. Its `metrics` are added to those of the node. */
-export type LogDestination = DestinationStream & { readonly metrics?: MetricTable };
+export type LogDestination = DestinationStream & {
+  readonly metrics?: MetricTable;
+  /** Called when the start begins to wait for a directory or a port of another process. */
+  readonly onWaiting?: () => void;
+};
 
 /** A node that answers requests. */
 export type RunningServer = Pick<
@@ -53,7 +58,10 @@ export async function startServer<S extends State>(
   const monitor = new NodeMonitor({ id: config.id });
   monitor.dataDirectory = config.data;
   const logger = createLogger(config, destination, () => monitor.elections.id || undefined);
-  monitor.history.subscribe((event) => logEvent(logger, event));
+  monitor.history.subscribe((event) => {
+    logEvent(logger, event);
+    if (isInUse(event)) destination.onWaiting?.();
+  });
   for (const warning of warnings) logger.warn(warning);
   const files = config.data === undefined ? [] : await makeStoreFilesPrivate(config.data);
   if (files.length > 0) logger.warn({ files }, "filesMadePrivate");
@@ -68,7 +76,7 @@ export async function startServer<S extends State>(
     return startService(definition, {
       ...nodeOptionsOf(config),
       ...placeOptionsOf(config),
-      ...(await storeOptionsOf(config, logger)),
+      ...(await storeOptionsOf(config, logger, monitor)),
       transport: () => wrapTransport(newTransport()),
       http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
       ...(listen.client && {
@@ -108,10 +116,16 @@ export async function startServer<S extends State>(
 }
 
 /** Also converts the data directory, if the configuration asks for that. */
-async function storeOptionsOf({ data, storage, snapshots, formUntil }: Config, logger: Logger) {
+async function storeOptionsOf(
+  { data, storage, snapshots, formUntil }: Config,
+  logger: Logger,
+  monitor: NodeMonitor,
+) {
   // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return { ephemeral: true, snapshots } as const;
-  await convertStorage({ data, storage }, (facts) => logger.info(facts, "convertingStorage"));
+  await convertStorage({ data, storage }, (facts) => logger.info(facts, "convertingStorage"), {
+    onWaiting: (warning) => monitor.onEvent({ type: "nodeWarning", ...warning }),
+  });
   // A conversion keeps the database, and this command is the only one that converts.
   checkNoDatabaseIn(data);
   const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));

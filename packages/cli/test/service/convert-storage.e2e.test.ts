@@ -70,6 +70,7 @@ function convert(data: string, type: StorageType, isWanted = true): Promise<void
   return convertStorage(
     { data, storage: { type, convert: isWanted, onCorruption: "halt" } },
     () => {},
+    { signal: AbortSignal.abort() },
   );
 }
 

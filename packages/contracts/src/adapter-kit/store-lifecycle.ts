@@ -3,7 +3,7 @@
 // A failure is final, because it is unknown which writes have reached the disk. The store rejects
 // all calls until it is opened again.
 
-import { isQuorateError, QuorateError } from "../errors.ts";
+import { codeOf, isQuorateError, QuorateError } from "../errors.ts";
 import * as shape from "../internal/shape.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
@@ -36,11 +36,15 @@ export class StoreLifecycle<Loaded> {
     return this.#closing !== undefined;
   }
 
-  /** Runs `load` once. Errors without a `QUORATE_…` code become `QUORATE_STORAGE_FAILED`. */
+  /**
+   * Runs `load` once, or again after `QUORATE_DATA_LOCKED`. Errors without a `QUORATE_…` code
+   * become `QUORATE_STORAGE_FAILED`.
+   */
   async load(load: () => Promise<Loaded>): Promise<Loaded> {
     if (this.isClosed) throw storeClosed(this.#path);
     if (this.#loading !== undefined) throw this.#notLoaded();
     this.#loading = load().catch((error: unknown) => {
+      if (codeOf(error) === "QUORATE_DATA_LOCKED") this.#loading = undefined;
       throw asStorageFailure(error, { action: "open", path: this.#path });
     });
     this.#loaded = await this.#loading;

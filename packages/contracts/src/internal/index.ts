@@ -23,3 +23,6 @@ export { RecentMap } from "./recent-map.ts";
 // Stores that wrap other stores
 export { outOfRange } from "../adapter-kit/store-errors.ts";
 export { serialQueue } from "./serial-queue.ts";
+
+// Starting beside a process that is about to stop
+export { afterPredecessor, isInUse, type PredecessorOptions } from "./predecessor.ts";

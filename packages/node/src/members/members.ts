@@ -309,6 +309,9 @@ export class Members {
     // Ignore the end of a connection that this node has closed because it removed the peer.
     if (event.type === "peerDisconnected" && this.#peers.get(event.peer) === undefined) return;
     publish(event);
+    // These events also arrive while the transport waits for its port. A review would start the
+    // turns of a node that does not listen yet.
+    if (event.type === "transportWarning" || event.type === "certificateLoaded") return;
     this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
       // A new connection may lead to another process, or to a machine that was set back.

@@ -10,11 +10,13 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
+import { afterPredecessor } from "@quorate/contracts/internal";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import { storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
+import { printProblem } from "./events.ts";
 import type { AnyNodeOptions } from "./options.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
@@ -34,9 +36,9 @@ type Machine = DurableStateMachine<never, unknown, unknown>;
 
 /** Loads the stores, checks that they belong to this node, and installs the snapshot. */
 export async function recover(options: AnyNodeOptions, machine: Machine): Promise<Recovered> {
-  const stored = await options.storage.load();
+  const stored = await loadWhenFree(options.storage, options);
   checkSavedTerm(stored);
-  const snapshot = await machine.snapshots?.load();
+  const snapshot = machine.snapshots && (await loadWhenFree(machine.snapshots, options));
   const identity = await claimIdentity(stored, snapshot, options);
   const notes = await recordNewRun({ stored, snapshot, identity }, options);
   checkNoGap(stored.log.base.index, snapshot?.index ?? 0);
@@ -49,6 +51,20 @@ export async function recover(options: AnyNodeOptions, machine: Machine): Promis
   await machine.install(snapshot);
   const { index, term, sizeBytes } = snapshot;
   return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
+}
+
+function loadWhenFree<Content>(
+  store: { load(): Promise<Content> },
+  { clock, monitor, onEvent = printProblem }: AnyNodeOptions,
+): Promise<Content> {
+  return afterPredecessor(() => store.load(), {
+    clock,
+    onWaiting(warning) {
+      const event = { type: "nodeWarning", ...warning } as const;
+      monitor?.onEvent(event);
+      onEvent(event);
+    },
+  });
 }
 
 type Loaded = {

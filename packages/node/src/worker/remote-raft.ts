@@ -76,10 +76,14 @@ export class RemoteRaft implements StateRaft {
   /**
    * Rejects like `RaftNode.start`, or with the error of the thread. A failed start ends the thread.
    */
-  static async start(setup: RemoteSetup, thread: Thread): Promise<RemoteRaft> {
+  static async start(
+    setup: RemoteSetup,
+    thread: Thread,
+    signal?: AbortSignal,
+  ): Promise<RemoteRaft> {
     const raft = new RemoteRaft(setup, thread);
     try {
-      await raft.#start();
+      await raft.#start(signal);
       return raft;
     } catch (error) {
       await thread.end();
@@ -219,10 +223,10 @@ export class RemoteRaft implements StateRaft {
     };
   }
 
-  async #start(): Promise<void> {
+  async #start(signal: AbortSignal | undefined): Promise<void> {
     const setup = this.#setup;
     const { monitor, clock, wallClock } = setup;
-    const started = await this.#channel.call("start", {
+    const settings = {
       clusterName: setup.clusterName,
       nodeId: setup.nodeId,
       configuration: setup.configuration,
@@ -237,7 +241,8 @@ export class RemoteRaft implements StateRaft {
       hangMs: setup.hangMs,
       longWork: setup.machine.extension?.longWork?.shared,
       wallClockAheadMs: wallClock() - clock.wallTime(),
-    });
+    };
+    const started = await this.#channel.call("start", settings, { signal });
     this.#limits = started.limits;
     this.#thread.keepProcessAlive(this.#mirror.state === "running");
     this.#activeTime.maxPauseMs = started.timing.electionTimeoutMs[1];

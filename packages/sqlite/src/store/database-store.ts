@@ -21,7 +21,7 @@ import {
   storeClosed,
   writeRefused,
 } from "@quorate/contracts/adapter-kit";
-import { isCount, outOfRange, serialQueue } from "@quorate/contracts/internal";
+import { isCount, outOfRange, isInUse, serialQueue } from "@quorate/contracts/internal";
 import { type FileSystem, nodeFileSystem, type Place } from "@quorate/storage-file/internal";
 import type { StreamHeader } from "../pages/page-stream.ts";
 import { beginCheckpoint } from "./checkpoint.ts";
@@ -87,7 +87,8 @@ class DatabaseStore implements SnapshotStore {
         this.#latest = await loadCommitted(this.#place, this.#wrapped);
         return await recover(this.#place, this.#latest);
       } catch (error) {
-        await this.#wrapped.close();
+        // A store that is in use is loaded again.
+        if (!isInUse(error)) await this.#wrapped.close();
         throw error;
       }
     });

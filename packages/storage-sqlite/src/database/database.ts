@@ -256,8 +256,7 @@ function checkWal(kind: DatabaseKind, file: string): void {
       found: "a write-ahead log without its database",
     });
   }
-  const damage = findWalDamage(wal);
-  if (damage === undefined) return;
+  if (findWalDamage(wal) === undefined) return;
   // The writes of another running process can look like damage. In that case the probe throws
   // SQLite's error for a locked database. The probe is read-only, so it does not change the files.
   const probe = new DatabaseSync(file, { readOnly: true });
@@ -266,5 +265,7 @@ function checkWal(kind: DatabaseKind, file: string): void {
   } finally {
     probe.close();
   }
-  throw kind.damaged({ file: wal, ...damage });
+  // That process may have ended just before the probe, so only a second scan proves damage.
+  const damage = findWalDamage(wal);
+  if (damage !== undefined) throw kind.damaged({ file: wal, ...damage });
 }
