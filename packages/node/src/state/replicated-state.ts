@@ -82,7 +82,6 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   constructor(state: State, parts: ReplicatedStateParts) {
     const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
     this.limits = limits;
-    this.nameOfLocks = nameOfLocksIn(state);
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
@@ -90,6 +89,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
       onRun: (path, effectBytes) => this.#countRun(path, effectBytes),
       around: (run) => this.#runUserCode(around, run),
     });
+    this.nameOfLocks = nameOfLocksIn(state);
     this.extension = parts.extension;
     const engines = parts.extension ? [this.tables, parts.extension.engine] : [this.tables];
     this.layer = new CallLayer({ ...parts, engines });

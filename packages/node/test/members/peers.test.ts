@@ -79,7 +79,7 @@ describe("a list", () => {
     await fleet.run(15_000);
     expect(reported(one).join()).not.toContain("MEMBERS_OUTDATED");
     expect(one.raft.explain()).toMatch(
-      /with other disks run in the place.*volumes.*quorate recover/,
+      /with other disks run in the place.*volumes.*quorate recover/s,
     );
   });
 

@@ -117,7 +117,8 @@ export class Problems {
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
   #isReplaced(voter: NodeId, nowMs: number): boolean {
-    const { contacts, peers } = this.#dependencies;
+    const { identity, contacts, peers } = this.#dependencies;
+    if (identity.isEphemeral) return false;
     const address = peers.get(voter)?.route.address;
     const isInPlace = (id: NodeId): boolean =>
       id === voter || (address !== undefined && peers.get(id)?.route.address === address);
