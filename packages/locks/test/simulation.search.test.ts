@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { definition } from "../src/state/definition.ts";
 import { simulateHolders, type Variant } from "./simulation/holders.ts";
 import { simulateJobRules } from "./simulation/job-rules.ts";
+import { simulateOutages } from "./simulation/outages.ts";
 import { simulateSchedule } from "./simulation/schedule.ts";
 import { simulateWrongClocks } from "./simulation/wrong-clocks.ts";
 
@@ -86,6 +87,23 @@ test.each(seeds(byDepth({ normal: 2, deep: 30 })))(
     expect(counts.grants).toBeGreaterThan(5);
   },
 );
+
+test.each(seeds(byDepth({ normal: 1, deep: 10 })))(
+  "a lock passes on while any one instance is down (seed %i)",
+  async (seed) => expect(await simulateOutages(seed)).toEqual([]),
+);
+
+test("the simulation finds claims that outlive their instance", async () => {
+  const state = withCommands({
+    acquire: (tables, input, context) => {
+      for (const [key, claim] of Array.from(tables.lockClaims.entries())) {
+        if (claim.token === undefined) tables.lockClaims.set(key, claim, { ttlMs: claim.ttlMs });
+      }
+      return commands.acquire(tables, input, context);
+    },
+  });
+  expect(await simulateOutages(1, { state })).not.toEqual([]);
+});
 
 test("a seed gives the same run twice", async () => {
   const run = async () => (await simulateHolders({ seed: 3, stretch: 1 })).traceHash;

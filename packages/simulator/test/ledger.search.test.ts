@@ -32,6 +32,8 @@ const situations = [
   "timedOutProposal",
   "timedOutCommand",
   "rollbacks",
+  "leaderOutages",
+  "followerOutages",
   "snapshotsInstalled",
 ];
 

@@ -37,6 +37,8 @@ it("reaches every fault, every operation and every hard situation", async () => 
     ...Object.values(situations),
     "writes during faults",
     "rollbacks",
+    "outages of a leader",
+    "outages of a follower",
     "rejected proposals",
     "crashes in a checkpoint or a transfer",
     "SQLITE_CONSTRAINT_TRIGGER (none)",

@@ -4,7 +4,7 @@
 import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Machine } from "../cluster/machine.ts";
-import { membersOf, type RunUntil } from "../run/run.ts";
+import { membersOf, type RunUntil, serveDuringOutage } from "../run/run.ts";
 import type { Application, Program } from "./application.ts";
 import { noApplicationFaults } from "./faults.ts";
 import type { Settling } from "./options.ts";
@@ -16,6 +16,11 @@ export async function endApplication(application: Application, until: RunUntil):
   application.faults.strengths = noApplicationFaults;
   // Check this before the deploy, because a restart would hide a member that hangs.
   await untilServing(application, until);
+  await serveDuringOutage(application.cluster, until, (victims) => {
+    const unserved = probeMembers(application);
+    const hasLeader = () => application.cluster.leader !== undefined;
+    return () => hasLeader() && unserved().every((machine) => victims.includes(machine));
+  });
   if (settle !== undefined) {
     deploy(application, settle);
     await untilServing(application, until);
@@ -39,9 +44,8 @@ function deploy({ cluster, options }: Application, settle: Settling<State>): voi
   }
 }
 
-/** Runs until `ready()` has resolved on each member. That requires a committed batch. */
-function untilServing(application: Application, until: RunUntil): Promise<void> {
-  const { cluster } = application;
+/** Returns a function that lists the members whose `ready()`, which needs a commit, is pending. */
+function probeMembers(application: Application): () => readonly Machine[] {
   const probes = new Map<Program, "waiting" | "served">();
   const isServed = (machine: Machine): boolean => {
     const program = application.programOf(machine);
@@ -55,7 +59,12 @@ function untilServing(application: Application, until: RunUntil): Promise<void> 
     }
     return probes.get(program) === "served";
   };
-  const unserved = () => membersOf(cluster).filter((machine) => !isServed(machine));
+  return () => membersOf(application.cluster).filter((machine) => !isServed(machine));
+}
+
+function untilServing(application: Application, until: RunUntil): Promise<void> {
+  const { cluster } = application;
+  const unserved = probeMembers(application);
   const limitMs = cluster.settings.recoveryMs;
   return until(() => cluster.leader !== undefined && unserved().length === 0, {
     limitMs,

@@ -45,6 +45,7 @@ export const faultClasses: readonly FaultClass[] = [
   ...classesOf("process", {
     "a process dies between any two effects": ["crash", "crashMidTurn", "leaderCrashes"],
     "all processes die at once": ["crashAll"],
+    "a minority stays down, and the others must serve": ["leaderOutages", "followerOutages"],
     "a process is paused, and resumes": ["pause", "leaderPauses"],
     "a machine is suspended, and its monotonic clock with it": ["suspend"],
     "clocks run apart": ["clockDrift", "leaseReads"],

@@ -1,5 +1,5 @@
 // The course of one run. It starts a cluster, injects faults, and ends them. Then it checks that
-// the cluster serves clients again, and that all replicas become equal.
+// the cluster serves clients again, even while a minority is down, and that replicas become equal.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { isSameBytes } from "../checkers/checker.ts";
@@ -10,6 +10,7 @@ import type { TimedAction } from "../faults/action.ts";
 import type { FaultKind } from "../faults/fault-options.ts";
 import { beginLastingDelay, SLOW_ELECTION_MS } from "../faults/lasting-delay.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
+import { beginOutage, isReadyForOutage } from "../faults/outage.ts";
 import type { Settings } from "../options/options.ts";
 import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
@@ -95,11 +96,15 @@ export async function execute(run: Run): Promise<SimulationResult> {
 
   // Liveness: within `recoveryMs`, clients are served again. Then the replicas become equal.
   const healedMs = world.nowMs;
-  await run.endApplication?.((condition, limit) => runUntil(run, condition, limit));
+  const until: RunUntil = (condition, limit) => runUntil(run, condition, limit);
+  await run.endApplication?.(until);
   const isServing = (): boolean =>
     clients.wereServedSince(healedMs) && cluster.leader !== undefined;
   await recoverUntil(run, isServing, "no client was served");
   const recoveryMs = world.nowMs - healedMs;
+  if (run.endApplication === undefined) {
+    await serveDuringOutage(cluster, until, () => probeClients(run));
+  }
   clients.isClosing = true;
   await recoverUntil(
     run,
@@ -126,6 +131,41 @@ export async function execute(run: Run): Promise<SimulationResult> {
     script: nemesis.script,
     history,
     laterHistories,
+  };
+}
+
+/**
+ * Checks that the cluster serves while a minority is down, unless the run has no crashes. `probe`
+ * is called when that minority has crashed, and returns the condition to wait for.
+ */
+export async function serveDuringOutage(
+  cluster: Cluster,
+  until: RunUntil,
+  probe: (victims: readonly Machine[]) => () => boolean,
+): Promise<void> {
+  const { faults, recoveryMs: limitMs } = cluster.settings;
+  if (faults.crash + faults.crashMidTurn === 0) return;
+  await until(() => isReadyForOutage(cluster), {
+    limitMs,
+    finding: () => `the members did not rejoin within ${limitMs} ms after the last fault`,
+  });
+  const victims = beginOutage(cluster);
+  const ids = victims.map(({ id }) => id).join(", ");
+  await until(probe(victims), {
+    limitMs,
+    finding: () => `the cluster did not serve within ${limitMs} ms during an outage of ${ids}`,
+  });
+  for (const victim of victims) victim.heal();
+}
+
+/** A read needs no commit, so the leader must also commit an entry if it has any to commit. */
+function probeClients({ cluster, clients }: Run): () => boolean {
+  const beganMs = cluster.world.nowMs;
+  const knownIndex = Math.max(...membersOf(cluster).map(({ status }) => status?.lastIndex ?? 0));
+  return () => {
+    const leader = cluster.leader?.status;
+    if (leader === undefined || !clients.wereServedSince(beganMs)) return false;
+    return leader.commitIndex >= Math.min(knownIndex + 1, leader.lastIndex);
   };
 }
 

@@ -107,6 +107,10 @@ export const nothingReached = {
   settingsChanged: 0,
   /** The leader crashed while disks, links or event loops stayed slow. */
   lastingDelays: 0,
+  /** The leader stayed down until the other members had served their clients. */
+  leaderOutages: 0,
+  /** The same for a follower. */
+  followerOutages: 0,
   /** A node restarted with another list of members. */
   listsChanged: 0,
   /** A change of the voters was refused because a member lists too few of them. */

@@ -5,6 +5,7 @@
 //   callers.ts    the operations
 //   history.ts    the checks of what the callers were told
 //   nemesis.ts    the faults; process.ts, disk.ts and proposals.ts make them possible
+//   outage.ts     the check of progress while a member stays down
 
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -17,6 +18,7 @@ import type { Chance } from "./chance.ts";
 import { History } from "./history.ts";
 import { Member, memberIds, type Profile } from "./member.ts";
 import { Nemesis } from "./nemesis.ts";
+import { checkOutage } from "./outage.ts";
 import { countSituations } from "./situations.ts";
 import { World } from "./world.ts";
 
@@ -74,6 +76,11 @@ async function live(world: World, members: readonly Member[], history: History):
   await until(world, "the recovery", () => areUp() && areIdle());
   // The last election may still be in progress, and a lost caller may still have the write lock.
   await world.sleep(6000);
+  await checkOutage(world, members);
+  nemesis.heal();
+  await until(world, "the return from the outage", areUp);
+  // A former leader must learn of its successor, or it would lose the next transaction.
+  await world.sleep(1000);
   for (const { id, life } of members) {
     for (const operation of ["documents", "transaction", "read", "visit"] as const) {
       if (!(await life.callers?.run(operation))) world.report(`no progress: ${operation} on ${id}`);

@@ -7,6 +7,7 @@ export type Counts = Record<string, number>;
 
 export class World {
   readonly clock = new VirtualClock();
+  readonly seed: number;
   readonly chance: Chance;
   readonly wires = memoryNetwork();
   readonly network;
@@ -21,6 +22,7 @@ export class World {
   #lastNumber = 0;
 
   constructor(seed: number, root: string) {
+    this.seed = seed;
     this.chance = new Chance(seed);
     this.network = faultyNetwork({ clock: this.clock, random: this.chance.next });
     this.root = root;

@@ -1,0 +1,41 @@
+// Keeps a minority of the voters down until the others have served their clients. Random faults end
+// before progress is required, which would hide a cluster that waits for one particular node.
+
+import { isCurrent, isMember, isQuorum } from "../checkers/configurations.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
+import { SeededRandom } from "../world/random.ts";
+
+/**
+ * True if every member counts for a majority, and follows the leader in a committed configuration.
+ * Until then, a member that is recovering already uses up the failures that the cluster tolerates.
+ */
+export function isReadyForOutage({ leader, machines }: Cluster): boolean {
+  if (leader?.status === undefined) return false;
+  const { term, configuration, configurationIndex } = leader.status;
+  const members = machines.filter(({ id, isLost }) => isMember(configuration, id) && !isLost);
+  return members.every(
+    ({ id, incarnation, status }) =>
+      status?.term === term &&
+      status.lastApplied >= Math.max(1, configurationIndex) &&
+      isCurrent(configuration, id, incarnation),
+  );
+}
+
+/** Crashes as many voters as the cluster tolerates, whatever their role, and returns them. */
+export function beginOutage({ leader, machines, settings, world }: Cluster): readonly Machine[] {
+  if (leader === undefined) return [];
+  const { configuration } = leader;
+  const voters = machines.filter(({ id, running }) => running && configuration.voters.includes(id));
+  const first = new SeededRandom(settings.seed).integer(voters.length);
+  const victims: Machine[] = [];
+  for (const victim of [...voters.slice(first), ...voters.slice(0, first)]) {
+    const survivors = machines.filter((machine) => machine.running && machine !== victim);
+    if (!isQuorum(configuration, (voter) => survivors.some(({ id }) => id === voter))) continue;
+    world.trace.note("fault", "outage", 0, victim.id);
+    world.reached[victim === leader ? "leaderOutages" : "followerOutages"] += 1;
+    victim.crash();
+    victims.push(victim);
+  }
+  return victims;
+}
