@@ -5,7 +5,7 @@ import { Ledger } from "../../src/ledger.ts";
 import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
-import { ask, startCluster, transports } from "./harness.ts";
+import { ask, others, startCluster, transports } from "./harness.ts";
 
 describe.each(transports)("over %s, when the leader is killed", (transport) => {
   test("a retry with the same Idempotency-Key gets the first answer from the next leader and has no second effect", async () => {
@@ -59,6 +59,30 @@ describe.each(transports)("over %s, when all nodes are killed at once under load
     await Promise.all(cluster.members.map(({ id }) => cluster.kill(id)));
     await cluster.startAll();
     await observer.leader();
+    await workload.stop(20_000);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
+  });
+});
+
+describe.each(transports)("over %s, when each node in turn is down under load", (transport) => {
+  test("the other two acknowledge writes before it returns, and nothing is lost", async () => {
+    const { cluster, observer } = await startCluster(3, transport);
+    const ledger = new Ledger();
+    const load = { endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 };
+    const workload = new Workload(load);
+    const moreWrites = (what: string) => {
+      const goal = ledger.acknowledged + 5 * load.workers;
+      return until({ what, withinMs: 60_000 }, () => ledger.acknowledged >= goal || undefined);
+    };
+    const leader = await observer.leader();
+    for (const id of [...others(cluster, leader.id), leader.id]) {
+      cluster.pause(id);
+      await moreWrites(`writes while ${id} is paused`);
+      await cluster.kill(id);
+      await moreWrites(`writes while ${id} is dead`);
+      await cluster.start(id);
+      await observer.applied(ledger.lastIndex, [id]);
+    }
     await workload.stop(20_000);
     expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   });

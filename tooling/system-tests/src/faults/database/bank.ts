@@ -3,6 +3,8 @@
 // Each transfer adds a row to a history. Its id has no unique index, so a transfer that takes
 // effect twice leaves two rows. A large transfer also rewrites every row of the table `ballast`.
 
+import { QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
 import type { BatchStatement, Database } from "@quorate/sqlite";
 
 export const ACCOUNTS = 8;
@@ -13,7 +15,10 @@ export const ARCHIVE_MARK = "archived row";
 
 export type Transfer = {
   readonly id: number;
-  readonly kind: "batch" | "interactive" | "large";
+  /** `sliced` is larger than a message. `undone` rolls back. `keyed` may be sent twice. */
+  readonly kind: "batch" | "interactive" | "large" | "sliced" | "undone" | "keyed";
+  /** How and when the caller gives up. */
+  readonly limit?: { readonly by: "timeout" | "abort"; readonly ms: number } | undefined;
   readonly source: number;
   readonly target: number;
   readonly amount: number;
@@ -56,26 +61,38 @@ export function growArchive(pages: number): string {
 /** Resolves with the position of the transfer in the history, counted from 1. */
 export async function runTransfer(db: Database, transfer: Transfer): Promise<number | undefined> {
   const { id, kind, source, target, amount } = transfer;
-  if (kind === "interactive") return runInteractive(db, transfer);
-  const [added] = await db.batch<{ position: number }>((sql): BatchStatement[] => [
-    sql`insert into history (id) values (${id}) returning position`,
-    sql`update accounts set balance = balance - ${amount} where id = ${source}`,
-    ...(kind === "large" ? [sql`update ballast set stamp = ${id}, data = randomblob(3000)`] : []),
-    sql`update accounts set balance = balance + ${amount} where id = ${target}`,
-  ]);
+  if (kind === "interactive" || kind === "undone") return runInteractive(db, transfer);
+  const options = { ...boundsOf(transfer), ...(kind === "keyed" && { idempotencyKey: `${id}` }) };
+  const [added] = await db.batch<{ position: number }>(
+    (sql): BatchStatement[] => [
+      sql`insert into history (id) values (${id}) returning position`,
+      sql`update accounts set balance = balance - ${amount} where id = ${source}`,
+      ...(kind === "large" ? [sql`update ballast set stamp = ${id}, data = randomblob(3000)`] : []),
+      ...(kind === "sliced" ? [sql`select length(${new Uint8Array(600_000)})`] : []),
+      sql`update accounts set balance = balance + ${amount} where id = ${target}`,
+    ],
+    options,
+  );
   return added?.rows[0]?.position;
 }
 
 /** Computes a balance outside of SQL, so that a missing isolation loses an update. */
-function runInteractive(db: Database, { id, source, target, amount }: Transfer) {
+function runInteractive(db: Database, transfer: Transfer) {
+  const { id, kind, source, target, amount } = transfer;
   return db.transaction(async (tx) => {
     const [account] = await tx.sql`select balance from accounts where id = ${source}`;
     const balance = Number(account?.["balance"]) - amount;
     await tx.sql`update accounts set balance = ${balance} where id = ${source}`;
     await tx.sql`update accounts set balance = balance + ${amount} where id = ${target}`;
     const [added] = await tx.sql`insert into history (id) values (${id}) returning position`;
+    if (kind === "undone") throw new QuorateError({ code: "undone", message: "rolled back" });
     return Number(added?.["position"]);
-  });
+  }, boundsOf(transfer));
+}
+
+function boundsOf({ limit }: Transfer): CallOptions {
+  if (limit === undefined) return {};
+  return limit.by === "abort" ? { signal: AbortSignal.timeout(limit.ms) } : { timeoutMs: limit.ms };
 }
 
 function numbers(count: number): string {

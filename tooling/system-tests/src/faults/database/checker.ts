@@ -17,11 +17,14 @@ export class Checker {
   /** The position that each acknowledged transfer has reported, by id. */
   readonly acknowledged: Map<number, number> = new Map();
   readonly #sent = new Map<number, Transfer>();
+  /** The known length of the history when each transfer was sent. */
+  readonly #sentAfter = new Map<number, number>();
   /** The transfers whose error has promised that they have no effect. */
   readonly #refused = new Set<number>();
 
   onSent(transfer: Transfer): void {
     this.#sent.set(transfer.id, transfer);
+    this.#sentAfter.set(transfer.id, this.knownLength);
   }
 
   onAcknowledged(id: number, position: number): void {
@@ -41,7 +44,9 @@ export class Checker {
   /** `history` has the ids of the transfers in the final database, in their order. */
   *problems(history: readonly number[]): Generator<string> {
     const seen = new Set<number>();
-    for (const id of history) {
+    for (const [before, id] of history.entries()) {
+      if (before < (this.#sentAfter.get(id) ?? 0))
+        yield `transfer ${id} precedes an earlier result`;
       if (seen.has(id)) yield `transfer ${id} has taken effect twice`;
       if (this.#refused.has(id)) yield `transfer ${id} was refused, but has taken effect`;
       if (!this.#sent.has(id)) yield `transfer ${id} was never sent`;

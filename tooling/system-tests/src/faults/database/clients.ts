@@ -11,6 +11,9 @@ const PAUSE_MS = 60;
 /** On a slow machine, the clients pause for longer, so that reads leave time for writes. */
 const MAX_PAUSE_MS = 600;
 const LARGE_EVERY = 25;
+const impatientKinds = ["batch", "interactive", "keyed", "sliced", "undone"] as const;
+/** These limits end calls in every phase, on fast and on slow machines. */
+const limitsMs = [1, 2, 4, 8, 30, 300, 10_000];
 
 /** One process, as its clients know it. */
 type Served = {
@@ -25,9 +28,23 @@ export class Clients {
   readonly failures: Failure[] = [];
   /** The number of acknowledged transfers of each member. */
   readonly acknowledgedBy: Map<string, number> = new Map();
+  /** Adds one client for each of `impatientKinds` to each process. */
+  areImpatient = false;
+  /** The latest process of each member. */
+  readonly #served = new Map<string, Served>();
+  readonly #acknowledgedKinds = new Set<Transfer["kind"]>();
+  #retries = 0;
   readonly #loops: Promise<void>[] = [];
   #isStopped = false;
   #lastId = 0;
+
+  /** False while a check could pass only because the impatient clients have met nothing. */
+  get haveAllResults(): boolean {
+    const results = this.failures.flatMap(({ code, outcome }) => [code, `${code} ${outcome}`]);
+    const seen = new Set([...results, ...this.#acknowledgedKinds]);
+    const required = [...impatientKinds, "QUORATE_ABORTED none", "QUORATE_ABORTED unknown"];
+    return this.#retries > 0 && required.every((result) => seen.has(result));
+  }
 
   serve(member: MemberProcess): void {
     const served = { member, ownPosition: 0 };
@@ -37,6 +54,10 @@ export class Clients {
       () => this.#read(served, "linearizable"),
       () => this.#read(served, "stale"),
     ];
+    for (const kind of this.areImpatient ? impatientKinds : []) {
+      calls.push(() => this.#transfer(served, kind, limitOf(this.#lastId)));
+    }
+    this.#served.set(member.id, served);
     for (const call of calls) this.#loops.push(this.#repeat(member, call));
   }
 
@@ -55,8 +76,11 @@ export class Clients {
     }
   }
 
-  async #transfer(served: Served, usualKind: Transfer["kind"]): Promise<void> {
-    const { member } = served;
+  async #transfer(
+    first: Served,
+    usualKind: Transfer["kind"],
+    limit?: Transfer["limit"],
+  ): Promise<void> {
     this.#lastId += 1;
     const id = this.#lastId;
     const kind = id % LARGE_EVERY === 0 ? "large" : usualKind;
@@ -64,16 +88,30 @@ export class Clients {
     const target = (source + 1 + (id % (ACCOUNTS - 1))) % ACCOUNTS;
     const transfer: Transfer = { id, kind, source, target, amount: 1 + (id % 97) };
     this.checker.onSent(transfer);
+    const failure = await this.#send(first, { ...transfer, limit });
+    if (failure?.outcome === "none") this.checker.onRefused(id);
+    if (failure?.outcome !== "unknown" || kind !== "keyed") return;
+    // The retry must arrive while the cluster remembers the key, so it avoids a paused process.
+    const others = [...this.#served.values()].filter((served) => served !== first);
+    const other = others.find(({ member }) => member.isRunning && !member.isPaused);
+    if (other !== undefined && (await this.#send(other, transfer)) === undefined)
+      this.#retries += 1;
+  }
+
+  async #send(served: Served, transfer: Transfer): Promise<Failure | undefined> {
+    const { member } = served;
+    const { id, kind } = transfer;
     const reply = await member.ask("transfer", transfer);
     if ("failure" in reply) {
       this.failures.push(reply.failure);
-      if (reply.failure.outcome === "none") this.checker.onRefused(id);
-      return;
+      return reply.failure;
     }
+    this.#acknowledgedKinds.add(kind);
     const position = Number(reply.value);
     this.checker.onAcknowledged(id, position);
     served.ownPosition = Math.max(served.ownPosition, position);
     this.acknowledgedBy.set(member.id, (this.acknowledgedBy.get(member.id) ?? 0) + 1);
+    return undefined;
   }
 
   async #read({ member, ownPosition }: Served, consistency: Read["consistency"]): Promise<void> {
@@ -86,4 +124,9 @@ export class Clients {
     if (reply.value === undefined) throw new Error(`a read on ${member.id} has returned no row`);
     this.checker.onRead({ member: member.id, consistency, minLength, view: reply.value });
   }
+}
+
+function limitOf(counter: number): Transfer["limit"] {
+  const ms = limitsMs[counter % limitsMs.length] ?? 1;
+  return { by: counter % 2 === 0 ? "timeout" : "abort", ms };
 }

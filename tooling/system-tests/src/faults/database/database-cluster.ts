@@ -34,6 +34,8 @@ type Options = {
   readonly diskMebibytes?: number;
   /** A member that has missed more entries than this receives the whole database. */
   readonly retainEntries?: number;
+  /** Adds clients that time out, abort, roll back, and retry at another member. */
+  readonly hasImpatientClients?: boolean;
 };
 
 export class DatabaseCluster implements AsyncDisposable {
@@ -51,6 +53,7 @@ export class DatabaseCluster implements AsyncDisposable {
     const { diskMebibytes: mebibytes } = options;
     const cluster = new DatabaseCluster();
     cluster.#retainEntries = options.retainEntries;
+    cluster.clients.areImpatient = options.hasImpatientClients === true;
     try {
       const ports = await findFreePorts(ids.length);
       for (const [position, id] of ids.entries()) {

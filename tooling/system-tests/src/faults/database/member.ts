@@ -1,10 +1,11 @@
 // The program of a member: `node member.ts SETTINGS`. It opens the database, and runs the requests
 // that the test sends over the IPC channel.
 
+import { once } from "node:events";
 import { statSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { codeOf, isQuorateError, messageOf, type Outcome } from "@quorate/contracts";
-import { type Database, openDatabase } from "@quorate/sqlite";
+import { type Database, openDatabase, type Transaction } from "@quorate/sqlite";
 import type { Order } from "./adapters.ts";
 import { runTransfer, schema, type Transfer, VIEW_QUERY, type View } from "./bank.ts";
 import { walFileIn } from "./database-file.ts";
@@ -43,6 +44,7 @@ const ordersInFlight: (() => void)[] = [];
  * because the member may have shrunk its WAL by then.
  */
 let walBytesWhenFull: number | undefined;
+const idleCallers: AbortController[] = [];
 
 const methods = {
   transfer: async (transfer: Transfer) => runTransfer(await opened.promise, transfer),
@@ -55,6 +57,28 @@ const methods = {
     const db = await opened.promise;
     return (await db.execute(sql, [], { timeoutMs: Infinity })).rows;
   },
+  /** Begins transactions that never commit. Resolves when the first of them has the write lock. */
+  async openTransactions(count: number) {
+    const db = await opened.promise;
+    const begun = Promise.withResolvers<void>();
+    for (let number = 0; number < count; number += 1) {
+      const caller = new AbortController();
+      const aborted = once(caller.signal, "abort");
+      idleCallers.push(caller);
+      const idle = async (tx: Transaction) => {
+        await tx.sql`update accounts set balance = 0`;
+        begun.resolve();
+        await aborted;
+      };
+      // An election may end all of them before any has the lock.
+      db.transaction(idle, { signal: caller.signal }).catch(() => begun.resolve());
+    }
+    await begun.promise;
+  },
+  async abortTransactions() {
+    for (const caller of idleCallers.splice(0)) caller.abort();
+  },
+  close: async () => (await opened.promise).close(),
   async status() {
     const { raft } = await started.promise;
     const { role, term, configuration, isShortOfSpace, incomingSnapshot } = raft.currentStatus();
