@@ -1,5 +1,6 @@
 // The leader of a cluster of real processes is killed or paused. Every acknowledged write must
 // remain, and take effect exactly once.
+import { byDepth } from "@quorate/repo/depth";
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
 import { proveReplicas } from "../../src/replicas.ts";
@@ -76,8 +77,11 @@ describe.each(transports)("over %s, when each node in turn is down under load", 
     };
     const leader = await observer.leader();
     for (const id of [...others(cluster, leader.id), leader.id]) {
-      cluster.pause(id);
-      await moreWrites(`writes while ${id} is paused`);
+      // A client needs seconds to give up on a paused node.
+      if (byDepth({ normal: false, deep: true })) {
+        cluster.pause(id);
+        await moreWrites(`writes while ${id} is paused`);
+      }
       await cluster.kill(id);
       await moreWrites(`writes while ${id} is dead`);
       await cluster.start(id);

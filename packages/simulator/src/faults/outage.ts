@@ -32,7 +32,6 @@ export function beginOutage({ leader, machines, settings, world }: Cluster): rea
   for (const victim of [...voters.slice(first), ...voters.slice(0, first)]) {
     const survivors = machines.filter((machine) => machine.running && machine !== victim);
     if (!isQuorum(configuration, (voter) => survivors.some(({ id }) => id === voter))) continue;
-    world.trace.note("fault", "outage", 0, victim.id);
     world.reached[victim === leader ? "leaderOutages" : "followerOutages"] += 1;
     victim.crash();
     victims.push(victim);

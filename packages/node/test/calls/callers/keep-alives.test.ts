@@ -1,0 +1,81 @@
+// A follower's keep-alives, and the calls that its leader drops without them.
+import { VirtualClock } from "@quorate/memory";
+import { expect, test, vi } from "vitest";
+import { decodeKeepAlive, KeepAlives } from "../../../src/calls/callers/keep-alives.ts";
+import { RemoteCallers, RemoteRequest } from "../../../src/calls/callers/remote-callers.ts";
+import { silence, task } from "../../support/scripted-caller.ts";
+
+/** The follower `a`, whose session 1 waits, and its leader. */
+function linked() {
+  const clock = new VirtualClock();
+  const leader = new RemoteCallers(clock);
+  const sessions = new Set([1]);
+  const send = vi.fn<(message: Uint8Array) => Promise<void>>(async (message) =>
+    leader.onKeepAlive(decodeKeepAlive(message)),
+  );
+  // One cancelled call fills a message.
+  const follower = new KeepAlives({
+    clock,
+    payloadBytes: 1,
+    waitingSessions: () => sessions,
+    send,
+  });
+  const replies: unknown[] = [];
+  const forward = ({ session = 1, sequence = 1, from = "a" }) => {
+    const numbered = { session, sequence, secret: "s", acknowledgedBelow: 1 };
+    const call = new RemoteRequest({ ...task, numbered }, (reply) => void replies.push(reply));
+    leader.add([call], from);
+    follower.start();
+    return call;
+  };
+  return { clock, leader, follower, sessions, send, replies, forward };
+}
+
+const waits = { isAbandoned: false };
+const dropped = { isAbandoned: true };
+
+test("keep-alives keep the calls of their own process, and not those of its predecessor", async () => {
+  const { clock, forward, replies } = linked();
+  const calls = [forward({}), forward({ session: 2 })];
+  await clock.run(999);
+  expect(calls).toMatchObject([waits, waits]);
+  await clock.run(1);
+  expect(calls).toMatchObject([waits, dropped]);
+  await clock.run(5000);
+  expect(replies).toMatchObject([{ outcome: "unknown", retryable: true }]);
+});
+
+test("a block of the leader's own thread is no silence of a follower", async () => {
+  const { clock, forward } = linked();
+  const call = forward({});
+  clock.skip(60_000);
+  await clock.run(1000);
+  expect(call).toMatchObject(waits);
+});
+
+test("later keep-alives carry the cancelled calls that were lost or did not fit", async () => {
+  const { clock, follower, forward, send } = linked();
+  const calls = [1, 2, 3].map((sequence) => forward({ sequence }));
+  send.mockRejectedValueOnce(silence);
+  follower.cancel({ session: 1, sequence: 1 });
+  follower.cancel({ session: 1, sequence: 3 });
+  await clock.run(200);
+  expect(calls).toMatchObject([dropped, waits, waits]);
+  await clock.run(200);
+  expect(calls).toMatchObject([dropped, waits, dropped]);
+});
+
+test("a disconnect drops only the calls of that peer", () => {
+  const { leader, forward } = linked();
+  const calls = [forward({}), forward({ session: 2, from: "c" })];
+  leader.onDisconnected("c");
+  expect(calls).toMatchObject([waits, dropped]);
+});
+
+test("a follower without waiting calls sends nothing", async () => {
+  const { clock, forward, sessions, send } = linked();
+  forward({});
+  sessions.clear();
+  await clock.run(1000);
+  expect(send).not.toHaveBeenCalled();
+});
