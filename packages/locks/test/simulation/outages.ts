@@ -25,7 +25,7 @@ export async function simulateOutages(seed: number, variant: Variant = {}): Prom
     const compete = async () => {
       for (;;) {
         const requestedMs = trueMs();
-        await using _lock = await api.acquire("work", { ttlMs: TTL_MS });
+        await using _ = await api.acquire("work", { ttlMs: TTL_MS });
         grants.push({ owner: node.id, requestedMs, grantedMs: trueMs() });
         await sleep(500);
       }

@@ -45,8 +45,9 @@ export class Checker {
   *problems(history: readonly number[]): Generator<string> {
     const seen = new Set<number>();
     for (const [before, id] of history.entries()) {
-      if (before < (this.#sentAfter.get(id) ?? 0))
+      if (before < (this.#sentAfter.get(id) ?? 0)) {
         yield `transfer ${id} precedes an earlier result`;
+      }
       if (seen.has(id)) yield `transfer ${id} has taken effect twice`;
       if (this.#refused.has(id)) yield `transfer ${id} was refused, but has taken effect`;
       if (!this.#sent.has(id)) yield `transfer ${id} was never sent`;

@@ -94,8 +94,9 @@ export class Clients {
     // The retry must arrive while the cluster remembers the key, so it avoids a paused process.
     const others = [...this.#served.values()].filter((served) => served !== first);
     const other = others.find(({ member }) => member.isRunning && !member.isPaused);
-    if (other !== undefined && (await this.#send(other, transfer)) === undefined)
+    if (other !== undefined && (await this.#send(other, transfer)) === undefined) {
       this.#retries += 1;
+    }
   }
 
   async #send(served: Served, transfer: Transfer): Promise<Failure | undefined> {
