@@ -1,6 +1,8 @@
 // The ports for time and randomness, and the clock of the process. Tests and simulators pass their
 // own implementations, which makes their runs repeatable.
 
+import { inEmptyContext } from "./internal/empty-context.ts";
+
 /** A source of time, timers and deferred callbacks. */
 export type Clock = {
   /** Returns monotonic time in milliseconds from an arbitrary origin. It never decreases. */
@@ -35,7 +37,10 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
  */
 const LONG_DELAY_MS = 200;
 
-/** The clocks and timers of this process, in Node and in browsers. */
+/**
+ * The clocks and timers of this process, in Node and in browsers. Callbacks see no store of an
+ * `AsyncLocalStorage`, because one timer often works for many callers.
+ */
 export const systemClock: Clock = {
   now: () => performance.now(),
   wallTime: () => Date.now(),
@@ -52,13 +57,13 @@ export const systemClock: Clock = {
       if (performance.now() < atMs) arm();
       else callback();
     };
-    arm();
+    inEmptyContext(arm);
     return () => clearTimeout(timer);
   },
   defer(callback) {
     // `setImmediate` runs after the poll phase, which delivers all input that has arrived in this
     // turn. Browsers have no `setImmediate`.
-    if (typeof setImmediate === "function") setImmediate(callback);
+    if (typeof setImmediate === "function") inEmptyContext(() => setImmediate(callback));
     else setTimeout(callback, 0);
   },
 };

@@ -2,7 +2,7 @@
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
-import { check } from "@quorate/contracts/internal";
+import { check, inEmptyContext } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
@@ -63,8 +63,11 @@ export async function startNode<S extends State>(
 ): Promise<StateNode<S>> {
   checkRuntime();
   checkOptionNames("startNode", options, optionNames().names);
-  if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
-  return startMember(options, new AbortController());
+  // A node that is started during a request must not keep the context of that request.
+  return inEmptyContext(() => {
+    if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
+    return startMember(options, new AbortController());
+  });
 }
 
 /** Returns the names of the options of `startNode`, and of the options within each group. */

@@ -5,6 +5,7 @@ import type { DurableStateMachine } from "../durable-state-machine.ts";
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
 import { hex } from "./bytes.ts";
+import { inEmptyContext } from "./empty-context.ts";
 
 /** The maximum number of commands that an error quotes. */
 const MAX_QUOTED = 3;
@@ -60,7 +61,7 @@ function callApply<Results>(
   batch: readonly CommittedCommand[],
 ): Results {
   try {
-    return machine.apply(batch);
+    return inEmptyContext(() => machine.apply(batch));
   } catch (cause) {
     throw applyThrew(cause, batch);
   }

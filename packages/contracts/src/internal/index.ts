@@ -9,6 +9,7 @@ export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine
 export { applyBatch, startBatch } from "./apply-batch.ts";
+export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 
 // Driving the core

@@ -2,6 +2,7 @@
 // repeats the interrupted runs of other instances. state/jobs.ts contains the rules of the cluster.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions } from "../caller.ts";
 import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "../leases/lease.ts";
 import {
@@ -49,7 +50,8 @@ export class Runner {
       throw new QuorateError({ code: "QUORATE_CLOSED", message });
     }
     if (!activity.startsRuns) return false;
-    const run = this.#start({ name, options, work });
+    // Any instance may get this run, so the work must not depend on the context of this caller.
+    const run = inEmptyContext(() => this.#start({ name, options, work }));
     activity.addRun(run);
     return run;
   }

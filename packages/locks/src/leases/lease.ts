@@ -5,6 +5,7 @@
 //   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
 
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions, InternalCaller } from "../caller.ts";
 import { waitingTtlMs } from "../state/claims.ts";
 import type { ClaimInput } from "../state/inputs.ts";
@@ -105,7 +106,9 @@ export class Lease {
     this.#wake();
     const { name } = this.claim;
     const message = `lock "${name}": ${reason}`;
-    this.#ending.abort(new QuorateError({ code, message, details: { name }, cause }));
+    const error = new QuorateError({ code, message, details: { name }, cause });
+    // The call of another holder may have noticed the end, and the listeners would get its context.
+    inEmptyContext(() => this.#ending.abort(error));
   }
 
   /**

@@ -10,7 +10,7 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
-import { afterPredecessor } from "@quorate/contracts/internal";
+import { afterPredecessor, inEmptyContext } from "@quorate/contracts/internal";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import { storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
@@ -48,7 +48,7 @@ export async function recover(options: AnyNodeOptions, machine: Machine): Promis
     return { identity, restored, lastApplied: log.base, snapshotBytes: 0, notes };
   }
   const restored = await alignLogWithSnapshot(options.storage, stored, snapshot);
-  await machine.install(snapshot);
+  await inEmptyContext(() => machine.install(snapshot));
   const { index, term, sizeBytes } = snapshot;
   return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
 }

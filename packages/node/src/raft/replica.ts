@@ -7,7 +7,7 @@
 // leader's batches of calls.
 
 import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
-import { startBatch } from "@quorate/contracts/internal";
+import { inEmptyContext, startBatch } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";
@@ -100,7 +100,8 @@ export class Replica<Query, Answer, Result> {
   /** Answers from the present state. Throws the error that the state machine throws. */
   answer(query: Query, consistency: Consistency): Queried<Answer> {
     const { index, term } = this.last;
-    return { answer: this.machine.query(query), index, term, consistency };
+    const answer = inEmptyContext(() => this.machine.query(query));
+    return { answer, index, term, consistency };
   }
 
   /** Begins no more work, and rejects the work that waits. */
@@ -127,7 +128,7 @@ export class Replica<Query, Answer, Result> {
 
   async #install(snapshot: StoredSnapshot): Promise<void> {
     try {
-      await this.machine.install(snapshot);
+      await inEmptyContext(() => this.machine.install(snapshot));
     } catch (error) {
       throw failureOf(error, "QUORATE_SNAPSHOT_FAILED");
     }

@@ -2,7 +2,7 @@
 
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/internal";
+import { inEmptyContext, shape } from "@quorate/contracts/internal";
 import { type Call, changesPath, emptyQuery, rowsPath } from "@quorate/state/internal";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
@@ -157,7 +157,7 @@ export class Permissions {
       timeout.reject(new Error(`the option authorize has not decided within ${TIMEOUT_MS} ms`));
     });
     try {
-      return await Promise.race([decide(), timeout.promise]);
+      return await Promise.race([inEmptyContext(decide), timeout.promise]);
     } catch (error) {
       onDefect(error);
       const message = "the service could not decide whether the request is allowed";

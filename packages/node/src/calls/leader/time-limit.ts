@@ -2,6 +2,7 @@
 // See retries.ts.
 
 import { codeOf } from "@quorate/contracts";
+import { inInterruptibleContext } from "@quorate/contracts/internal";
 
 /** Returns the result of `run`, or undefined if `run` was interrupted at an arbitrary point. */
 export type TimeLimit = <T extends object>(run: () => T) => T | undefined;
@@ -27,8 +28,9 @@ export function vmTimeLimit(): TimeLimit {
       result = run();
     };
     context ??= vm.createContext(globals);
+    const limited = vm.runInContext.bind(vm, "run()", context, { timeout: TIME_LIMIT_MS });
     try {
-      vm.runInContext("run()", context, { timeout: TIME_LIMIT_MS });
+      inInterruptibleContext(limited);
       return result;
     } catch (error) {
       if (codeOf(error) === "ERR_SCRIPT_EXECUTION_TIMEOUT") return undefined;

@@ -1,0 +1,51 @@
+// Runs code without the stores of any `AsyncLocalStorage`.
+//
+// A node does the work of many callers in one turn, and that turn inherits the context of whichever
+// caller has scheduled it. A command that reads the signed-in user would so get another user. The
+// caller's own context is no alternative, because it does not travel to the leader.
+
+type Scope = { runInAsyncScope<Value>(run: () => Value): Value };
+type AsyncHooks = { readonly AsyncResource: new (type: string) => Scope };
+type Runtime = { readonly process?: { getBuiltinModule?(name: string): AsyncHooks | undefined } };
+
+/** Matches the symbols under which the versions of Node keep the stores of a resource. */
+const STORE_SYMBOL = /context|store/i;
+
+const emptyScope = newEmptyScope();
+let mayBeInterrupted = false;
+
+/** Calls `run` in an empty context. Its promises, timers and sockets inherit that context. */
+export function inEmptyContext<Value>(run: () => Value): Value {
+  if (emptyScope === undefined || mayBeInterrupted) return run();
+  return emptyScope.runInAsyncScope(run);
+}
+
+/**
+ * Like `inEmptyContext`, around a timeout of `node:vm`. Such a timeout skips `finally` blocks, and
+ * Node ends the process if a scope is never left. So nested calls enter no further scope.
+ */
+export function inInterruptibleContext<Value>(run: () => Value): Value {
+  return inEmptyContext(() => {
+    const before = mayBeInterrupted;
+    mayBeInterrupted = true;
+    try {
+      return run();
+    } finally {
+      mayBeInterrupted = before;
+    }
+  });
+}
+
+/** Returns undefined in browsers, which have no contexts. */
+function newEmptyScope(): Scope | undefined {
+  // An import would break the bundles for browsers.
+  const hooks = (globalThis as Runtime).process?.getBuiltinModule?.("node:async_hooks");
+  if (hooks === undefined) return undefined;
+  const scope = new hooks.AsyncResource("Quorate");
+  // A framework may load this module during its first request, whose context the scope has then
+  // captured. Node has no public way to create an empty context.
+  for (const symbol of Object.getOwnPropertySymbols(scope)) {
+    if (STORE_SYMBOL.test(symbol.description ?? "")) Reflect.set(scope, symbol, undefined);
+  }
+  return scope;
+}

@@ -1,0 +1,24 @@
+// The empty context with both implementations that Node has of `AsyncLocalStorage`.
+
+import { execFileSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+
+const path = fileURLToPath(new URL("../../src/internal/empty-context.ts", import.meta.url));
+const program = `
+  const user = new (require("node:async_hooks").AsyncLocalStorage)();
+  setImmediate(() => user.run("ada", () => {
+    const { inEmptyContext, inInterruptibleContext } = require(${JSON.stringify(path)});
+    const run = () => inEmptyContext(() => { for (;;); });
+    const limited = () => require("node:vm").runInNewContext("run()", { run }, { timeout: 20 });
+    try { inInterruptibleContext(limited); } catch {}
+    console.log(inEmptyContext(() => user.getStore()) + " " + user.getStore());
+  }));`;
+
+test.each(["--async-context-frame", "--no-async-context-frame"])(
+  "the context is empty after loading during a request, and after an interruption: %s",
+  (flag) => {
+    const output = execFileSync(process.execPath, [flag, "--eval", program], { encoding: "utf8" });
+    expect(output).toBe("undefined ada\n");
+  },
+);
