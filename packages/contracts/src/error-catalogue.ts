@@ -404,8 +404,8 @@ const descriptions = {
     "Call another member, and deploy the release with that migration to this member.",
   ),
   QUORATE_MIGRATION_BLOCKED: permanent(
-    "A breaking migration cannot begin until every member has it",
-    "Deploy the release to every member, remove members that will not return, and migrate again.",
+    "A migration cannot begin",
+    "Deploy a release that keeps all earlier steps to every member, and migrate again.",
   ),
   QUORATE_RESTORE_FAILED: permanent(
     "The restored cluster refuses writes, because onRestore threw an error",

@@ -136,6 +136,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #calls: NodeCalls;
   readonly #bundler: Bundler;
   readonly #closing: Closing;
+  #wasReady = false;
 
   /** @internal */
   constructor(state: S, parts: Member) {
@@ -420,6 +421,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
       signal: options.signal,
     });
     if (this.machine.outdated !== undefined) throw this.machine.outdated;
+    const suspicion = this.#wasReady ? undefined : this.machine.tables.suspectedRename;
+    this.#wasReady = true;
+    if (suspicion !== undefined) this.warn(suspicion);
   }
 
   #callCommand(call: Call, options: StateCallOptions): Promise<unknown> {

@@ -156,3 +156,14 @@ test.each<[string, () => Options]>([
   await Promise.all(waits);
   expect(events).toEqual(["closed", "rejected", "rejected"]);
 });
+
+test("a node warns if the stored name of a table seems to have changed", async () => {
+  const data = newFolder();
+  await countOnce({ data });
+  const renamed = { hits: defineState({ tables: { counts: table<number>("totals") } }) };
+  const onEvent = vi.fn<(event: NodeEvent) => void>();
+  await using node = await start({ state: renamed, data, onEvent, closeTimeoutMs: 0 });
+  await node.ready();
+  const hint = expect.stringContaining('restore table("counts")');
+  expect(onEvent).toHaveBeenCalledWith(expect.objectContaining({ hint }));
+});

@@ -43,7 +43,7 @@ export type LocalState<S extends State> = {
   readonly size: () => StateSize;
 };
 
-const optionsShape = shape.object<LocalStateOptions>({
+const optionsShape = shape.exactObject<LocalStateOptions>({
   now: shape.optional(shape.callback),
   limits: shape.optional(shape.anyObject),
   onCommandFailed: shape.optional(shape.callback),

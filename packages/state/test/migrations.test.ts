@@ -1,6 +1,6 @@
 // Steps of migrations: each record once, in slices, across leaders and releases.
 import { expect, test, vi } from "vitest";
-import { type Data, defineState, type Migration } from "../src/index.ts";
+import { type Data, defineState, type Migration, type State, table } from "../src/index.ts";
 import { emptyQuery, encodeBody, migratePath } from "../src/internal.ts";
 import { answered, Member, type MemberOptions } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
@@ -129,4 +129,54 @@ test.each([
       hint: expect.stringMatching(remedy),
     }),
   );
+});
+
+const withSteps = (migrations: Record<string, Step>) => defineState({ ...notes, migrations });
+
+/** Migrates one record with the step `first`, and then with the steps of the next release. */
+function deploy(next: State) {
+  const old = new Member({ notes: withSteps({ first: addOne }) });
+  const member = new Member(next);
+  old.run("notes.edit", { set: ["a"] });
+  old.run(migratePath, "notes.first");
+  old.commit(member);
+  const outcomes = member.engine.migrations.steps.map(({ name }) => member.run(migratePath, name));
+  member.commit(old);
+  return { outcomes, records: old.read("notes.all") };
+}
+
+const same = withSteps({ first: addOne });
+const emptied: Step = { table: "notes", each: (value) => value };
+const inTable = (texts: typeof notes.tables.notes) =>
+  defineState({ tables: { texts }, migrations: { first: { table: "texts", each: () => 9 } } });
+const dropping = defineState({ tables: {}, migrations: { first: { drop: "notes" } } });
+
+test.each<[string, State, object]>([
+  ["renames the definition", { texts: same }, { a: 1 }],
+  ["has the definition twice", { texts: same, notes: same }, { a: 1 }],
+  ["renames the table's variable", { notes: inTable(notes.tables.notes) }, { a: 1 }],
+  ["empties it, and adds one", { notes: withSteps({ first: emptied, next: addOne }) }, { a: 2 }],
+  ["turns it into a drop", { notes: dropping }, {}],
+])("a step takes effect once if the next release %s", (_what, next, expected) => {
+  const { outcomes, records } = deploy(next);
+  expect(outcomes).toEqual(outcomes.map(() => done));
+  expect(records).toEqual(expected);
+});
+
+test.each<[string, State, string]>([
+  ["renames a step", { notes: withSteps({ renamed: addOne }) }, "restore its name"],
+  ["inserts a step", { notes: withSteps({ early: addOne, first: addOne }) }, "to the end"],
+  ["renames the stored table", { notes: inTable(table("texts")) }, 'restore table("notes")'],
+])("a release that %s cannot migrate", (_what, next, remedy) => {
+  const { outcomes, records } = deploy(next);
+  const message = expect.stringContaining(remedy);
+  expect(outcomes[0]).toMatchObject({ code: "QUORATE_MIGRATION_BLOCKED", message });
+  expect(records).toEqual({ a: 1 });
+});
+
+test.each<[State, string]>([
+  [{ notes: same, other: withSteps({ first: emptied }) }, "two different migrations"],
+  [{ notes: withSteps({ first: addOne, 2: addOne }) }, "JavaScript moves"],
+])("steps whose identity or order is ambiguous are refused: %#", (state, cause) => {
+  expect(() => new Member(state)).toThrow(cause);
 });

@@ -145,5 +145,6 @@ function blocked(details: { step: string; lacking: NodeId[]; silent: NodeId[] })
     ...silent.map((id) => `${id} does not answer`),
   ];
   const message = `the breaking migration ${step} needs every member, but ${reasons.join(", ")}`;
-  return new QuorateError({ code: "QUORATE_MIGRATION_BLOCKED", message, details });
+  const hint = "deploy the release to every member, remove those that will not return, and migrate";
+  return new QuorateError({ code: "QUORATE_MIGRATION_BLOCKED", message, hint, details });
 }

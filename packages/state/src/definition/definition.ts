@@ -49,7 +49,10 @@ type Functions = {
   readonly [name: string]: (tables: never, input: never, context: Context) => unknown;
 };
 
-/** A step of a migration. It takes effect once, when `migrate()` is called. */
+/**
+ * A step of a migration. It takes effect once, when `migrate()` is called. Its name and the stored
+ * name of its table identify it, so keep both, and add new steps at the end.
+ */
 export type Migration<T extends Tables = Tables> = (
   | { [Name in keyof T & string]: RewriteStep<Name, ValueOf<T[Name]>> }[keyof T & string]
   | DropStep
@@ -65,7 +68,7 @@ type RewriteStep<Name, Value> = {
   /** The name of the table in `tables`. */
   readonly table: Name;
   /** Returns the new value of a record. The record keeps its time to live. */
-  each(value: Value, key: string): Value;
+  each(this: void, value: Value, key: string): Value;
   readonly drop?: undefined;
 };
 

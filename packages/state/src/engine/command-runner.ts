@@ -132,7 +132,7 @@ export class CommandRunner {
         const name = typeof input === "string" ? input : "without a name";
         const step = steps.get(name);
         if (step === undefined) throw unknownName("migration", name, steps.keys());
-        return { path, run: (transaction) => runSlice(step, transaction) };
+        return { path, run: (transaction) => runSlice(step, this.#release, transaction) };
       }
       const command = commands.get(path);
       if (command === undefined) throw unknownName("command", path, commands.keys());

@@ -8,18 +8,16 @@ import type { RecordStore, StoredRecord } from "../store/record-store.ts";
 import { checkSynchronous, describeError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";
 import { keyAfter } from "./sorted-keys.ts";
+import { checkMayBegin, historyOf, progressTable, statusOf } from "./step-history.ts";
 import { Transaction, unlimited } from "./transaction.ts";
 
-/** The built-in command that runs one slice. Input: `definition.step`. Answer: `{ isDone }`. */
+/** The built-in command that runs one slice. Input: `table.step`. Answer: `{ isDone }`. */
 export const migratePath = "quorate.migrate";
-
-/** Holds a `Progress` for each step that has begun. */
-export const progressTable = "quorate.migrations";
 
 /** The committed progress of migrations, compared with this member's release. */
 export type MigrationStatus = {
   readonly steps: readonly {
-    /** The definition's name in the state, a dot, and the step. */
+    /** The stored name of the table, a dot, and the step. */
     readonly name: string;
     readonly isBreaking: boolean;
     readonly status: "pending" | "running" | "done";
@@ -28,40 +26,44 @@ export type MigrationStatus = {
   readonly missing: readonly string[];
 };
 
-/** `nextKey` is the first key that was not migrated. It is absent when the step is done. */
-type Progress = { readonly isBreaking: boolean; readonly nextKey?: string };
-
 const SLICE_RECORDS = 500;
 const SLICE_BYTES = 256 * 1024;
 
 export function migrationStatus({ steps }: Release, store: RecordStore): MigrationStatus {
-  const begun = new Map<string, Progress>();
-  for (const record of store.table(progressTable).from("")) {
-    begun.set(record.key, progressOf(record));
-  }
-  const missing = [...begun].filter(([name, { isBreaking }]) => isBreaking && !steps.has(name));
+  const history = historyOf(store);
+  const missing = [...history].filter(([name, { isBreaking }]) => isBreaking && !steps.has(name));
   return {
-    steps: Array.from(steps.values(), ({ name, isBreaking }) => {
-      return { name, isBreaking, status: statusOf(begun.get(name)) };
+    steps: Array.from(steps.values(), (step) => {
+      return { name: step.name, isBreaking: step.isBreaking, status: statusOf(step, history) };
     }),
     missing: missing.map(([name]) => name),
   };
 }
 
-/** Runs the next slice of a step. Throws if `each` throws, or if a write exceeds a limit. */
-export function runSlice(step: Step, transaction: Transaction): { readonly isDone: boolean } {
+/**
+ * Runs the next slice of a step. Throws if the step may not begin, if `each` throws, or if a write
+ * exceeds a limit.
+ */
+export function runSlice(
+  step: Step,
+  release: Release,
+  transaction: Transaction,
+): { readonly isDone: boolean } {
   const { pending, elapsedMs } = transaction;
-  const progresses = pending.table(progressTable);
-  const stored = progresses.get(step.name);
-  const progress = stored === undefined ? { isBreaking: false, nextKey: "" } : progressOf(stored);
-  if (progress.nextKey === undefined) return { isDone: true };
+  const history = historyOf(pending);
+  const status = statusOf(step, history);
+  if (status === "done") return { isDone: true };
+  if (status === "pending") checkMayBegin(step, release, pending);
 
-  const nextKey = migrateFrom(progress.nextKey, step, transaction);
-  const isBreaking = step.isBreaking || progress.isBreaking;
-  const data: Progress = nextKey === undefined ? { isBreaking } : { isBreaking, nextKey };
+  const progress = history.get(step.name);
+  const firstKey = status === "running" ? progress?.nextKey : undefined;
+  const nextKey = migrateFrom(firstKey ?? "", step, transaction);
+  const isBreaking = step.isBreaking || progress?.isBreaking === true;
+  const kind = { isBreaking, isDrop: step.each === undefined };
+  const data = nextKey === undefined ? kind : { ...kind, nextKey };
   // The progress is written without limits, because dropping a table must work in a full state.
   const bookkeeping = new Transaction(pending, elapsedMs, unlimited);
-  bookkeeping.set(progresses, step.name, { data, deadlineMs: undefined });
+  bookkeeping.set(pending.table(progressTable), step.name, { data, deadlineMs: undefined });
   return { isDone: nextKey === undefined };
 }
 
@@ -103,13 +105,4 @@ function newValueOf({ key, value }: StoredRecord, { name, each }: Step): Data {
     const place = `migration ${name}, key ${JSON.stringify(key)}`;
     throw new Error(`${place}: ${describeError(cause)}`, { cause });
   }
-}
-
-function statusOf(progress: Progress | undefined): "pending" | "running" | "done" {
-  if (progress === undefined) return "pending";
-  return progress.nextKey === undefined ? "done" : "running";
-}
-
-function progressOf({ value }: StoredRecord): Progress {
-  return decodeValue(value) as Progress; // only `runSlice` writes this table
 }

@@ -26,7 +26,10 @@ export type UserFunction = {
 
 /** A step of a migration. */
 export type Step = {
-  /** The definition's name in the state, a dot, and the step. */
+  /**
+   * The stored name of the table, a dot, and the step. It omits the name of the definition, because
+   * renaming a variable must not run the step again.
+   */
   readonly name: string;
   /** The stored name of the table. */
   readonly table: string;
@@ -40,6 +43,8 @@ export type Release = {
   readonly queries: ReadonlyMap<string, UserFunction>;
   /** The stored names of the tables, by the names that readers use, such as `shop.orders`. */
   readonly tables: ReadonlyMap<string, string>;
+  /** The stored names of the tables that this release declares or drops. */
+  readonly knownTables: ReadonlySet<string>;
   /** In the order of the definitions' names. */
   readonly restoreHooks: readonly UserFunction[];
   /** In the order of their declaration. */
@@ -58,8 +63,9 @@ export function releaseOf(state: State): Release {
   for (const [name, definition] of definitions) {
     checkNames(name, definition);
   }
-  const steps = definitions.flatMap(([name, definition]) => stepsOf(name, definition));
-  checkTables(Object.values(state), steps);
+  const steps = stepsOf(state);
+  const declared = definitions.flatMap(([, { tables }]) => Object.values(tables));
+  checkTables(declared, steps);
   const restoreHooks = definitions
     .toSorted(([one], [other]) => (one < other ? -1 : 1))
     .flatMap(([, definition]) => restoreHookOf(definition));
@@ -67,6 +73,7 @@ export function releaseOf(state: State): Release {
     commands: functionsOf(state, "commands"),
     queries: functionsOf(state, "queries"),
     tables: storedNamesOf(state),
+    knownTables: new Set([...declared.map(({ name }) => name), ...steps.map(({ table }) => table)]),
     restoreHooks,
     steps: new Map(steps.map((step) => [step.name, step])),
   };
@@ -105,18 +112,33 @@ function bind(run: unknown, { tables }: Definition): UserFunction {
   };
 }
 
-function stepsOf(definitionName: string, { tables, migrations }: Definition): Step[] {
-  return Object.entries<Migration>(migrations).map(([stepName, step]) => {
-    const name = `${definitionName}.${stepName}`;
-    const isBreaking = step.breaking ?? false;
-    if (step.drop !== undefined) return { name, table: step.drop, isBreaking, each: undefined };
-    const table = Object.hasOwn(tables, step.table) ? tables[step.table] : undefined;
-    if (table === undefined) {
-      const problem = `migration "${name}" names "${step.table}", which is not among its tables`;
-      throw invalid(problem, "set `table` of the step to a key of `tables` in its definition");
+function stepsOf(state: State): Step[] {
+  const steps = new Map<string, Step>();
+  for (const { tables, migrations } of Object.values(state)) {
+    for (const [key, migration] of Object.entries<Migration>(migrations)) {
+      const step = stepOf(key, migration, tables);
+      // A state may have one definition under two names. Its steps still run only once.
+      const earlier = steps.get(step.name) ?? step;
+      if (earlier.each !== step.each || earlier.isBreaking !== step.isBreaking) {
+        throw invalid(`two different migrations of the table "${step.table}" are called "${key}"`);
+      }
+      steps.set(step.name, step);
     }
-    return { name, table: table.name, isBreaking, each: step.each.bind(step) };
-  });
+  }
+  return [...steps.values()];
+}
+
+function stepOf(key: string, step: Migration, tables: Tables): Step {
+  const isBreaking = step.breaking ?? false;
+  if (step.drop !== undefined) {
+    return { name: `${step.drop}.${key}`, table: step.drop, isBreaking, each: undefined };
+  }
+  const table = Object.hasOwn(tables, step.table) ? tables[step.table] : undefined;
+  if (table === undefined) {
+    const problem = `migration "${key}" names "${step.table}", which is not among its tables`;
+    throw invalid(problem, "set `table` of the step to a key of `tables` in its definition");
+  }
+  return { name: `${table.name}.${key}`, table: table.name, isBreaking, each: step.each };
 }
 
 function checkNames(name: string, { tables, commands, queries, migrations }: Definition): void {
@@ -127,6 +149,12 @@ function checkNames(name: string, { tables, commands, queries, migrations }: Def
       throw invalid(`"${each}" in definition "${name}" is empty, malformed or has a dot`);
     }
   }
+  const stepNames = Object.keys(migrations);
+  const numbers = stepNames.filter((each) => /^(?:0|[1-9]\d{0,8})$/.test(each));
+  if (numbers.length > 0 && numbers.length < stepNames.length) {
+    const problem = `JavaScript moves the migration "${numbers[0]}" before those with other names`;
+    throw invalid(problem, "use numbers as the names of all steps of a definition, or of none");
+  }
   const callerNames = [tables, commands, queries].flatMap(Object.keys);
   const reserved = [name, ...callerNames].find(isReservedName);
   if (reserved !== undefined) {
@@ -135,9 +163,9 @@ function checkNames(name: string, { tables, commands, queries, migrations }: Def
   }
 }
 
-function checkTables(definitions: readonly Definition[], steps: readonly Step[]): void {
+function checkTables(tables: readonly Tables[string][], steps: readonly Step[]): void {
   const declared = new Map<string, Tables[string]>();
-  for (const table of definitions.flatMap(({ tables }) => Object.values(tables))) {
+  for (const table of tables) {
     checkTableName(table.name);
     const earlier = declared.get(table.name);
     if (earlier !== undefined && earlier !== table) {

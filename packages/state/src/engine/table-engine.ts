@@ -3,6 +3,7 @@
 // the committed effects into `CommittedTables`.
 
 import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
+import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { type Call, emptyQuery } from "../protocol/call.ts";
 import { rejection } from "../protocol/outcome.ts";
@@ -14,12 +15,13 @@ import { CommittedTables } from "./committed-tables.ts";
 import { describeChecksum } from "./effects.ts";
 import { expireSlice } from "./expiry.ts";
 import { releaseOutdated, unknownName } from "./failures.ts";
-import { type MigrationStatus, migrationStatus, progressTable } from "./migrations.ts";
+import { type MigrationStatus, migrationStatus } from "./migrations.ts";
 import { PendingState } from "./pending-state.ts";
 import { runQuery } from "./queries.ts";
 import { type Release, releaseOf } from "./release.ts";
 import { readRows, rowsPath } from "./rows.ts";
 import { loadSnapshot, takeSnapshot } from "./snapshot.ts";
+import { progressTable } from "./step-history.ts";
 import { copyPart, type CopyPart, type CopyRequest } from "./table-copy.ts";
 
 export type TableEngineOptions = RunnerOptions & {
@@ -63,7 +65,8 @@ export class TableEngine implements Engine<Call> {
   constructor(state: State, options: TableEngineOptions) {
     this.#release = releaseOf(state);
     this.#options = options;
-    this.#around = options.around ?? ((run) => run());
+    const { around } = options;
+    this.#around = around ? (run) => inEmptyContext(() => around(run)) : inEmptyContext;
     this.#runner = new CommandRunner(this.#release, options);
   }
 
@@ -214,6 +217,23 @@ export class TableEngine implements Engine<Call> {
   get migrations(): MigrationStatus {
     this.#migrations ??= migrationStatus(this.#release, this.#committed.store);
     return this.#migrations;
+  }
+
+  /**
+   * A warning if the stored name of a table seems to have changed. It cannot be a refusal, because
+   * a release that was rolled back meets unknown tables too.
+   */
+  get suspectedRename(): QuorateError | undefined {
+    const { tables, knownTables } = this.#release;
+    const filled = this.#committed.store.tables().map(({ name }) => name);
+    const unknown = filled.find((name) => name !== progressTable && !knownTables.has(name));
+    const empty = [...tables.values()].find((name) => !filled.includes(name));
+    if (unknown === undefined || empty === undefined) return undefined;
+    return new QuorateError({
+      code: "QUORATE_STATE_INVALID",
+      message: `the table "${empty}" is empty, and the undeclared table "${unknown}" has records`,
+      hint: `if you have renamed it, restore table("${unknown}"); its records are kept`,
+    });
   }
 
   get #pending(): PendingState {
