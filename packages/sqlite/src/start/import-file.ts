@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
+import { inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/node";
 import { PAGE_BYTES } from "../pages/page.ts";
 import { checkImportFits } from "../space/import-space.ts";
@@ -12,6 +13,7 @@ import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { ExtensionSettings } from "./extension.ts";
+import { checkImport } from "./import-check.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
 type Parts = ExtensionSettings & Sender;
@@ -36,7 +38,7 @@ export async function importFile(from: string, parts: Parts, options: CallOption
   const isEnded = (): boolean => node.signal.aborted || options.signal?.aborted === true;
   await checkImportFits(from, parts);
   try {
-    await copyDatabase(from, { to: path, setup: parts.setup, isEnded });
+    await inEmptyContext(() => copyDatabase(from, { to: path, setup: parts.setup, isEnded }));
     if (isEnded()) return;
     const copy = new OpenFile(path, "existing");
     await sendPages(copy, parts, options).finally(() => copy.close());
@@ -56,6 +58,8 @@ export function removeCopy(directory: string): void {
 async function copyDatabase(from: string, copying: Copying) {
   try {
     const before = statSync(from);
+    // SQLite would take it for a new database, and delete its WAL.
+    if (before.size === 0) throw new Error("it has 0 bytes");
     const isImmutable = canOpenAsImmutable(from);
     const location = isImmutable ? new URL("?immutable=1", pathToFileURL(from)) : from;
     using source = new (nodeSqlite().DatabaseSync)(location, {
@@ -64,6 +68,8 @@ async function copyDatabase(from: string, copying: Copying) {
       // A copy to another size of pages compiles the schema again, which may be that old.
       enableDoubleQuotedStringLiterals: true,
     });
+    setUp(source, copying.setup);
+    checkImport(from, source);
     await writeCopy(source, copying);
     if (isImmutable && statSync(from).mtimeMs !== before.mtimeMs) {
       throw new Error("another program has changed it during the copy");
@@ -72,7 +78,7 @@ async function copyDatabase(from: string, copying: Copying) {
     if (copying.isEnded()) return;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `the file ${from} of the option from cannot be copied: ${messageOf(cause)}`,
+      message: `the file ${from} of the option from cannot be imported: ${messageOf(cause)}`,
       hint: hintFor(cause, from),
       details: { option: "from" },
       cause,
@@ -83,7 +89,10 @@ async function copyDatabase(from: string, copying: Copying) {
 /** SQLite reports a journal that it may not roll back as an attempt to write. */
 function hintFor(cause: unknown, from: string): string {
   if (Object(cause).errcode !== SQLITE_READONLY_ROLLBACK) {
-    return "name an intact SQLite file, and check that the data directory has space for a copy";
+    return (
+      "copy the file again, together with any -wal file, and check that the data directory has " +
+      "space for it. If the original is damaged, run .recover of sqlite3 on a copy, and import that"
+    );
   }
   return (
     `${from}-journal has an unfinished transaction. Do not delete it: ` +
@@ -91,18 +100,27 @@ function hintFor(cause: unknown, from: string): string {
   );
 }
 
-async function writeCopy(source: DatabaseSync, { to, setup, isEnded }: Copying) {
+/** Checking and rebuilding an index may need the user's functions. */
+function setUp(source: DatabaseSync, setup: Setup | undefined): void {
+  const { SQLITE_IGNORE, SQLITE_OK, SQLITE_PRAGMA } = nodeSqlite().constants;
+  // `setup` may select WAL mode, which would be a write to this file.
+  source.setAuthorizer((action, name) => {
+    const setsMode = action === SQLITE_PRAGMA && name?.toLowerCase() === "journal_mode";
+    return setsMode ? SQLITE_IGNORE : SQLITE_OK;
+  });
+  setup?.(source);
+  source.setAuthorizer(null);
+}
+
+async function writeCopy(source: DatabaseSync, { to, isEnded }: Copying) {
   const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};
-  const { page_count: pageCount } = source.prepare("pragma page_count").get() ?? {};
-  if (pageBytes === PAGE_BYTES && pageCount !== 0) {
+  if (pageBytes === PAGE_BYTES) {
     const progress = (): void => {
       if (isEnded()) throw new Error("the start has ended");
     };
     await nodeSqlite().backup(source, to, { rate: PAGES_PER_STEP_OF_COPY, progress });
     return;
   }
-  // Rebuilding an index may need the user's functions.
-  setup?.(source);
   source.exec(`pragma page_size = ${PAGE_BYTES}`);
   source.prepare("vacuum into ?").run(to);
 }

@@ -1,0 +1,84 @@
+// Checks the file of the option `from`. After the import, its damage would have valid checksums on
+// every member. The numbers are those of "Database File Format", sections 1.3 and 4.
+
+import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from "node:fs";
+import type { DatabaseSync } from "node:sqlite";
+
+const SQLITE_ERROR = 1;
+const WAL_HEADER_BYTES = 32;
+const FRAME_HEADER_BYTES = 24;
+
+type Sums = readonly [number, number];
+
+/** Throws an error whose message describes the damage. `source` is a connection to `path`. */
+export function checkImport(path: string, source: DatabaseSync): void {
+  const pageBytes = Number(source.prepare("pragma page_size").get()?.["page_size"]);
+  const { size } = statSync(path);
+  // SQLite fills the missing end of a page with zeros, and no check notices that inside a value.
+  if (size % pageBytes !== 0) {
+    throw new Error(`it is cut short: it has ${size} bytes, and a page has ${pageBytes}`);
+  }
+  const walPath = `${realpathSync(path)}-wal`;
+  if (existsSync(walPath)) checkWal(walPath, pageBytes);
+  const problem = firstProblemOf(source);
+  if (problem !== "ok") throw new Error(`it is damaged: ${problem.replaceAll("\n", " ")}`);
+}
+
+function firstProblemOf(source: DatabaseSync): string {
+  const run = (check: string) => String(source.prepare(`pragma ${check}(1)`).get()?.[check]);
+  try {
+    return run("integrity_check");
+  } catch (error) {
+    // An index may use a function that only the file's own program has.
+    if (Object(error).errcode !== SQLITE_ERROR) throw error;
+    return run("quick_check");
+  }
+}
+
+/** SQLite silently ignores a WAL from its first invalid frame on, with all later commits. */
+function checkWal(path: string, pageBytes: number): void {
+  const descriptor = openSync(path, "r");
+  try {
+    const problem = problemOfWal((into) => readSync(descriptor, into), pageBytes);
+    if (problem !== undefined) throw new Error(`${path} ${problem}, so commits may be missing`);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function problemOfWal(readNext: (into: Buffer) => number, pageBytes: number): string | undefined {
+  const header = Buffer.alloc(WAL_HEADER_BYTES);
+  if (readNext(header) === 0) return undefined;
+  const isBigEndian = header.readUInt32BE(0) % 2 === 1;
+  let sums = addUp(header.subarray(0, 24), [0, 0], isBigEndian);
+  if (!areStored(sums, header.subarray(24))) return "has a damaged header";
+
+  const frame = Buffer.alloc(FRAME_HEADER_BYTES + pageBytes);
+  let isValid = true;
+  for (let length = readNext(frame); length > 0; length = readNext(frame)) {
+    // A frame with another salt is left from before the last checkpoint.
+    const isCurrent = frame.subarray(8, 16).equals(header.subarray(16, 24));
+    if (length < frame.length) return isValid && isCurrent ? "is cut short" : undefined;
+    sums = addUp(frame.subarray(0, 8), sums, isBigEndian);
+    sums = addUp(frame.subarray(FRAME_HEADER_BYTES), sums, isBigEndian);
+    isValid &&= isCurrent && areStored(sums, frame.subarray(16));
+    // A rollback leaves invalid frames too, but none that ends a commit.
+    const endsCommit = frame.readUInt32BE(4) !== 0;
+    if (!isValid && isCurrent && endsCommit) return "has a damaged frame";
+  }
+  return undefined;
+}
+
+function addUp(bytes: Buffer, before: Sums, isBigEndian: boolean): Sums {
+  const wordAt = (at: number) => (isBigEndian ? bytes.readUInt32BE(at) : bytes.readUInt32LE(at));
+  let [first, second] = before;
+  for (let at = 0; at < bytes.length; at += 8) {
+    first = (first + wordAt(at) + second) >>> 0;
+    second = (second + wordAt(at + 4) + first) >>> 0;
+  }
+  return [first, second];
+}
+
+function areStored([first, second]: Sums, bytes: Buffer): boolean {
+  return bytes.readUInt32BE(0) === first && bytes.readUInt32BE(4) === second;
+}
