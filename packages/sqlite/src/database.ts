@@ -1,7 +1,6 @@
 // The object that `openDatabase` returns. It checks the arguments, and passes the work to the
 // driver in calls/.
 
-import { crc32 } from "node:zlib";
 import { isPromise } from "node:util/types";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -12,7 +11,7 @@ import { writeBackup } from "./backup.ts";
 import type { Driver } from "./calls/driver.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
 import { PendingStatements } from "./calls/pending-statements.ts";
-import { checkUnchanged, inStep } from "./engine/migration.ts";
+import { type MigrateOptions, runSteps } from "./calls/steps.ts";
 import {
   type Executed,
   executedOf,
@@ -41,6 +40,9 @@ export type Transaction = Queries;
 /** Checks the argument of the other entry points. */
 export const databaseShape: shape.Shape = shape.port("a database", "migrate", "backup");
 
+const BATCH_HINT =
+  "use the tag that the callback receives, without async: db.batch((sql) => [sql`…`])";
+
 const boundFields = {
   timeoutMs: shape.optional(shape.duration),
   signal: shape.optional(shape.signal),
@@ -48,6 +50,16 @@ const boundFields = {
 const bounds = shape.optional(shape.exactObject<CallOptions>(boundFields));
 const writeOptions = shape.optional(
   shape.exactObject<StateCallOptions>({ ...boundFields, idempotencyKey: shape.optional(keyShape) }),
+);
+const migrateOptions = shape.optional(
+  shape.exactObject<MigrateOptions>({
+    ...boundFields,
+    trustUserVersion: shape.optional(shape.wholeNumber({ from: 0 })),
+  }),
+);
+const noOptions = shape.is(
+  "absent, because the options of transaction apply to its statements",
+  (value) => value === undefined,
 );
 const batchStatements = shape.listOf(
   shape.exactObject<BatchStatement>({ sql: shape.string, values: () => undefined }),
@@ -72,23 +84,28 @@ export class Database<S extends State = State>
   /** Like `sql`, for a statement that is a string. It also resolves with the number of changes. */
   readonly execute: Queries<StateCallOptions>["execute"];
   /** Reads without the network. It may miss recent writes, but not those of this member. */
-  readonly stale: Queries;
+  readonly stale: Queries<CallOptions>;
   /** The member underneath: for the status, for `serve`, and for the tables and locks. */
   readonly node: StateNode<S>;
   /** @internal */
   readonly driver: Driver;
   /** @internal */
   readonly extension: SqlExtension;
+  #isBuildingBatch = false;
 
   /** @internal */
   constructor(node: StateNode<S>, driver: Driver, extension: SqlExtension) {
     const queries = queriesOf<StateCallOptions>((statement, options) => {
       checkArgument(writeOptions, "options", options);
+      if (this.#isBuildingBatch) throw outsideOfBatch();
       return driver.run({ place: "alone", statements: [statement] }, options);
     });
     this.sql = queries.sql;
     this.execute = queries.execute;
-    this.stale = queriesOf((statement) => driver.readStale([statement]));
+    this.stale = queriesOf<CallOptions>((statement, options) => {
+      checkArgument(bounds, "options", options);
+      return driver.readStale([statement], options);
+    });
     this.node = node;
     this.driver = driver;
     this.extension = extension;
@@ -112,7 +129,7 @@ export class Database<S extends State = State>
   ): Promise<Executed<Row>[]> {
     checkArgument(shape.callback, "build", build);
     checkArgument(writeOptions, "options", options);
-    const built = build((strings, ...values) => ({ sql: sqlOf(strings), values }));
+    const built = this.#build(build);
     refusePromises(built);
     checkArgument(batchStatements, "the result of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
@@ -135,13 +152,16 @@ export class Database<S extends State = State>
     checkArgument(shape.callback, "callback", callback);
     checkArgument(bounds, "options", options);
     const open = this.driver.begin(options);
-    const queries = queriesOf((statement) => open.execute([statement]));
+    const queries = queriesOf((statement, ofStatement) => {
+      checkArgument(noOptions, "options", ofStatement);
+      return open.execute([statement]);
+    });
     const pending = new PendingStatements();
     // After the end, only an unhandled rejection can report a statement without `await`.
     const track = <Result>(sent: Promise<Result>) => (open.isOpen ? pending.track(sent) : sent);
     const tx: Transaction = {
       sql: (strings, ...values) => track(queries.sql(strings, ...values)),
-      execute: (sql, values) => track(queries.execute(sql, values)),
+      execute: (...parameters) => track(queries.execute(...parameters)),
     };
     let value: Value;
     try {
@@ -160,25 +180,13 @@ export class Database<S extends State = State>
    *
    * Foreign keys are checked at the end of each step. `PRAGMA user_version` counts the steps. Waits
    * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REFUSED` if a step that
-   * has run was changed. `details.step` of an error is the number of its step, from 1.
+   * has run was changed, or if the `user_version` of an imported file may mean something else.
+   * `details.step` of an error is the number of its step, from 1.
    */
-  async migrate(steps: readonly string[], options?: CallOptions): Promise<void> {
+  async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(shape.listOf(shape.string), "steps", steps);
-    checkArgument(bounds, "options", options);
-    const patient = { ...options, timeoutMs: options?.timeoutMs ?? Infinity };
-    const [version] = await this.driver.read([{ sql: "pragma user_version" }], patient);
-    const stepsRun = Number(version?.rows[0]?.[0]);
-    for (const [index, sql] of steps.entries()) {
-      // A formatter may change the white space of a step.
-      const step = { number: index + 1, checksum: crc32(sql.replaceAll(/\s/g, "")) };
-      const statements: Statement[] = [{ sql, isScript: true }];
-      try {
-        if (index < stepsRun) checkUnchanged(this.extension.engine.summary.catalog, step);
-        else await this.driver.run({ place: "migration", statements, step }, patient);
-      } catch (error) {
-        throw error instanceof QuorateError ? inStep(error, step.number) : error;
-      }
-    }
+    checkArgument(migrateOptions, "options", options);
+    await runSteps({ driver: this.driver, engine: this.extension.engine }, steps, options ?? {});
   }
 
   /**
@@ -201,9 +209,24 @@ export class Database<S extends State = State>
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+
+  /** `db.sql` in the place of the batch's own tag would commit its statement alone. */
+  #build(build: (sql: BatchTag) => readonly BatchStatement[]): readonly BatchStatement[] {
+    this.#isBuildingBatch = true;
+    try {
+      return build((strings, ...values) => ({ sql: sqlOf(strings), values }));
+    } finally {
+      this.#isBuildingBatch = false;
+    }
+  }
 }
 
-/** `db.sql` in the place of the batch's own tag has already started its statement. */
+function outsideOfBatch(): QuorateError {
+  const message = "db.sql or db.execute in the callback of batch would run outside of the batch";
+  return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint: BATCH_HINT });
+}
+
+/** The outcome is unknown, because a promise may stand for a statement that has already begun. */
 function refusePromises(built: unknown): void {
   const promises = [built].flat().filter((each) => isPromise(each));
   if (promises.length === 0) return;
@@ -213,8 +236,8 @@ function refusePromises(built: unknown): void {
     code: "QUORATE_ARGUMENT_INVALID",
     message:
       "the callback of batch has returned a promise instead of a statement; " +
-      "any db.sql or db.execute in it runs by itself, outside of the batch",
-    hint: "use the tag that the callback receives, without async: db.batch((sql) => [sql`…`])",
+      "a db.sql or db.execute from before or after that call runs outside of the batch",
+    hint: BATCH_HINT,
     outcome: "unknown",
   });
 }

@@ -15,6 +15,7 @@
 //   store/         checkpoints and transfers of the database file, in the worker thread
 //   pages/         the formats that the engine and the store share
 
+export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";
 export type { BatchStatement, BatchTag, Database, Transaction } from "./database.ts";
 export { openDatabase } from "./open-database.ts";

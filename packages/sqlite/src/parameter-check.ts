@@ -1,17 +1,20 @@
 // Refuses a statement whose values do not match its parameters. SQLite would bind NULL to a
-// parameter without a value, so a typing mistake could erase a column. The libsql client and Hrana
-// do not use this check, because libsql binds NULL too.
+// parameter without a value, so a typing mistake could erase a column.
 
 import { QuorateError } from "@quorate/contracts";
-import { parameterNamesOf } from "./sessions/parameters.ts";
+import { tokensOf } from "./sessions/script.ts";
 
 type Parameters = {
+  /** The result of `parameterNamesOf`. */
+  readonly all: readonly (string | null)[];
   /** The highest position, as SQLite counts it: `?3` alone has three parameters. */
   readonly count: number;
   /** With their prefixes. They include `?3`, but not a plain `?`. */
   readonly names: readonly string[];
 };
 
+/** SQLite refuses a statement with a higher number, such as `?40000`. */
+const MAX_PARAMETERS = 32_766;
 const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
 const cache = new Map<string, Parameters>();
@@ -43,20 +46,43 @@ export function checkValueNames(sql: string, values: object): void {
   const hasValue = (name: string) =>
     Object.hasOwn(values, name) || Object.hasOwn(values, name.slice(1));
   const missing = names.find((name) => !hasValue(name));
-  if (missing !== undefined) throw invalid(`the parameter ${missing} has no value`, MISSING_HINT);
+  if (missing !== undefined) throw noValue(missing);
   const known = new Set(names.flatMap((name) => [name, name.slice(1)]));
   const surplus = Object.keys(values).find((key) => !known.has(key));
   if (surplus !== undefined) throw invalid(`the value ${surplus} has no parameter`, SURPLUS_HINT);
 }
 
-function parametersOf(sql: string): Parameters {
+/** A plain `?` has no name. */
+export function noValue(name: string | null | undefined): QuorateError {
+  return invalid(`the parameter ${name ?? "?"} has no value`, MISSING_HINT);
+}
+
+export function parametersOf(sql: string): Parameters {
   const cached = cache.get(sql);
   if (cached !== undefined) return cached;
   const all = /[?:@$]/.test(sql) ? parameterNamesOf(sql) : [];
-  const parameters = { count: all.length, names: all.filter((name) => name !== null) };
+  const parameters = { all, count: all.length, names: all.filter((name) => name !== null) };
   if (cache.size >= MAX_CACHED_STATEMENTS) cache.clear();
   if (sql.length <= MAX_CACHED_SQL_LENGTH) cache.set(sql, parameters);
   return parameters;
+}
+
+/** Returns the name of each parameter with its prefix, or null for a plain `?`. */
+export function parameterNamesOf(sql: string): (string | null)[] {
+  const names: (string | null)[] = [];
+  const known = new Set<string>();
+  for (const { text, index } of tokensOf(sql)) {
+    if (text === "?") names.push(null);
+    if (!/^[?:@$]./.test(text)) continue;
+    // Names are case-sensitive.
+    const name = sql.slice(index, index + text.length);
+    if (known.has(name)) continue;
+    known.add(name);
+    const number = name.startsWith("?") ? Number(name.slice(1)) : names.length + 1;
+    while (names.length < Math.min(number, MAX_PARAMETERS)) names.push(null);
+    if (names[number - 1] === null) names[number - 1] = name;
+  }
+  return names;
 }
 
 function counted(count: number, noun: string): string {

@@ -14,6 +14,7 @@ import type { LeaderLink } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
 import { OpenTransaction } from "./open-transaction.ts";
 import { ReadTransaction } from "./read-transaction.ts";
+import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
 
 type Parts = {
   readonly link: LeaderLink;
@@ -30,6 +31,7 @@ const writingKeywords = new Set(
 
 export class Driver {
   readonly link: LeaderLink;
+  readonly strayWrites: StrayWrites;
   readonly #engine: SqlEngine;
   readonly #repair: Repair;
   readonly #clock: Clock;
@@ -42,6 +44,7 @@ export class Driver {
 
   constructor({ link, engine, repair, clock, runId }: Parts) {
     this.link = link;
+    this.strayWrites = new StrayWrites(link, clock);
     this.#engine = engine;
     this.#repair = repair;
     this.#clock = clock;
@@ -49,9 +52,15 @@ export class Driver {
   }
 
   /** Runs statements atomically and linearizably, whether they read or write. */
-  run(work: Work, options: StateCallOptions = {}): Promise<readonly Result[]> {
+  run(
+    work: Work,
+    options: StateCallOptions = {},
+    client: string = LOCAL_CLIENT,
+  ): Promise<readonly Result[]> {
+    const position = this.strayWrites.positionOf(client);
     const mayOnlyRead = work.place !== "migration" && !work.statements.some(beginsLikeWrite);
-    return mayOnlyRead ? this.#readOrWrite(work, options) : this.#write(work, options);
+    if (mayOnlyRead) return this.#readOrWrite(work, options, position);
+    return this.#write(work, options, position);
   }
 
   /** Reads linearizably. Rejects with `SQLITE_READONLY` for a statement that writes. */
@@ -85,8 +94,11 @@ export class Driver {
   }
 
   /** Returns a transaction. It sends nothing until its first statement. */
-  begin(options: CallOptions = {}): OpenTransaction {
-    return new OpenTransaction(this.newLockSession(), options);
+  begin(options: CallOptions = {}, client: string = LOCAL_CLIENT): OpenTransaction {
+    const position = this.strayWrites.positionOf(client);
+    return new OpenTransaction(this.newLockSession(), options, (send) =>
+      this.strayWrites.run(position, options, send),
+    );
   }
 
   /** Returns a read-only transaction on this member's file. */
@@ -116,17 +128,29 @@ export class Driver {
     return this.#repair.whenIntact(read, this.link.boundsOf(options));
   }
 
-  async #readOrWrite(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
+  async #readOrWrite(
+    work: Work,
+    options: StateCallOptions,
+    position: Position,
+  ): Promise<readonly Result[]> {
     try {
       return await this.read(work.statements, options);
     } catch (error) {
       if (codeOf(error) !== "SQLITE_READONLY") throw error;
     }
-    return this.#write(work, options);
+    return this.#write(work, options, position);
   }
 
-  async #write(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
+  async #write(
+    work: Work,
+    options: StateCallOptions,
+    position: Position,
+  ): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
+    return this.strayWrites.run(position, options, (remaining) => this.#send(work, remaining));
+  }
+
+  async #send(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
     const payload = encodePayload(work);
     const { sliceBytes } = this.link;
     if (payload.length > sliceBytes && options.idempotencyKey !== undefined) {

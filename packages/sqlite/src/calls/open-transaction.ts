@@ -9,9 +9,14 @@ import { encodePayload } from "../engine/requests.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { LockSession } from "./lock-session.ts";
 
+type Send = (options: CallOptions) => Promise<Uint8Array>;
+/** Delays a statement while its transaction may be nested in another one. See stray-writes.ts. */
+type Admit = (send: Send) => Promise<Uint8Array>;
+
 export class OpenTransaction {
   readonly #session: LockSession;
   readonly #options: CallOptions;
+  readonly #admit: Admit;
   #previous: Promise<unknown> = Promise.resolve();
   #isOpen = true;
   /** The callback may ignore the signal, and would keep the lock until its next statement. */
@@ -20,7 +25,8 @@ export class OpenTransaction {
   };
 
   /** The options apply to each statement, and to the commit. */
-  constructor(session: LockSession, options: CallOptions) {
+  constructor(session: LockSession, options: CallOptions, admit: Admit) {
+    this.#admit = admit;
     this.#session = session;
     this.#options = options;
     options.signal?.addEventListener("abort", this.#onAbort);
@@ -38,7 +44,8 @@ export class OpenTransaction {
   async execute(statements: readonly Statement[]): Promise<readonly Result[]> {
     this.#checkOpen();
     const payload = encodePayload(statements);
-    const outcome = await this.#inOrder(() => this.#session.execute(payload, this.#options));
+    const send: Send = (options) => this.#session.execute(payload, options);
+    const outcome = await this.#inOrder(() => this.#admit(send));
     // The engine answers these statements with their results.
     return answerOf(decodeOutcome(outcome)) as Result[];
   }

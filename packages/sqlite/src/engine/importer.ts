@@ -6,6 +6,7 @@
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
+import type { Catalog } from "../replication/summary.ts";
 import { NewFrames } from "../wal/database-files.ts";
 import type { ImportedPages } from "./requests.ts";
 
@@ -25,7 +26,7 @@ export function importPages(
   const { header, catalog } = pages.versions.pending;
   if (catalog.isCreated) return "exists";
   const pageCount = Math.max(header.pageCount, firstPage - 1 + bytes.length / PAGE_BYTES);
-  write(pages, { firstPage, bytes }, { pageCount, isCreated: false });
+  write(pages, { firstPage, bytes }, { pageCount, catalog });
   return pages.checkpoints.isOverloaded ? "pause" : "continue";
 }
 
@@ -36,14 +37,16 @@ export function importPages(
 export function create(pages: ReplicatedPages, firstPage: Uint8Array): boolean {
   if (pages.versions.pending.catalog.isCreated) return false;
   const pageCount = firstPage.length === 0 ? 1 : Buffer.from(firstPage).readUInt32BE(28);
-  write(pages, { firstPage: 1, bytes: firstPage }, { pageCount, isCreated: true });
+  const empty = { isCreated: true, steps: [] };
+  const catalog: Catalog = firstPage.length === 0 ? empty : { ...empty, isImported: true };
+  write(pages, { firstPage: 1, bytes: firstPage }, { pageCount, catalog });
   return true;
 }
 
 function write(
   { versions, writes }: ReplicatedPages,
   { firstPage, bytes }: ImportedPages,
-  { pageCount, isCreated }: { readonly pageCount: number; readonly isCreated: boolean },
+  { pageCount, catalog }: { readonly pageCount: number; readonly catalog: Catalog },
 ): void {
   const { files, pending } = versions;
   const count = bytes.length / PAGE_BYTES;
@@ -54,5 +57,5 @@ function write(
   files.addFrames(pending.header.frameCount, frames);
   const frameCount = pending.header.frameCount + count;
   const header = files.index.newHeader({ frameCount, pageCount });
-  writes.add({ header, catalog: isCreated ? { isCreated, steps: [] } : pending.catalog });
+  writes.add({ header, catalog });
 }

@@ -12,7 +12,6 @@ import type { Result, Statement } from "../sql/statement.ts";
 import type { Work } from "./requests.ts";
 
 type Migrated = { readonly results: readonly Result[]; readonly catalog: Catalog };
-type Step = NonNullable<Work["step"]>;
 
 const SQLITE_CONSTRAINT_FOREIGNKEY = 787;
 const EXISTS_HINT =
@@ -21,8 +20,8 @@ const EXISTS_HINT =
 
 /** Runs and commits the statements. A numbered step that has already run does nothing. */
 export function migrate(connection: Connection, work: Work, catalog: Catalog): Migrated {
-  const { step, unless } = work;
-  if (step !== undefined && hasRun(connection, step, catalog)) return { results: [], catalog };
+  const { steps, unless } = work;
+  if (steps !== undefined && hasRun(catalog, steps)) return { results: [], catalog };
   if (unless !== undefined && findsRow(connection, unless)) return { results: [], catalog };
   const [[wereOn] = []] = connection.runOwn("pragma foreign_keys");
   connection.runOwn("pragma foreign_keys = off");
@@ -30,26 +29,30 @@ export function migrate(connection: Connection, work: Work, catalog: Catalog): M
     connection.runOwn("begin immediate");
     const results = connection.runAll(work.statements, "migration");
     if (wereOn === 1n) checkForeignKeys(connection);
-    if (step !== undefined) connection.runOwn(`pragma user_version = ${step.number}`);
+    if (steps !== undefined) markFile(connection, steps);
     connection.runOwn("commit");
-    return { results, catalog: step === undefined ? catalog : withStep(catalog, step) };
+    return { results, catalog: steps === undefined ? catalog : { ...catalog, steps } };
   } finally {
     if (connection.isInTransaction) connection.runOwn("rollback");
     connection.runOwn(`pragma foreign_keys = ${Number(wereOn)}`);
   }
 }
 
-/** Throws if another statement has run under the number of this step. */
-export function checkUnchanged({ steps }: Catalog, { number, checksum }: Step): void {
-  if ((steps[number - 1] ?? checksum) === checksum) return;
-  throw refused(
+/** Throws if other statements have run under the number of one of these steps. */
+export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void {
+  const number =
+    1 + steps.findIndex((checksum, at) => checksum !== (catalog.steps[at] ?? checksum));
+  if (number === 0) return;
+  const error = refused(
     `step ${number} of migrate differs from the step that this database has run under that number`,
     "restore the step, and add your change as a new step at the end of the list",
   );
+  throw inStep(error, number);
 }
 
 /** Adds the number of the failed step to an error of `migrate`. */
 export function inStep(error: QuorateError, step: number): QuorateError {
+  if ("step" in error.details) return error;
   const { code, retryable, outcome, cause } = error;
   const name = `step ${step} of migrate`;
   const message = error.message.startsWith(name) ? error.message : `${name}: ${error.message}`;
@@ -59,25 +62,21 @@ export function inStep(error: QuorateError, step: number): QuorateError {
   return new QuorateError({ code, message, hint, retryable, outcome, details, cause });
 }
 
-/** The count of steps is in the file itself, so that it is also in a backup. */
-function hasRun(connection: Connection, step: Step, catalog: Catalog): boolean {
-  const [[version] = []] = connection.runOwn("pragma user_version");
-  const count = Number(version);
-  if (count >= step.number) checkUnchanged(catalog, step);
-  if (count >= step.number - 1) return count >= step.number;
-  throw refused(
-    `step ${step.number} of migrate cannot run, because user_version is ${count}`,
-    "do not set PRAGMA user_version: migrate counts its steps in it",
-  );
+function hasRun(catalog: Catalog, steps: readonly number[]): boolean {
+  checkUnchanged(catalog, steps);
+  return catalog.steps.length >= steps.length;
+}
+
+/** Writes the count and the checksum of the steps to the file, so that a backup has them too. */
+function markFile(connection: Connection, steps: readonly number[]): void {
+  connection.runOwn(`pragma user_version = ${steps.length}`);
+  const [[id] = []] = connection.runOwn("pragma application_id");
+  const isOfApplication = id !== 0n && !steps.includes(Number(id));
+  if (!isOfApplication) connection.runOwn(`pragma application_id = ${steps.at(-1)}`);
 }
 
 function findsRow(connection: Connection, query: Statement): boolean {
   return connection.runAll([query], "migration").some(({ rows }) => rows.length > 0);
-}
-
-function withStep(catalog: Catalog, { number, checksum }: Step): Catalog {
-  const earlier = Array.from({ length: number - 1 }, (_, index) => catalog.steps[index] ?? null);
-  return { ...catalog, steps: [...earlier, checksum] };
 }
 
 function checkForeignKeys(connection: Connection): void {

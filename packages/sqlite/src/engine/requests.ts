@@ -65,8 +65,8 @@ export type Step = {
 export type Work = {
   readonly place: "alone" | "transaction" | "migration";
   readonly statements: readonly Statement[];
-  /** For a step of `migrate`. Its number counts from 1. */
-  readonly step?: { readonly number: number; readonly checksum: number };
+  /** For a step of `migrate`: the checksums of all steps up to it. */
+  readonly steps?: readonly number[];
   /** For a migration. If this query returns a row, the work does nothing and has no results. */
   readonly unless?: Statement;
 };

@@ -6,7 +6,7 @@ import { transactionLost } from "../sql/errors.ts";
 import type { Ticket } from "./requests.ts";
 
 /** A holder that sends no request for this long loses the lock. */
-const IDLE_LIMIT_MS = 5000;
+export const IDLE_LIMIT_MS = 5000;
 /** An import waits for checkpoints between its requests, and keeps no other writer waiting. */
 export const IDLE_LIMIT_OF_IMPORT_MS = 60_000;
 /** The number of ended holders that are remembered. */

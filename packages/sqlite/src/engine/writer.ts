@@ -5,6 +5,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Catalog } from "../replication/summary.ts";
 import type { TransactionSize } from "../space/admission.ts";
+import { RESET_TABLE } from "../sql/authorizer.ts";
 import { Connection, type Setup } from "../sql/connection.ts";
 import { refused, sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
@@ -13,6 +14,8 @@ import type { Work } from "./requests.ts";
 
 /** Throws if the disks cannot take a transaction. */
 export type Admit = (transaction: TransactionSize) => void;
+
+const TEMPORARY_OBJECTS = `select name from temp.sqlite_schema where name <> '${RESET_TABLE}'`;
 
 export class Writer {
   readonly #pages: ReplicatedPages;
@@ -39,6 +42,7 @@ export class Writer {
     const connection = this.#connect();
     let done: { readonly results: readonly Result[]; readonly catalog?: Catalog };
     try {
+      connection.reset((work.steps ?? pending.catalog.steps).length);
       done =
         work.place === "migration"
           ? migrate(connection, work, pending.catalog)
@@ -58,7 +62,9 @@ export class Writer {
   }
 
   begin(): void {
-    this.#connect().runOwn("begin immediate");
+    const connection = this.#connect();
+    connection.reset(this.#pages.versions.pending.catalog.steps.length);
+    connection.runOwn("begin immediate");
   }
 
   /** Runs statements in the open transaction. */
@@ -166,7 +172,7 @@ export class Writer {
 
   #checkTemporaryObjects(connection: Connection): void {
     if (!connection.hasUsedTemporaryObject) return;
-    const [[name] = []] = connection.runOwn("select name from temp.sqlite_schema limit 1");
+    const [[name] = []] = connection.runOwn(TEMPORARY_OBJECTS);
     if (name === undefined) {
       connection.hasUsedTemporaryObject = false;
       return;

@@ -6,16 +6,7 @@
 
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import type { Stream } from "./stream.ts";
-
-/** The sender of a request. Only the same sender with the same rights can continue a stream. */
-export type Owner = {
-  /** The name of the token or certificate. */
-  readonly client: string;
-  /** Undefined without the option `authorize`. */
-  readonly userId: string | undefined;
-  readonly mayWrite: boolean;
-};
+import type { Owner, Stream } from "./stream.ts";
 
 type Waiting = { readonly stream: Stream; readonly owner: Owner; readonly expiresMs: number };
 

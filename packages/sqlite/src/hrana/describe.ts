@@ -1,7 +1,7 @@
 // Answers the request `describe`: the parameters and columns of a statement, without running it.
 
 import { controlOf } from "../sessions/control.ts";
-import { parameterNamesOf } from "../sessions/parameters.ts";
+import { parameterNamesOf } from "../parameter-check.ts";
 import type { Session } from "../sessions/session.ts";
 import { isBlank, keywordOf, noResult, type Value } from "../sql/statement.ts";
 import { encodeColumns } from "./responses.ts";

@@ -12,10 +12,10 @@ import {
 } from "@quorate/server/http/internal";
 import type { Context } from "hono";
 import type { Driver } from "../calls/driver.ts";
-import { Batons, type Owner } from "./batons.ts";
+import { Batons } from "./batons.ts";
 import { type Pipeline, parsePipeline } from "./requests.ts";
 import { encodeError, stringify } from "./responses.ts";
-import { Stream } from "./stream.ts";
+import { type Owner, Stream } from "./stream.ts";
 
 type Admitted = Pick<Pipeline, "requests"> & { readonly stream: Stream; readonly owner: Owner };
 
@@ -70,9 +70,7 @@ export class PipelineRoute {
     checkRequestCluster(c);
     this.#batons.closeExpired(scopeOf(c).caller.control.clock.now());
     const stream =
-      typeof baton === "string"
-        ? this.#batons.take(baton, owner)
-        : new Stream(this.#driver, owner.mayWrite);
+      typeof baton === "string" ? this.#batons.take(baton, owner) : new Stream(this.#driver, owner);
     return { stream, owner, requests };
   }
 

@@ -21,14 +21,27 @@ const MAX_STORED_STRINGS = 256;
 /** The characters of all stored strings together. */
 const MAX_STORED_LENGTH = 1024 * 1024;
 
+/** The sender of a request. Only the same sender with the same rights can continue a stream. */
+export type Owner = {
+  /** The name of the token or certificate. */
+  readonly client: string;
+  /** Undefined without the option `authorize`. */
+  readonly userId: string | undefined;
+  readonly mayWrite: boolean;
+};
+
 export class Stream {
   readonly #session: Session;
   readonly #mayWrite: boolean;
   readonly #stored = new Map<number, string>();
   readonly #connection = new AbortController();
 
-  constructor(driver: Driver, mayWrite: boolean) {
-    this.#session = new Session(driver, { mayWrite, signal: this.#connection.signal });
+  constructor(driver: Driver, { client, userId, mayWrite }: Owner) {
+    this.#session = new Session(driver, {
+      mayWrite,
+      client: JSON.stringify([client, userId]),
+      signal: this.#connection.signal,
+    });
     this.#mayWrite = mayWrite;
   }
 

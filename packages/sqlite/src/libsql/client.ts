@@ -63,7 +63,7 @@ export class LibsqlClient implements Client {
     this.#checkOpen();
     checkArgument(modeShape, "mode", mode);
     const session = new Session(this.#driver);
-    session.begin(mode === "read" ? "read" : "write");
+    session.begin(mode);
     for (const earlier of this.#sessions) {
       if (!earlier.isInTransaction) this.#sessions.delete(earlier);
     }

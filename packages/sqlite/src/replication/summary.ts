@@ -8,8 +8,10 @@ import { PageHash } from "../pages/page-hash.ts";
 export type Catalog = {
   /** False until a member has created or imported the database. No SQL runs before that. */
   readonly isCreated: boolean;
-  /** The checksum of each step of `migrate`, or null for a step that ran before an import. */
-  readonly steps: readonly (number | null)[];
+  /** Present if the database began with the file of the option `from`. */
+  readonly isImported?: true;
+  /** The checksum of each step of `migrate` that has run. */
+  readonly steps: readonly number[];
 };
 
 /** Describes one state of the database. */

@@ -7,8 +7,7 @@
 // write lock.
 
 import { QuorateError } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
-import type { Driver } from "../calls/driver.ts";
+import type { Work } from "../engine/requests.ts";
 import { inBatch } from "../sql/errors.ts";
 import { noResult, type Result, type Statement } from "../sql/statement.ts";
 
@@ -16,9 +15,8 @@ const RECORD = /^INSERT INTO ("[^"]+") \("hash", "created_at"[^)]*\) VALUES ?\(\
 
 /** A statement of a migration that was already applied has an empty result. */
 export async function runMigration(
-  driver: Driver,
+  run: (work: Work) => Promise<readonly Result[]>,
   statements: readonly Statement[],
-  options: CallOptions,
 ): Promise<readonly Result[]> {
   let skipped = 0;
   for (const [position, statement] of statements.entries()) {
@@ -35,7 +33,7 @@ export async function runMigration(
     const earlier = Array.from({ length: start }, () => noResult);
     if (work.statements.length === 0) return earlier;
     try {
-      return [...earlier, ...(await driver.run(unless ? { ...work, unless } : work, options))];
+      return [...earlier, ...(await run(unless ? { ...work, unless } : work))];
     } catch (error) {
       throw withOffset(error, start);
     }

@@ -4,8 +4,10 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
-import type { OpenTransaction } from "../calls/open-transaction.ts";
+import { OpenTransaction } from "../calls/open-transaction.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
+import { LOCAL_CLIENT } from "../calls/stray-writes.ts";
+import type { Work } from "../engine/requests.ts";
 import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
 import { controlOf, isMigrationScript } from "./control.ts";
 import { runMigration } from "./migration.ts";
@@ -13,7 +15,10 @@ import { splitScript } from "./script.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
 
-type SessionOptions = Pick<CallOptions, "signal"> & { readonly mayWrite?: boolean };
+type SessionOptions = Pick<CallOptions, "signal"> & {
+  readonly mayWrite?: boolean;
+  readonly client?: string;
+};
 
 export class Session {
   readonly #driver: Driver;
@@ -21,6 +26,7 @@ export class Session {
   readonly #mayWrite: boolean;
   /** For every call that may wait for the write lock. */
   readonly #bounds: CallOptions;
+  readonly #client: string;
   /**
    * A lost transaction stays here until its caller ends it. Otherwise the caller's next statement
    * would commit by itself.
@@ -28,9 +34,15 @@ export class Session {
   #transaction: OpenTransaction | ReadTransaction | undefined;
   /** The latest transaction whose loss the caller has seen. */
   #lost: OpenTransaction | ReadTransaction | undefined;
+  /** The latest statements of the transaction. They end after all earlier ones. */
+  #latest: Promise<unknown> | undefined;
   #isClosed = false;
 
-  constructor(driver: Driver, { mayWrite = true, ...bounds }: SessionOptions = {}) {
+  constructor(
+    driver: Driver,
+    { mayWrite = true, client = LOCAL_CLIENT, ...bounds }: SessionOptions = {},
+  ) {
+    this.#client = client;
     this.#driver = driver;
     this.#mayWrite = mayWrite;
     this.#bounds = bounds;
@@ -49,11 +61,11 @@ export class Session {
     // The rest of a script or batch would otherwise commit without its transaction.
     if (this.#isClosed) throw closed();
     const control = controlOf(statement.sql);
-    if (control === "begin") this.begin("write");
+    if (control === "begin") this.begin("deferred");
     else if (control === "beginRead") this.begin("read");
     else if (control === "commit" || control === "rollback") await this.end(control);
     else if (this.isInTransaction || !this.#mayWrite) return only(await this.run([statement]));
-    else return only(await this.#runAlone(statement));
+    else return only(await this.#runAlone({ place: "alone", statements: [statement] }));
     return noResult;
   }
 
@@ -90,31 +102,44 @@ export class Session {
   async run(statements: readonly Statement[]): Promise<readonly Result[]> {
     const transaction = this.#transaction;
     if (transaction === undefined) return this.#driver.read(statements);
+    const { strayWrites } = this.#driver;
+    if (transaction instanceof OpenTransaction) strayWrites.onActive(transaction, this.#client);
+    const executing = transaction.execute(statements);
+    this.#latest = executing;
     try {
-      return await transaction.execute(statements);
+      return await executing;
     } catch (error) {
       if (codeOf(error) === "QUORATE_TRANSACTION_LOST") this.#lost = transaction;
       throw error;
+    } finally {
+      if (this.#latest === executing) strayWrites.onIdle(transaction);
     }
   }
 
   /** Runs statements as a transaction of their own, in one round trip. */
   runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
     if (mode === "read" || !this.#mayWrite) return this.#driver.read(statements);
-    if (mode === "migration") return runMigration(this.#driver, statements, this.#bounds);
-    return this.#driver.run({ place: "transaction", statements }, this.#bounds);
+    if (mode === "migration") return runMigration((work) => this.#runAlone(work), statements);
+    return this.#runAlone({ place: "transaction", statements });
   }
 
-  begin(mode: "read" | "write"): void {
+  begin(mode: "read" | "write" | "deferred"): void {
     if (this.isInTransaction) throw misplaced("cannot start a transaction within a transaction");
-    const takesLock = mode === "write" && this.#mayWrite;
-    this.#transaction = takesLock ? this.#driver.begin(this.#bounds) : this.#driver.beginRead();
+    const takesLock = mode !== "read" && this.#mayWrite;
+    this.#transaction = takesLock
+      ? this.#driver.begin(this.#bounds, this.#client)
+      : this.#driver.beginRead();
+    if (!takesLock || mode === "deferred") return;
+    // A stray write may come before the first statement, which takes the lock.
+    this.#driver.strayWrites.onActive(this.#transaction, this.#client);
+    this.#driver.strayWrites.onIdle(this.#transaction);
   }
 
   async end(type: "commit" | "rollback"): Promise<void> {
     const transaction = this.#transaction;
     if (transaction === undefined) throw misplaced(`cannot ${type} - no transaction is active`);
     this.#transaction = undefined;
+    this.#driver.strayWrites.onEnd(transaction);
     try {
       await transaction[type]();
     } catch (error) {
@@ -129,8 +154,8 @@ export class Session {
     if (this.isInTransaction) this.end("rollback").catch(() => {});
   }
 
-  #runAlone(statement: Statement): Promise<readonly Result[]> {
-    return this.#driver.run({ place: "alone", statements: [statement] }, this.#bounds);
+  #runAlone(work: Work): Promise<readonly Result[]> {
+    return this.#driver.run(work, this.#bounds, this.#client);
   }
 
   /** Keeps the rest of a script from running after other code has ended its transaction. */

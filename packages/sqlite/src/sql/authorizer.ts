@@ -14,6 +14,8 @@ export type Traits = {
   controlsTransaction?: string;
   /** `PRAGMA foreign_keys = …`. It was compiled to nothing. */
   setsForeignKeys?: "on" | "off";
+  /** The argument of `PRAGMA user_version = …`. */
+  setsUserVersion?: string;
   usesSavepoint?: true;
   usesTemporaryObject?: true;
   /** The functions that report on the previous write of the connection, even in triggers. */
@@ -38,12 +40,16 @@ const reservedPragmas = wordsOf(
 );
 /** The pragmas that choose the format of the file. */
 const formatPragmas = wordsOf("auto_vacuum encoding");
+const headerPragmas = wordsOf("application_id user_version");
 const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
 /**
  * With a bound value, this function reveals an address, or makes SQLite call any address. It works
  * on a read-only connection and in defensive mode, so any reader could take over the process.
  */
 export const POINTER_FUNCTION = "fts3_tokenizer";
+
+/** The temporary table with which the writer resets `last_insert_rowid`. */
+export const RESET_TABLE = "quorate_reset";
 
 /** The constants of sqlite3.h. They are repeated here, because `node:sqlite` is loaded lazily. */
 const SQLITE_OK = 0;
@@ -68,6 +74,8 @@ type Action = {
 };
 
 export class Authorizer {
+  /** False between calls. A statement is then from code that has kept the argument of `setup`. */
+  isInCall = false;
   /** Undefined while a statement runs. SQLite then compiles statements of its own. */
   #traits: Traits | undefined;
   #isInSetup = false;
@@ -77,6 +85,8 @@ export class Authorizer {
   readonly callback = (code: number, ...names: (string | null)[]): number => {
     const [first = null, second = null, database = null, inside = null] = names;
     const traits = this.#traits;
+    // Its writes would bypass the log, or join the open transaction of another caller.
+    if (!this.isInCall) return SQLITE_DENY;
     // An extension may need this function to register its tokenizer.
     if (code === SQLITE_FUNCTION && second === POINTER_FUNCTION && !this.#isInSetup) {
       if (traits === undefined) this.#refusalWhileRunning = pointerRefused();
@@ -126,6 +136,16 @@ export class Authorizer {
   }
 
   #decide({ code, first, second, database, inside }: Action, traits: Traits): number {
+    const setsHeader =
+      code === SQLITE_PRAGMA && second !== null && headerPragmas.has(first?.toLowerCase() ?? "");
+    const usesResetTable = first === RESET_TABLE || second === RESET_TABLE;
+    if (usesResetTable || (setsHeader && database === "temp")) {
+      traits.refusal = refused(
+        "the statement would leave a value in a connection that all callers share",
+        "store the value in a table of your own",
+      );
+      return SQLITE_DENY;
+    }
     switch (code) {
       case SQLITE_ATTACH:
       case SQLITE_DETACH:
@@ -160,6 +180,7 @@ export class Authorizer {
   #decidePragma(name: string, argument: string | undefined, traits: Traits): number {
     traits.isPragma = true;
     if (name === "optimize") traits.analyzes = true;
+    if (name === "user_version" && argument !== undefined) traits.setsUserVersion = argument;
     if (name === "wal_checkpoint") {
       traits.refusal = refused(
         "PRAGMA wal_checkpoint is not supported, because it would store uncommitted writes",

@@ -3,8 +3,10 @@
 import { constants } from "node:buffer";
 import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
 import { isPromise } from "node:util/types";
+import { inEmptyContext } from "@quorate/contracts/internal";
+import { noValue, parameterNamesOf } from "../parameter-check.ts";
 import type { DatabaseFiles } from "../wal/database-files.ts";
-import { Authorizer, type Traits } from "./authorizer.ts";
+import { Authorizer, RESET_TABLE, type Traits } from "./authorizer.ts";
 import { inBatch, refused, setupFailed, sqlErrorOf } from "./errors.ts";
 import { checkPlace, type Place, type Situation } from "./places.ts";
 import { RowBudget } from "./row-budget.ts";
@@ -48,6 +50,7 @@ export class Connection {
   #hasUncommittedSchema = false;
   /** True after an insert of the open transaction. */
   #hasInserted = false;
+  #stepCount = 0;
   readonly #hasForeignKeys: boolean;
 
   constructor(files: DatabaseFiles, role: "reader" | "writer", setup: Setup | undefined) {
@@ -65,8 +68,11 @@ export class Connection {
       database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
       database.exec(`pragma cache_size = -${CACHE_KIB}; pragma query_only = on`);
       database.setAuthorizer(this.#authorizer.callback);
-      if (setup !== undefined) this.#runSetup(setup);
-      if (!readOnly) database.exec("pragma query_only = off");
+      if (setup !== undefined) this.#inCall(() => this.#runSetup(setup));
+      if (!readOnly) {
+        this.runOwn("pragma query_only = off");
+        this.runOwn(`create temp table ${RESET_TABLE} (id integer primary key)`);
+      }
       this.#hasForeignKeys = this.runOwn("pragma foreign_keys")[0]?.[0] === 1n;
     } catch (error) {
       if (database.isOpen) database.close();
@@ -78,12 +84,25 @@ export class Connection {
     return this.#database.isTransaction;
   }
 
+  /**
+   * Prepares the writer for its next caller. Sets `last_insert_rowid` and `changes` to 0, as on a
+   * new connection. An insert that is ignored, or an upsert that updates, would otherwise report
+   * the row of the previous caller. Only a write can set these values.
+   */
+  reset(stepCount: number): void {
+    this.#stepCount = stepCount;
+    this.runOwn(`replace into temp.${RESET_TABLE} values (0)`);
+    this.runOwn(`delete from temp.${RESET_TABLE} where false`);
+  }
+
   /** Runs the user's statements in order. Throws a `QuorateError` for the first that fails. */
   runAll(statements: readonly Statement[], place: Place): Result[] {
     this.#budget.reset();
     return statements.map((statement, position) => {
       try {
-        return statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place);
+        return this.#inCall(() =>
+          statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place),
+        );
       } catch (error) {
         throw inBatch(this.#authorizer.takeRefusal() ?? sqlErrorOf(error), position);
       }
@@ -94,17 +113,28 @@ export class Connection {
   runOwn(sql: string): Value[][] {
     this.#noteEndOfTransaction();
     const cached = this.#own.get(sql);
-    const statement = cached ?? this.#prepare(sql);
+    const statement = cached ?? this.#inCall(() => this.#prepare(sql));
     // SQLite runs a pragma while it compiles it.
     if (cached === undefined && !sql.startsWith("pragma")) this.#own.set(sql, statement);
-    const rows: unknown = statement.all();
+    const rows: unknown = this.#inCall(() => statement.all());
     // The statement returns arrays, which the types of Node do not express.
     return rows as Value[][];
   }
 
   /** Rolls an open transaction back. */
   close(): void {
-    this.#database.close();
+    this.#inCall(() => this.#database.close());
+  }
+
+  /** Every use of the database passes here, because any statement may call the user's functions. */
+  #inCall<Returned>(use: () => Returned): Returned {
+    if (this.#authorizer.isInCall) return use();
+    this.#authorizer.isInCall = true;
+    try {
+      return inEmptyContext(use);
+    } finally {
+      this.#authorizer.isInCall = false;
+    }
   }
 
   #runSetup(setup: Setup): void {
@@ -139,12 +169,14 @@ export class Connection {
   #situationAt(place: Place): Situation {
     const { isInTransaction } = this;
     const hasInserted = isInTransaction && this.#hasInserted;
-    return { place, isInTransaction, hasInserted, hasForeignKeys: this.#hasForeignKeys };
+    const hasForeignKeys = this.#hasForeignKeys;
+    return { place, isInTransaction, hasInserted, hasForeignKeys, stepCount: this.#stepCount };
   }
 
   #runScript({ sql }: Statement, place: Place): Result {
     for (let rest = sql; !isBlank(rest); ) {
       const compiled = this.#compileFirst(rest);
+      checkNoParameters(compiled.statement);
       this.#execute(compiled, [], place);
       rest = rest.slice(compiled.statement.sourceSQL.length);
     }
@@ -189,6 +221,14 @@ export class Connection {
       throw refused("the statement contains a NUL character", "pass such a string as a value");
     }
     const { compiled: statement, traits } = this.#authorizer.inspect(() => this.#prepare(sql));
+    // SQLite sets this flag while it compiles, and clears it only at the end of a transaction.
+    if (
+      traits.isPragma &&
+      !this.isInTransaction &&
+      /defer_foreign_keys/i.test(statement.sourceSQL)
+    ) {
+      this.runOwn("pragma defer_foreign_keys = off");
+    }
     const described = statement.columns();
     const columns = {
       columns: described.map(({ name }) => name),
@@ -231,6 +271,12 @@ export class Connection {
   }
 }
 
+/** A script has no values, so SQLite would bind NULL. */
+function checkNoParameters({ sourceSQL }: StatementSync): void {
+  const names = /[?:@$]/.test(sourceSQL) ? parameterNamesOf(sourceSQL) : [];
+  if (names.length > 0) throw noValue(names[0]);
+}
+
 function callSetup(setup: Setup, database: DatabaseSync): void {
   const returned: unknown = setup(database);
   if (!isPromise(returned)) return;
@@ -250,7 +296,7 @@ const COUNTS = "select total_changes(), changes(), last_insert_rowid()";
 
 function changesOf({ inserts }: Traits, [count, rowid]: readonly Value[]) {
   const changes = Number(count);
-  // Otherwise the rowid would be that of another caller's statement.
+  // Otherwise the rowid would be that of an earlier statement.
   const mayHaveInserted = changes > 0 && inserts === true;
   const lastInsertRowid = mayHaveInserted && typeof rowid === "bigint" ? rowid : null;
   return { changes, lastInsertRowid };

@@ -19,6 +19,8 @@ export type Situation = {
   readonly hasInserted: boolean;
   /** False if `setup` has switched foreign keys off. */
   readonly hasForeignKeys: boolean;
+  /** The number of steps of `migrate`, including a running step. */
+  readonly stepCount: number;
 };
 
 type Inspected = { readonly statement: { readonly sourceSQL: string }; readonly traits: Traits };
@@ -56,12 +58,32 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
   if (usesSavepoint && !isInTransaction) {
     throw refused("a savepoint cannot be used outside of a transaction", "use transaction");
   }
+  checkUserVersion(traits, situation);
   for (const name of reportsOnWrite ?? []) checkPreviousWrite(name, statement.sourceSQL, situation);
   return setsForeignKeys ? "skip" : "run";
 }
 
-/** Keeps a function such as `last_insert_rowid` from reporting on the write of another caller. */
+/** With another number, a cluster that begins with a backup would repeat or skip steps. */
+function checkUserVersion({ setsUserVersion }: Traits, { stepCount }: Situation): void {
+  if (setsUserVersion === undefined || stepCount === 0) return;
+  if (Number(setsUserVersion) === stepCount) return;
+  throw refused(
+    "PRAGMA user_version cannot be set, because migrate counts its steps in it",
+    "keep your own version in a table",
+  );
+}
+
+/**
+ * Refuses a function such as `last_insert_rowid` if it asks about an earlier call. Each call begins
+ * with the value 0, which the statement would store in place of the id that it expects.
+ */
 function checkPreviousWrite(name: string, sql: string, { place, hasInserted }: Situation): void {
+  if (name === "total_changes") {
+    throw refused(
+      "total_changes() would count the writes of all callers, because they share connections",
+      "use changes(), or the result of execute",
+    );
+  }
   const mayHaveWritten = place === "transaction" || place === "migration";
   if (name === "last_insert_rowid" ? hasInserted : mayHaveWritten) return;
   // In a trigger, the function reports on the statement that has fired it. The authorizer cannot

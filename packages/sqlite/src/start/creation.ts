@@ -33,7 +33,7 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
   removeCopy(parts.directory);
   for (;;) {
     await driver.catchUp(options);
-    if (extension.engine.summary.catalog.isCreated) return;
+    if (extension.engine.summary.catalog.isCreated) break;
     const obstacle = await tryToCreate(parts, options);
     if (obstacle === undefined) continue;
     if (obstacle !== reported && clock.now() >= warnAtMs) {
@@ -42,6 +42,9 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
       reported = obstacle;
     }
     await pause(clock);
+  }
+  if (parts.from !== undefined && extension.engine.summary.catalog.isImported !== true) {
+    driver.link.node.warn(notImported(parts.from));
   }
 }
 
@@ -85,6 +88,15 @@ function notCreated(obstacle: string): QuorateError {
     code: "QUORATE_NOT_FORMED",
     message: `the database is not created yet: ${obstacle}`,
     hint: "start every member with openDatabase. With from, one member needs that file",
+  });
+}
+
+function notImported(from: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${from} was not imported, because the cluster has begun without the option from`,
+    hint: "remove the option, or begin a new cluster with it in other data directories",
+    details: { option: "from" },
   });
 }
 

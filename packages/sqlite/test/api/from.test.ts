@@ -6,6 +6,8 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
+  truncateSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
@@ -23,6 +25,25 @@ const oneRow = "create table t (a); insert into t (rowid, a) values (7, '茶')";
 /** The import of these rows needs three requests. */
 const manyRows = `create table t (a); ${insertBlobs("t", { count: 300, sizeBytes: 3000 })}`;
 const count = "select count(*) as n from t";
+
+function spoilIndex(path: string): void {
+  const indexed = "create table t (a unique); insert into t values ('tea')";
+  const bytes = readFileSync(sqliteFile(indexed));
+  bytes.write("sea", bytes.indexOf("tea"));
+  writeFileSync(path, bytes);
+}
+
+/** Returns a function that writes the files of a program that was killed. */
+function withWal(change: (wal: Buffer) => Buffer, rolledBack = ""): (path: string) => void {
+  return (path) => {
+    const original = sqliteFile("pragma journal_mode = wal; create table t (a)");
+    using running = new DatabaseSync(original);
+    running.exec(`pragma synchronous = off; pragma cache_size = 2; begin; ${rolledBack}; rollback`);
+    running.exec("insert into t values (1); insert into t values (2)");
+    copyFileSync(original, path);
+    writeFileSync(`${path}-wal`, change(readFileSync(`${original}-wal`)));
+  };
+}
 
 describe("the file of from", () => {
   it.each([
@@ -68,6 +89,39 @@ describe("the file of from", () => {
     await expectEverywhere(cluster, count, [{ n: 1 }]);
   });
 
+  it("may have the WAL of a killed program, with the frames of a rollback", async () => {
+    const from = sqliteFile("");
+    withWal((wal) => wal, insertBlobs("t", { count: 50, sizeBytes: 3000 }))(from);
+
+    const cluster = await VirtualCluster.start([], { from });
+
+    await expectEverywhere(cluster, count, [{ n: 2 }]);
+  });
+
+  it("may have an index on a function that only its own program has", async () => {
+    const from = sqliteFile(oneRow);
+    using own = new DatabaseSync(from);
+    own.function("slug", { deterministic: true }, (text) => text);
+    own.exec("create index by_slug on t (slug(a))");
+
+    const cluster = await VirtualCluster.start([], {
+      from,
+      setup: (connection) => connection.exec("pragma journal_mode = wal"),
+    });
+
+    await expectEverywhere(cluster, count, [{ n: 1 }]);
+  });
+
+  it("is reported if the cluster has begun without it", async () => {
+    const cluster = await VirtualCluster.start();
+    await cluster.crash("a");
+
+    await cluster.settle(cluster.start("a", { from: sqliteFile(oneRow) }));
+
+    const detail = expect.stringContaining("plain.db was not imported");
+    expect(cluster.problems).toContainEqual(expect.objectContaining({ detail }));
+  });
+
   it("is refused with the remedy if its program has crashed in a transaction", async () => {
     const original = sqliteFile(manyRows);
     using crashed = new DatabaseSync(original);
@@ -92,7 +146,7 @@ describe("the file of from", () => {
   });
 
   it("may be empty", async () => {
-    const cluster = await VirtualCluster.start([oneRow], { from: sqliteFile("") });
+    const cluster = await VirtualCluster.start([oneRow], { from: sqliteFile("vacuum") });
 
     await expectEverywhere(cluster, count, [{ n: 1 }]);
   });
@@ -115,6 +169,16 @@ describe("the file of from", () => {
   it.each<[string, (path: string) => void]>([
     ["is not a database", (path) => writeFileSync(path, "text".repeat(500))],
     ["is cut off", (path) => writeFileSync(path, readFileSync(path).subarray(0, 8192))],
+    ["has no bytes", (path) => truncateSync(path)],
+    ["lacks its last byte", (path) => truncateSync(path, statSync(path).size - 1)],
+    [
+      "has a page of zeros",
+      (path) => writeFileSync(path, readFileSync(path).fill(0, 8192, 12_288)),
+    ],
+    ["has an index that differs from its table", spoilIndex],
+    ["has a WAL that is cut off", withWal((wal) => wal.subarray(0, -1000))],
+    ["has a WAL with a damaged frame", withWal((wal) => wal.fill(7, 1000, 1010))],
+    ["has a WAL with a damaged header", withWal((wal) => wal.fill(7, 16, 24))],
   ])("fails the start if it %s, and a corrected start succeeds", async (_title, spoil) => {
     const from = sqliteFile(manyRows);
     spoil(from);

@@ -1,5 +1,6 @@
 // `migrate` through the releases of an application.
 
+import { writeFileSync } from "node:fs";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { SqlEngine } from "../../src/engine/sql-engine.ts";
 import { sqliteFile } from "../support/plain-sqlite.ts";
@@ -101,11 +102,60 @@ describe("migrate", () => {
     expect(await follower.stale.sql`select * from t`).toEqual(bothRows);
   });
 
-  it("continues after the steps that an imported file has run", async () => {
-    const from = sqliteFile(`${first}; pragma user_version = 1`);
+  it("refuses steps that were swapped, inserted, removed or edited inside a string", async () => {
+    const third = "select 'a b'";
+    const cluster = await VirtualCluster.start([first, second, third]);
+    const releases = [
+      [first, third, second],
+      [first, "delete from t", second, third],
+      [second, third],
+      [first, second, "select 'ab'"],
+    ];
 
-    const cluster = await VirtualCluster.start([first, second], { from });
+    const settled = Promise.allSettled(releases.map((steps) => cluster.follower.migrate(steps)));
 
+    const refusals = [2, 2, 1, 3].map((step) => ({ reason: { details: { step } } }));
+    expect(await cluster.settle(settled)).toMatchObject(refusals);
+  });
+
+  it.each([1, 10_200, -1])(
+    "skips no step for the user_version %i of another program",
+    async (version) => {
+      const from = sqliteFile(`${first}; pragma user_version = ${version}`);
+      const cluster = await VirtualCluster.start([], { from });
+      const db = cluster.follower;
+
+      const migrated = cluster.settle(db.migrate([second], { trustUserVersion: 2 }));
+
+      await expect(migrated).rejects.toThrow(`user_version ${version}`);
+      await cluster.settle(db.execute("pragma user_version = 0"));
+      await cluster.settle(db.migrate([second]));
+      await expectEverywhere(cluster, "select * from t", bothRows);
+    },
+  );
+
+  it("continues after the steps that an imported file is said to have run", async () => {
+    const from = sqliteFile(`${first}; pragma user_version = 1; pragma application_id = 7`);
+    const cluster = await VirtualCluster.start([], { from });
+
+    await cluster.settle(cluster.follower.migrate([first], { trustUserVersion: 1 }));
+    await cluster.settle(cluster.follower.migrate([first, second]));
+
+    await expectEverywhere(cluster, "select * from t", bothRows);
+    await expectEverywhere(cluster, "pragma application_id", [{ application_id: 7 }]);
+  });
+
+  it("recognises its own steps in the file of another cluster, and only those", async () => {
+    const original = await VirtualCluster.start([first, "select 1"]);
+    const [bytes = ""] = await original.files();
+    const from = sqliteFile("");
+    writeFileSync(from, bytes);
+    const cluster = await VirtualCluster.start([], { from });
+
+    const changed = cluster.settle(cluster.follower.migrate([second, "select 1"]));
+
+    await expect(changed).rejects.toThrow("user_version 2");
+    await cluster.settle(cluster.follower.migrate([first, "select 1", second]));
     await expectEverywhere(cluster, "select * from t", bothRows);
   });
 

@@ -117,7 +117,8 @@ describe("the error", () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
 
-    const batch = db.batch(() => [db.sql`insert into t values (1)` as never]);
+    const begun = db.sql`insert into t values (1)`;
+    const batch = db.batch(() => [begun as never]);
 
     const message = expect.stringContaining("promise");
     await expect(batch).rejects.toMatchObject({ code, message, outcome: "unknown" });

@@ -118,14 +118,14 @@ describe("a baton", () => {
     const { driver } = (await VirtualCluster.start()).follower;
     const batons = new Batons("a");
 
-    const baton = batons.keep(new Stream(driver, true), owner, 0);
+    const baton = batons.keep(new Stream(driver, owner), owner, 0);
 
     expect(() => batons.take(baton, { ...owner, userId: "eve" })).toThrow("expired");
     expect(() => batons.take(baton, { ...owner, mayWrite: false })).toThrow("expired");
   });
 
   it("expires after 10 s", async () => {
-    const stream = new Stream((await VirtualCluster.start()).follower.driver, true);
+    const stream = new Stream((await VirtualCluster.start()).follower.driver, owner);
     const batons = new Batons("a");
     const baton = batons.keep(stream, owner, 0);
 
@@ -140,7 +140,7 @@ describe("a baton", () => {
   it("beyond 128 of a client displaces its oldest stream without a transaction", async () => {
     const { driver } = (await VirtualCluster.start()).follower;
     const batons = new Batons("a");
-    const streams = Array.from({ length: 130 }, () => new Stream(driver, true));
+    const streams = Array.from({ length: 130 }, () => new Stream(driver, owner));
     const stmt = { sql: "begin", args: [], named_args: [], want_rows: false };
     await streams[1]?.runPipeline([{ type: "execute", stmt }]);
 

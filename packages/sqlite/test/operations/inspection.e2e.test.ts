@@ -108,6 +108,8 @@ test("only a single statement that reads may run", async () => {
     `attach '${target}' as other`,
     `vacuum into '${target}'`,
     "pragma wal_checkpoint",
+    "pragma user_version = 0",
+    "create temp table x (a)",
     "select fts3_tokenizer('simple')",
     "select 1; delete from notes",
   ]) {
