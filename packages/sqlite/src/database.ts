@@ -201,7 +201,7 @@ export class Database<S extends State = State>
     await this.extension.repair.whenIntact(write, this.driver.link.boundsOf(options ?? {}));
   }
 
-  /** Hands over the leadership and stops this member, like `close` of its node. Idempotent. */
+  /** Like `close` of its node. Also completes the database file, within that time. Idempotent. */
   close(options?: { readonly timeoutMs?: number }): Promise<void> {
     return this.node.close(options);
   }

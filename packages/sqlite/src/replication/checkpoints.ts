@@ -25,14 +25,17 @@ export class Checkpoints {
   readonly #dueFrames: () => number;
   /** The first frames of the WAL, whose pages are in the database file too. */
   #storedFrames = 0;
+  /** The size of the database file. */
+  #storedPages: number;
   #isInProgress = false;
   /** True if the WAL still had stored frames when the latest checkpoint began. */
   #hasMissedTrim = false;
 
-  /** A checkpoint is due when it would store `dueFrames()` frames. */
+  /** A checkpoint is due when it would store `dueFrames()` frames, or free as many pages. */
   constructor(versions: Versions, dueFrames: () => number) {
     this.#versions = versions;
     this.#dueFrames = dueFrames;
+    this.#storedPages = versions.committed.header.pageCount;
   }
 
   /** The committed frames whose pages are only in the WAL. */
@@ -41,7 +44,9 @@ export class Checkpoints {
   }
 
   get isDue(): boolean {
-    return !this.#isInProgress && this.unstoredFrames >= this.#dueFrames();
+    // Only a checkpoint shrinks the file, and on a full disk no further write may cause one.
+    const freedPages = this.#storedPages - this.#versions.committed.header.pageCount;
+    return !this.#isInProgress && Math.max(this.unstoredFrames, freedPages) >= this.#dueFrames();
   }
 
   get isInProgress(): boolean {
@@ -108,7 +113,9 @@ export class Checkpoints {
     this.#hasMissedTrim = this.#storedFrames > 0;
     const end = (isStored: boolean): void => {
       this.#isInProgress = false;
-      if (isStored) this.#storedFrames = frameCount;
+      if (!isStored) return;
+      this.#storedFrames = frameCount;
+      this.#storedPages = pageCount;
     };
     return { pieces: pieces(), end };
   }

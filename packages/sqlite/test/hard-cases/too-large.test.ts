@@ -116,6 +116,16 @@ it("a rollback frees the WAL", async () => {
   expect(walBytesOf(leader)).toBeLessThan(4 * KiB);
 });
 
+it("VACUUM returns the freed space without waiting for further writes", async () => {
+  const { cluster, leader } = await start(1e9, "all");
+  await cluster.settle(leader.sql`drop table files`);
+
+  await cluster.settle(leader.sql`vacuum`);
+  await cluster.clock.run(100);
+
+  expect(statSync(join(leader.extension.directory, "database-0.sqlite")).size).toBe(4 * KiB);
+});
+
 it("a checkpoint comes early on a nearly full disk", async () => {
   modelDisks().set("a", 10 * KiB);
 
