@@ -75,13 +75,7 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
     await using stack = new AsyncDisposableStack();
     const disk = await LoopDisk.mount({ point: folder.path, mebibytes: 48 });
     stack.defer(() => disk.close());
-    const shortages: boolean[] = [];
-    const db = await openDatabase({
-      data: folder.path,
-      onEvent(event) {
-        if (event.type === "spaceChanged") shortages.push(event.isShort);
-      },
-    });
+    const db = await openDatabase({ data: folder.path });
     stack.use(db);
     await db.migrate(["create table archive (version integer, data blob)"]);
 
@@ -89,9 +83,13 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
 
     const code = expect.stringMatching(/^(SQLITE|QUORATE_STORAGE)_FULL$/);
     await expect(tooLarge).rejects.toMatchObject({ code, outcome: "none" });
-    // The status alone is also false before the worker has reported the shortage.
-    await expect.poll(() => shortages.slice(-2)).toEqual([true, false]);
-    await expect.poll(() => db.node.raft.currentStatus().isShortOfSpace).toBe(false);
+    // The log may have needed its next file at the moment at which the disk was full.
+    await expect.poll(() => db.execute(growArchive(100))).toMatchObject({ changes: 100 });
+    // This transaction fits the WAL, but its copies in the log and in the file would not fit.
+    await expect(db.execute(growArchive(4000))).rejects.toMatchObject({
+      code: "SQLITE_FULL",
+      message: expect.stringContaining("the transaction needs"),
+    });
     await expect(db.execute(growArchive(100))).resolves.toMatchObject({ changes: 100 });
   });
 });
