@@ -6,7 +6,8 @@
 // - MEMBERS: all instances as JSON, {"id": "host:port", …}.
 // - DATA: the data directory.
 // - TLS: a directory of certificates. Required unless all addresses are loopback addresses.
-// - FORM_UNTIL: set this if you use volumes. After that time, empty instances form no new cluster.
+// - FORM_UNTIL: empty instances form a cluster only in the 24 hours before this time. Required
+//   unless all addresses are loopback addresses.
 
 import { rmSync, writeFileSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";

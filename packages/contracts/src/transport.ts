@@ -178,6 +178,12 @@ export type FoundServer = {
   readonly nodeId: string;
   /** The address (`host:port`) at which the found server can reach the calling server. */
   readonly ownAddress: string;
+  /**
+   * True if the found server has the caller's node id and incarnation, but is not the caller. One
+   * of the two then runs on a copy of the other's store. Comparing addresses is not enough,
+   * because one server can have several.
+   */
+  readonly isCopy: boolean;
 };
 
 /**
@@ -216,6 +222,11 @@ export type Discovery = {
 export type Transport = {
   /** The size of the largest encoded message that `send` can carry. */
   readonly maxMessageBytes: number;
+  /**
+   * True if the transport's own options lead beyond loopback, such as to a remote broker. Empty
+   * nodes then form a cluster only with `formUntil`. Read after `start`. Default false.
+   */
+  readonly isRemote?: boolean | undefined;
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */
   readonly discovery?: Discovery | undefined;
   /**

@@ -245,6 +245,24 @@ export class Raft {
   }
 
   /**
+   * Ends this server's leadership or campaign, and forbids another until {@link Raft.resume}. It is
+   * for dangers that Raft cannot see, such as a second cluster. The server still handles messages.
+   */
+  suspend(): void {
+    this.#input(undefined, (server) => {
+      const { role } = server;
+      server.isSuspended = true;
+      if (role.name === "leader") server.stepDown(role, "suspended", "this server is suspended");
+      server.becomeFollower(undefined);
+    });
+  }
+
+  /** Lets a suspended server campaign again. */
+  resume(): void {
+    this.#server.isSuspended = false;
+  }
+
+  /**
    * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until
    * another server leads or the event `transferAborted` occurs. That takes at most an election
    * timeout plus the measured delays of the target. Thesis 3.10.

@@ -180,6 +180,7 @@ function explainFollower(server: Server): string {
       "and waits for a leader to readmit it."
     );
   }
+  if (server.isSuspended) return `${id} is suspended, and starts no election.`;
   if (!server.mayCampaign) {
     return `${id} has no vote and waits for a leader of term ${term} or later.`;
   }

@@ -50,10 +50,12 @@ export function memoryDiscovery(view: View): Discovery {
       }
     },
     async identify(address) {
-      const { clusterName } = await travel();
+      const { clusterName, nodeId, incarnation } = await travel();
       const found = view.reach(address);
       if (found === undefined) throw noAnswer(address);
-      if (found.clusterName === clusterName) return { nodeId: found.nodeId, ownAddress };
+      const hasSameStore = found.nodeId === nodeId && found.incarnation === incarnation;
+      const isCopy = hasSameStore && address !== ownAddress;
+      if (found.clusterName === clusterName) return { nodeId: found.nodeId, ownAddress, isCopy };
       throw new QuorateError({
         code: "QUORATE_CLUSTER_MISMATCH",
         message: `the server at ${address} is in cluster ${found.clusterName}, not ${clusterName}`,

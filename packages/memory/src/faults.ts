@@ -185,6 +185,10 @@ class FaultyTransport implements Transport {
     return "FaultyTransport";
   }
 
+  get isRemote(): boolean | undefined {
+    return this.#inner.isRemote;
+  }
+
   get maxMessageBytes(): number {
     return this.#inner.maxMessageBytes;
   }

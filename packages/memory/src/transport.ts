@@ -55,6 +55,7 @@ export type MemoryNetwork = {
 
 /** The state that the members of one network share. */
 type NetworkState = Required<MemoryNetworkOptions> & {
+  /** By address, or else by node id. So copies of one store can run at different addresses. */
   readonly members: Map<string, Member>;
   readonly cutLinks: Set<string>;
   readonly dns: Map<string, MemoryDnsRecord>;
@@ -139,10 +140,9 @@ function memoryTransport(
       if (place.nodeId !== undefined && place.nodeId !== nodeId) {
         throw otherNode(place.nodeId, nodeId);
       }
-      if (address !== undefined) leave(memberAt(address, network), network);
       const inFlight = { fromPeers: 0, fromOthers: 0 };
       self = { receiver, address, peers, links: new Map(), inFlight };
-      members.set(nodeId, self);
+      members.set(keyOf(self), self);
       updateLinks(network);
     },
     setPeers(directory) {
@@ -153,7 +153,7 @@ function memoryTransport(
     },
     send(message) {
       const sender = self;
-      const target = members.get(message.to);
+      const target = sender && targetOf(sender, message.to, network);
       if (sender === undefined || target === undefined || !maySend(sender, target)) return;
       const { nodeId, incarnation } = sender.receiver.identity;
       const share = target.peers?.has(nodeId) === false ? "fromOthers" : "fromPeers";
@@ -165,7 +165,7 @@ function memoryTransport(
       defer(() => {
         target.inFlight[share] -= 1;
         // The receiver may have been closed or replaced since the message was sent.
-        if (members.get(message.to) !== target) return;
+        if (members.get(keyOf(target)) !== target) return;
         if (isCut({ from: sender, to: target }, network)) return;
         target.receiver.onMessage(message, incarnation);
       });
@@ -207,8 +207,18 @@ function memberAt(address: string, { members }: NetworkState): Member | undefine
 /** Removes a member, unless another member has replaced it. */
 function leave(member: Member | undefined, { members }: NetworkState): void {
   if (member === undefined) return;
-  const { nodeId } = member.receiver.identity;
-  if (members.get(nodeId) === member) members.delete(nodeId);
+  if (members.get(keyOf(member)) === member) members.delete(keyOf(member));
+}
+
+function keyOf({ address, receiver }: Member): string {
+  return address ?? receiver.identity.nodeId;
+}
+
+/** Returns the server with this node id. Among several, the sender's address for it decides. */
+function targetOf(sender: Member, to: string, { members }: NetworkState): Member | undefined {
+  const hasId = (member: Member | undefined) => member?.receiver.identity.nodeId === to;
+  const dialled = members.get(sender.peers?.get(to) ?? to) ?? members.get(to);
+  return hasId(dialled) ? dialled : [...members.values()].findLast(hasId);
 }
 
 function maySend(sender: Member, target: Member): boolean {
@@ -243,7 +253,7 @@ function updateLinks(network: NetworkState): void {
     const before = member.links;
     member.links = new Map();
     for (const [to, address] of member.peers ?? []) {
-      const target = members.get(to);
+      const target = targetOf(member, to, network);
       if (target === undefined || !maySend(member, target)) continue;
       if (isCut({ from: member, to: target }, network)) continue;
       member.links.set(to, { target, address });

@@ -194,7 +194,11 @@ describe("discovery in memory", () => {
     network.cut(link);
     await expect(discovery.identify("b:1")).rejects.toMatchObject(unreachable);
     network.heal();
-    expect(await discovery.identify("b:1")).toEqual({ nodeId: "n2", ownAddress: "a:1" });
+    expect(await discovery.identify("b:1")).toEqual({
+      nodeId: "n2",
+      ownAddress: "a:1",
+      isCopy: false,
+    });
   });
 
   test("a server behind the partition of a faulty network does not answer", async () => {

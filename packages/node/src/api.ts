@@ -111,6 +111,8 @@ export type MemberWarning = {
   readonly peer?: NodeId;
   /** True if the node would form a new cluster, but some founders do not respond. */
   readonly lacksFounders?: boolean;
+  /** True if the node neither leads nor follows because of this problem. */
+  readonly refusesWrites?: true;
 };
 
 /**

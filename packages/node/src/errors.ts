@@ -11,10 +11,18 @@ import {
   rootCauseOf,
 } from "@quorate/contracts";
 import type { NodeId, RaftStatus } from "@quorate/core";
-import type { NodeFailed } from "./api.ts";
+import type { NodeFailed, NodeStatus } from "./api.ts";
 
 /** Returns `QUORATE_NOT_LEADER`, or `QUORATE_NO_LEADER` if the leader is unknown. */
-export function notLeader({ id, leaderId, term }: RaftStatus): QuorateError {
+export function notLeader(
+  status: RaftStatus & Partial<Pick<NodeStatus, "warnings">>,
+): QuorateError {
+  const { id, leaderId, term, warnings } = status;
+  const suspension = warnings?.find(({ refusesWrites }) => refusesWrites);
+  if (suspension !== undefined) {
+    const { detail: message, hint } = suspension;
+    return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { term } });
+  }
   if (leaderId === undefined) {
     const message = `${id} knows no leader in term ${term}`;
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, details: { term } });
@@ -158,6 +166,18 @@ export function storeOutdated(details: OlderCopy): QuorateError {
     "acknowledged writes may be lost";
   const message = writesMayBeLost ? fact + loss : fact;
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
+}
+
+/** Returns the error for a store whose original was found running at the address `originalAt`. */
+export function copyOfMember(originalAt: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_DUPLICATE_ID",
+    message: `this data directory is a copy of the member that was found running at ${originalAt}`,
+    hint:
+      "leave that member as it is. Move this directory aside, and start again: a new member " +
+      "receives all data from the others. With named members, give it an id of its own",
+    details: { originalAt },
+  });
 }
 
 /** Converts a thrown value to a `QuorateError`. A missing code or hint comes from `fallback`. */

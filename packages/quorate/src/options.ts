@@ -48,7 +48,7 @@ export type OwnOptions = {
   readonly address?: string | undefined;
   /**
    * Empty instances may form a cluster in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. A DNS name requires it, unless the node is `ephemeral`.
+   * `"2027-01-15T12:00Z"`. Required beyond loopback, unless the node is `ephemeral`.
    */
   readonly formUntil?: string | undefined;
   /**

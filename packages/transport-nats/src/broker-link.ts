@@ -10,6 +10,7 @@ import {
   type Subscription,
 } from "@nats-io/transport-node";
 import type { TransportEvent } from "@quorate/contracts";
+import { isRemoteAddress } from "@quorate/contracts/internal";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
@@ -278,6 +279,11 @@ export class BrokerLink {
 
   #describe(error: unknown): Failure {
     return describeBrokerError(error, { broker: this.#broker, inbox: this.#owner.inbox });
+  }
+
+  /** True unless the broker runs on this machine. */
+  get isRemote(): boolean {
+    return isRemoteAddress(this.#broker);
   }
 
   /** The address of the broker, for events and errors. */

@@ -83,6 +83,10 @@ class RunningTransport implements NatsTransport {
     return "NatsTransport";
   }
 
+  get isRemote(): boolean {
+    return this.#parts?.link.isRemote === true;
+  }
+
   get isConnected(): boolean {
     return this.#closing === undefined && this.#parts?.link.isUp === true;
   }

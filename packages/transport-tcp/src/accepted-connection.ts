@@ -114,9 +114,9 @@ export class AcceptedConnection {
       this.#refuseHello(hello, failure);
       return;
     }
-    const welcome = handshakeFrame("welcome", { ...identity, version: protocolVersion });
+    const welcome = { ...identity, version: protocolVersion };
     if (hello.expects === undefined) {
-      this.#endWith(welcome);
+      this.#endWith(handshakeFrame("welcome", { ...welcome, instance: this.#context.instance }));
       return;
     }
     this.#hello = hello;
@@ -125,7 +125,7 @@ export class AcceptedConnection {
     certificates?.watched.set(this.#socket, { nodeId, onUntrusted });
     this.#liveness.opened(hello.keepAliveMs);
     this.#answeredMs = settings.clock.now();
-    this.#socket.write(welcome);
+    this.#socket.write(handshakeFrame("welcome", welcome));
     // The peer is evidently running, so there is no need to wait for the end of the backoff.
     links.get(nodeId)?.dial();
   }

@@ -8,6 +8,8 @@ import type { Settings } from "./options.ts";
 
 export type Context = {
   readonly identity: TransportIdentity;
+  /** Random. It tells this transport from a process that runs on a copy of the same store. */
+  readonly instance: string;
   readonly settings: Settings;
   readonly directory: Directory;
   readonly names: Names;

@@ -30,7 +30,7 @@ type Destination = {
 
 type DialEvents = {
   /** `localHost` is the IP address of this end of the connection. */
-  onOpen(nodeId: string, localHost: string | undefined): void;
+  onOpen(welcome: Welcome, localHost: string | undefined): void;
   /** Called after `onOpen`, and whenever a full socket has drained. */
   onWritable(): void;
   /** Called exactly once, unless `close` is called first. */
@@ -199,7 +199,7 @@ export class DialledConnection {
     // A refusal may still come: a certificate can expire while its connection is open.
     this.#reader.limits = { alive: 0, refusal: maxHandshakeBytes };
     this.#liveness.opened();
-    this.#events.onOpen(welcome.nodeId, this.#socket.localAddress);
+    this.#events.onOpen(welcome, this.#socket.localAddress);
     this.#events.onWritable();
   }
 

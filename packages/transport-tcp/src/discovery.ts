@@ -43,9 +43,12 @@ export class TcpDiscovery implements Discovery {
     const { promise, resolve, reject } = Promise.withResolvers<FoundServer>();
     const route = { peer: undefined, lane: "control", address } as const;
     const connection = new DialledConnection(context, route, {
-      onOpen(nodeId, localHost) {
+      onOpen({ nodeId, incarnation, instance }, localHost) {
         connection.close();
-        resolve({ nodeId, ownAddress: ownAddressOf(bound, localHost) });
+        const { identity } = context;
+        const hasSameStore = nodeId === identity.nodeId && incarnation === identity.incarnation;
+        const isCopy = hasSameStore && instance !== context.instance;
+        resolve({ nodeId, ownAddress: ownAddressOf(bound, localHost), isCopy });
       },
       onWritable() {},
       onEnd: ({ code, detail }) => reject(new QuorateError({ code, message: detail })),

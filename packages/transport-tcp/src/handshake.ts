@@ -35,7 +35,11 @@ export type Hello = TransportIdentity & {
 };
 
 /** The response that accepts a hello. `version` is one of the hello's `versions`. */
-export type Welcome = TransportIdentity & { readonly version: number };
+export type Welcome = TransportIdentity & {
+  readonly version: number;
+  /** See `Context.instance`. Only in the response to a hello without `expects`. */
+  readonly instance?: string | undefined;
+};
 
 /**
  * The cause of a closed connection. `detail` names the peer and the address. It contains nothing
@@ -91,7 +95,11 @@ export function readHello(payload: Uint8Array): Hello {
 
 /** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
 export function readWelcome(payload: Uint8Array): Welcome {
-  return readHandshake<Welcome>("welcome", payload, { ...identity, version: count });
+  return readHandshake<Welcome>("welcome", payload, {
+    ...identity,
+    version: count,
+    instance: optional(string),
+  });
 }
 
 /** Describes an error that was thrown while a frame was read or written. */

@@ -1,6 +1,7 @@
 // The TCP transport: one listener for incoming connections, and one link for each peer that it
 // sends to.
 
+import { randomUUID } from "node:crypto";
 import { handshakeFrame } from "@quorate/connection/internal";
 import {
   type Discovery,
@@ -13,7 +14,12 @@ import {
   type TransportReceiver,
 } from "@quorate/contracts";
 import { alreadyStarted, printable } from "@quorate/contracts/adapter-kit";
-import { afterPredecessor, checkArgument, shape } from "@quorate/contracts/internal";
+import {
+  afterPredecessor,
+  checkArgument,
+  isRemoteAddress,
+  shape,
+} from "@quorate/contracts/internal";
 import { parseAddress, type TcpAddress } from "./address.ts";
 import { Certificates } from "./certificates.ts";
 import type { Context } from "./context.ts";
@@ -125,6 +131,11 @@ class RunningTransport implements TcpTransport {
     return this.#address;
   }
 
+  get isRemote(): boolean {
+    const directory = this.#directory;
+    return directory.listedPeers.some((peer) => isRemoteAddress(directory.addressOf(peer)));
+  }
+
   get certificate(): LoadedCertificate | undefined {
     return this.#context?.certificates?.loaded;
   }
@@ -205,6 +216,7 @@ class RunningTransport implements TcpTransport {
     };
     return {
       identity,
+      instance: randomUUID(),
       settings,
       directory: this.#directory,
       names: new Names(settings),

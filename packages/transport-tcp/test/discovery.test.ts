@@ -147,6 +147,7 @@ describe("the own address", () => {
       expect(await discoveryOf(n1).identify(`${host}:${addressOf(n2).port}`)).toEqual({
         nodeId: "n2",
         ownAddress: `${host}:${addressOf(n1).port}`,
+        isCopy: false,
       });
     },
   );

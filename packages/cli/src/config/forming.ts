@@ -1,6 +1,8 @@
 // Checks `formUntil`, and describes whether it lets empty nodes form a cluster now.
 
+import { isRemoteAddress } from "@quorate/contracts/internal";
 import { formingPermission, type Permission } from "@quorate/node/internal";
+import { isLoopback } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 
@@ -25,18 +27,26 @@ export function checkFormUntil(formUntil: string | undefined, problems: Problems
 }
 
 /** Returns whether empty nodes may form a cluster now, and a line that explains it, if needed. */
-export function describeForming({ formUntil, peers, ephemeral }: Partial<Config>): {
+export function describeForming(config: Partial<Config>): {
   readonly mayForm: boolean;
   readonly line: string;
 } {
+  const { formUntil, ephemeral } = config;
   if (formUntil !== undefined) {
     const permission = formingPermission(formUntil, Date.now());
     const line = `formUntil ${formUntil} ${descriptions[permission]}.\n`;
     return { mayForm: permission === "granted", line };
   }
-  if (typeof peers?.names === "string" && ephemeral !== true) {
-    const line = "formUntil is not set: with a DNS name in peers, empty nodes form no cluster.\n";
+  if (isBeyondLoopback(config) && ephemeral !== true) {
+    const line = "formUntil is not set: beyond loopback, empty nodes form no cluster.\n";
     return { mayForm: false, line };
   }
   return { mayForm: true, line: "" };
+}
+
+function isBeyondLoopback({ peers, members = {}, transport }: Partial<Config>): boolean {
+  if (peers !== undefined)
+    return typeof peers.names === "string" || peers.names.some(isRemoteAddress);
+  if (transport?.type === "nats" && transport.servers.some(isRemoteAddress)) return true;
+  return Object.values(members).some(({ peer, http }) => !isLoopback((peer ?? http).host));
 }

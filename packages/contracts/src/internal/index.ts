@@ -5,6 +5,7 @@ export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
 export { idShape } from "./id-shape.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
+export { isRemoteAddress } from "./remote-address.ts";
 export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine

@@ -173,6 +173,8 @@ export type StepDownReason =
   | "quorumLost"
   /** The disk has not completed a write for `diskStallMs`. */
   | "diskStalled"
+  /** The driver has called `suspend`. */
+  | "suspended"
   /** A committed configuration no longer contains this server. Thesis 4.2.2. */
   | "removed";
 

@@ -85,6 +85,8 @@ export class Server {
   readonly failedOffers: FailedOffers = new FailedOffers();
   readonly forming: Forming = new Forming();
   readonly removal: Removal;
+  /** True while the driver forbids this server to lead. */
+  isSuspended = false;
 
   constructor(options: CompleteOptions, restored: RestoredState) {
     this.id = options.id;
@@ -126,10 +128,11 @@ export class Server {
    * True for a voter of any configuration that may still be in use. A server whose removal is not
    * committed may be the only server that can win an election. Thesis 4.2.2.
    *
-   * False even for a voter if it has lost its store, or if its log is empty and the driver forbids
-   * the first election.
+   * False even for a voter if it is suspended, if it has lost its store, or if its log is empty and
+   * the driver forbids the first election.
    */
   get mayCampaign(): boolean {
+    if (this.isSuspended) return false;
     if (hasLostStore(this) || this.forming.forbidsCampaign(this)) return false;
     const inUse = this.configurations.since(this.commitIndex);
     return inUse.some(({ configuration }) => isVotingStore(this, configuration));

@@ -19,6 +19,7 @@
 //   hellos/     the exchange of hellos, and the admission of messages
 //   identity/   the cluster id, the history of the store, and the detection of older copies
 //   forming/    the rules by which empty nodes form a cluster or join one
+//   forks/      the suspension of a node that meets a copy of itself, or a second cluster
 //   peers/      the addresses of peers, and their discovery through DNS
 //   changes/    adding, promoting and removing members; readiness and departure
 //   problems/   the warnings for operators
@@ -26,10 +27,12 @@
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
 import type { MemberWarning } from "../api.ts";
+import { lostEntries } from "../errors.ts";
 import type { Loop } from "../raft/loop.ts";
 import { addressChanges } from "./changes/address-changes.ts";
 import { AutomaticChanges } from "./changes/automatic-changes.ts";
 import { Departure } from "./changes/departure.ts";
+import { Suspension } from "./forks/suspension.ts";
 import { admissionOf, type Receiver } from "./hellos/admission.ts";
 import { Contacts } from "./hellos/contacts.ts";
 import type { Leaving } from "./hellos/hello.ts";
@@ -40,6 +43,7 @@ import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
 import { Notebook, type Notes } from "./identity/notes.ts";
 import { currentRun, stampOf } from "./identity/store-history.ts";
+import { isPromise, Succession } from "./identity/succession.ts";
 import { peerAddressIn } from "./peers/addresses.ts";
 import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
 import type { DiscoveryMode } from "./peers/peer-discovery.ts";
@@ -62,6 +66,7 @@ export type Admitted = RaftMessage | CallRequest | CallResponse;
  * is outdated.
  */
 const UNSETTLED_REVIEW_MS = 250;
+const FORK_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
 
 /**
  * The membership of one node. The driver calls `takeAdmitted`, `tick` and `perform` in each turn.
@@ -78,6 +83,8 @@ export class Members {
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
   readonly #problems: Problems;
+  readonly #succession: Succession;
+  readonly #suspension: Suspension;
   readonly #waiting = new WaitingMessages();
   readonly #disconnected = new Set<NodeId>();
   #inbox: Received[] = [];
@@ -86,6 +93,8 @@ export class Members {
   #sentTerm: number;
   /** True once this process has admitted a message. */
   #hasTakenPart = false;
+  /** See `Hello.hasPromised`. */
+  #hasPromised = false;
   #leaderlessSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
 
@@ -95,12 +104,8 @@ export class Members {
     const notebook = new Notebook(loop, notes);
     const { nodeId, peerAddress } = options.deployment;
     const peers = new PeerRegistry(loop, nodeId === undefined ? peerAddressIn : peerAddress);
-    const deployment = new Deployment({
-      loop,
-      options: options.deployment,
-      peers,
-      onChange: () => this.#reviewSoon(),
-    });
+    const onChange = () => this.#reviewSoon();
+    const deployment = new Deployment({ loop, options: options.deployment, peers, onChange });
     const contacts = new Contacts((id) => peers.isMember(id));
     const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
     const clusterId = () => this.clusterId;
@@ -121,7 +126,9 @@ export class Members {
     this.#changes = changes;
     this.#receiver = { identity, notebook, peers };
     this.#sentTerm = raft.status().term;
-    this.#problems = new Problems({ ...shared, deployment });
+    this.#succession = new Succession(notebook, contacts);
+    this.#suspension = new Suspension({ ...shared, deployment, notebook, onChange });
+    this.#problems = new Problems({ ...shared, deployment, suspension: this.#suspension });
     this.#hellos = new HelloExchange({
       ...shared,
       incarnation: options.incarnation,
@@ -130,6 +137,9 @@ export class Members {
       hasPeers: deployment.peerDiscovery !== undefined,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
+      hasPromised: () => this.#hasPromised,
+      succession: this.#succession,
+      suspension: this.#suspension,
     });
     loop.raft.allowForming(false);
   }
@@ -187,18 +197,21 @@ export class Members {
   /** Called when the transport has started. */
   onListening(): void {
     this.#deployment.peerDiscovery?.onListening();
+    this.#suspension.onListening();
     this.#reviewSoon();
   }
 
   /** Sends a message with the stamp of this node. */
   send(message: Admitted): void {
     this.#sentTerm = Math.max(this.#sentTerm, message.term);
+    this.#hasPromised ||= isPromise(message);
     const stamp = stampOf(this.#notebook.durable.history);
     this.#loop.transport.send({ ...message, stamp });
   }
 
   /** Queues a message for the next turn. It adds the sender's incarnation, which the core needs. */
   receive(message: Message, incarnation: string): void {
+    if (this.#suspension.isMuted) return;
     this.#inbox.push({ ...message, incarnation });
     this.#loop.scheduleTurn();
   }
@@ -232,7 +245,7 @@ export class Members {
 
   /**
    * Called in each turn, after its messages. Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on
-   * the disk of another cluster.
+   * the disk of another cluster, and `QUORATE_DUPLICATE_ID` on a copy of a running member.
    */
   tick(nowMs: number): void {
     // Report a closed connection only now, after the messages that the peer sent before it closed.
@@ -279,6 +292,12 @@ export class Members {
     return stopForLostWrites(this.#notebook, { leaderId, commitIndex });
   }
 
+  /** Throws `QUORATE_LOG_CORRUPT`. Called if this store lacks entries that it has acknowledged. */
+  onLostEntries(leaderId: NodeId, nowMs: number): never {
+    this.#hellos.announceOlderCopy(nowMs);
+    throw lostEntries(leaderId, this.#loop.raft.status());
+  }
+
   /** Announces a step of the departure. Resolves when it is complete, or when the node stops. */
   leave(step: Leaving, nowMs: number): Promise<void> {
     const complete = this.#departure.begin(step, nowMs);
@@ -317,6 +336,7 @@ export class Members {
       // A new connection may lead to another process, or to a machine that was set back.
       this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);
     } else if (event.type === "brokerConnected") {
+      this.#succession.isOverBroker = true;
       for (const { helloTimer } of this.#peers.all()) helloTimer.sendNow(nowMs);
     } else if (event.type === "peerUnreachable" || event.type === "peerDisconnected") {
       this.#peers.get(event.peer)?.route.onFailure();
@@ -328,7 +348,7 @@ export class Members {
 
   /** Admits a message or drops it, unless it must wait for a hello or for the disk. */
   #handle(message: Received, nowMs: number): "done" | "waits" {
-    if (message.type === "hello") return "done";
+    if (message.type === "hello" || this.#suspension.isSuspended) return "done";
     const sender = this.#contacts.withStamp(message.from, message.stamp, nowMs);
     const admission = admissionOf(message, sender, this.#receiver);
     if (admission === "accept") {
@@ -364,6 +384,7 @@ export class Members {
     const identity = this.#identity;
     this.#reviewAtMs = Number.POSITIVE_INFINITY;
     identity.review(nowMs);
+    this.#suspension.review(nowMs);
     raft.reportFounders(identity.foundersByMember());
     const isSearching = this.#searchWithoutLeader(nowMs);
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
@@ -371,7 +392,8 @@ export class Members {
     this.#peers.expire(nowMs);
     this.#hellos.send(nowMs);
     const isMoving = this.#proposeAddressChanges();
-    const isUnsettled = isSearching || hasPassingWarnings || isMoving;
+    const isUnsettled =
+      isSearching || hasPassingWarnings || isMoving || this.#suspension.isUnsettled;
     // The steps above may have requested another review.
     const requestedAtMs = this.#reviewAtMs;
     const discoveryAtMs = this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode());
@@ -405,7 +427,8 @@ export class Members {
   }
 
   #discoveryMode(): DiscoveryMode {
-    if (this.#leaderlessSinceMs !== undefined) return "searching";
+    const mayBeForked = this.warnings.some(({ code }) => FORK_CODES.includes(code));
+    if (this.#leaderlessSinceMs !== undefined || mayBeForked) return "searching";
     return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
   }
 

@@ -45,14 +45,14 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly configuration?: Configuration | undefined;
   /**
    * Lets empty nodes form a cluster only in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. Default: empty nodes may always form a cluster.
+   * `"2027-01-15T12:00Z"`. Without it, they form a cluster only on loopback.
    *
-   * Set it in production, because a start after the loss of all volumes looks like a first start.
+   * A start after the loss of all volumes looks like a first start, so only you can permit it.
    * The option may stay after the time has passed.
    */
   readonly formUntil?: string | undefined;
   /**
-   * True if the stores are in memory on purpose. A DNS name in `peers` then needs no `formUntil`.
+   * True if the stores are in memory on purpose. A first start then needs no `formUntil`.
    *
    * An ephemeral node shares a cluster only with other ephemeral nodes. If most of its peers belong
    * to another cluster, it warns with `QUORATE_CLUSTER_CHANGED`. Replace it with an empty node

@@ -44,7 +44,6 @@ import {
   closeAll,
   failedEvent,
   failureOf,
-  lostEntries,
   stopped,
   storageFull,
 } from "../errors.ts";
@@ -227,7 +226,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     const result = this.#raft.step(message, now);
     if (result.handled) return;
     if (result.reason === "contradictsCommitted") this.#members.onContradiction(message.from);
-    if (result.reason === "lostEntries") throw lostEntries(message.from, this.#raft.status());
+    if (result.reason === "lostEntries") this.#members.onLostEntries(message.from, now);
   }
 
   #expireCalls(now: number): void {

@@ -12,7 +12,7 @@ import {
 } from "@quorate/contracts";
 import { afterPredecessor, inEmptyContext } from "@quorate/contracts/internal";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
-import { storeOutdated, writesLost } from "../errors.ts";
+import { copyOfMember, storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
@@ -79,6 +79,7 @@ async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<No
   const { storage, random = secureRandom } = options;
   const previous = parseNotes(stored.notes);
   if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
+  if (previous?.originalAt !== undefined) throw copyOfMember(previous.originalAt);
   if (previous?.lostWrites !== undefined) throw writesLost(previous.lostWrites);
   // An empty store gets a new id at each start. It may have adopted the id of a cluster that is
   // gone, or may be a clone. If it formed a cluster with that id, two clusters would have one id.

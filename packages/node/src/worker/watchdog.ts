@@ -101,6 +101,9 @@ export function refusingTransfers(transport: Transport, isHanging: () => boolean
     get maxMessageBytes() {
       return transport.maxMessageBytes;
     },
+    get isRemote() {
+      return transport.isRemote;
+    },
     discovery: transport.discovery,
     start: (receiver) =>
       transport.start({

@@ -144,3 +144,28 @@ test("a fresh clone at another address does not make the running member an older
   expect(await site.hitsAt(c)).toBe(2);
   expect(warningsOf(b)).toEqual(["QUORATE_DUPLICATE_ID"]);
 });
+
+test("over a broker, fresh clones stop, and their originals continue", async () => {
+  site.isBroker = true;
+  const [a, b, c] = await site.form(2);
+  const members = { a: "a", b: "b2", c: "c2" };
+  const clones = await Promise.all(
+    [b, c].map(({ id, disk }) => site.start(id, { disk: structuredClone(disk), members })),
+  );
+  await site.run(5000);
+  const outdated = { code: "QUORATE_STORE_OUTDATED" };
+  expect(clones.map(failureOf)).toMatchObject([outdated, outdated]);
+  for (const member of [a, b, c]) expect(await site.hitsAt(member)).toBe(2);
+});
+
+test("a clone that ran beside its original cannot take its place later", async () => {
+  const [, , c] = await site.form(2);
+  const members = { ...listOf("abc"), c: "c2" };
+  const clone = await site.start("c", { disk: structuredClone(c.disk), members });
+  await site.run(2000);
+  await c.close();
+  await site.run(8000);
+  expect(failureOf(clone)).toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
+  const restarted = await site.restart(c);
+  await site.settle(restarted.ready());
+});

@@ -155,6 +155,19 @@ test("wiped founders form no cluster once a later member has contacted them", as
   expect(a.raft.explain()).toMatch(/[de] has the data of cluster/);
 });
 
+test("empty members that have met data form no cluster when its holder returns empty", async () => {
+  const [a, b, c] = await site.form(1);
+  await closeAll([b, c]);
+  const witnesses = await startEach("bc");
+  await site.run(3000);
+  await a.close();
+  const wiped = await site.start("a");
+  await site.run(25_000);
+  expectEmpty([wiped, ...witnesses]);
+  for (const witness of witnesses) await site.restart(witness);
+  await site.settle(wiped.ready());
+});
+
 describe("a first start that is interrupted", () => {
   const isAfterVotes = ({ type }: Message) =>
     type === "appendRequest" || type === "heartbeatRequest";
@@ -210,6 +223,20 @@ describe("formUntil", () => {
         hint: expect.stringMatching(/missing volumes .* "formUntil": "2027-01-15T10:00Z"/),
       }),
     ]);
+  });
+
+  test.each([
+    ["10.0.0.1:7100", false],
+    ["db.example.com:7100", false],
+    [{ http: "https://db.example.com" }, false],
+    ["127.0.0.1:7100", true],
+    ["[::1]:7100", true],
+    [{ peer: "localhost:7100", http: "https://db.example.com" }, true],
+  ])("is missing, and a member at %j forms a cluster: %s", async (address, forms) => {
+    const a = await site.start("a", { members: { a: address } });
+    await site.run(500);
+    expect(a.raft.clusterId !== undefined).toBe(forms);
+    expect(a.raft.explain().includes('"formUntil": "2027-01-15T10:00Z"')).toBe(!forms);
   });
 
   test("that has passed on one founder prevents the cluster", async () => {
@@ -373,7 +400,11 @@ test("a part of a snapshot does not bind an empty store to a cluster that is gon
   await site.run(2000);
   expect(empty.raft.currentStatus().incomingSnapshot).toBeDefined();
   await closeAll([a, b]);
-  const [first] = await startEach("ab");
+  site.tamper = (message) => (message.from === "c" ? undefined : message);
+  const first = await site.start("a", { members: listOf("a") });
+  await site.settle(first.ready());
+  site.tamper = (message) => message;
+  await site.settle(first.raft.changeMembership([{ type: "addLearner", id: "c" }]));
   await site.run(70_000);
-  expect(first?.raft.clusterId).toBeDefined();
+  expect(empty.raft.clusterId).toBe(first.raft.clusterId);
 });

@@ -198,3 +198,21 @@ describe("a first start that is interrupted", () => {
     expect(fleet.clusterIds).toHaveLength(1);
   });
 });
+
+test("a list beyond loopback forms no cluster without formUntil", async () => {
+  await fleet.startEach([1, 2, 3], { ...listing(1, 2, 3), formUntil: undefined });
+  await fleet.run(3000);
+  expect(fleet.clusterIds).toEqual([]);
+});
+
+test("empty instances that have met data form no cluster when its holder is replaced", async () => {
+  const [one, ...others] = await fleet.form();
+  await fleet.crash(others);
+  await fleet.run(3000);
+  await fleet.startEach([2, 3]);
+  await fleet.run(3000);
+  await one.close();
+  await fleet.start(1);
+  await fleet.run(30_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+});

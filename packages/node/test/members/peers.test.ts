@@ -1,6 +1,6 @@
 // Nodes with random ids: their identity, their addresses, their options and their warnings.
 
-import { type FoundServer, QuorateError, type Transport } from "@quorate/contracts";
+import { QuorateError, type Transport } from "@quorate/contracts";
 import { describe, expect, test, vi } from "vitest";
 import { healthOf } from "../../src/index.ts";
 import {
@@ -221,40 +221,6 @@ describe("warnings", () => {
     expect(reported(one)).toEqual([
       expect.stringMatching(/10.0.0.2:7100 fails \(another secret\).*same secret/),
     ]);
-  });
-
-  test("two clusters under one name report each other, and both keep running", async () => {
-    await fleet.form();
-    fleet.partition([1, 2, 3], [4, 5, 6, 7]);
-    fleet.publish([4, 5, 6, 7]);
-    const second = await fleet.startEach([4, 5, 6, 7], { voters: 4 });
-    await fleet.ready(second);
-    fleet.network.heal();
-    fleet.publish([1, 2, 3, 4, 5, 6, 7]);
-    await fleet.run(35_000);
-    for (const instance of fleet.instances) {
-      expect(reported(instance).join()).toContain("QUORATE_CLUSTER_MISMATCH");
-      expect(instance.raft.currentStatus().state).toBe("running");
-    }
-  });
-
-  test("a single member reports a copy of itself, for as long as that runs", async () => {
-    const laptop = await fleet.start(9, ALONE);
-    await fleet.ready([laptop]);
-    await laptop.close();
-    fleet.publish([1, 2]);
-    // The network in memory has one server for each node id, so only the probes find the copy.
-    let copy: FoundServer | undefined = { nodeId: laptop.id, ownAddress: addressOf(1) };
-    const inner = fleet.network.listen(addressOf(1));
-    const identify = async (address: string) => copy ?? inner.discovery.identify(address);
-    const transport = { ...inner, discovery: { ...inner.discovery, identify } };
-    const one = await fleet.start(1, { disk: laptop.disk, transport });
-    await fleet.run(1000);
-    expect(reported(one)).toEqual([
-      expect.stringMatching(/^QUORATE_DUPLICATE_ID.*10.0.0.1:7100, 10.0.0.2:7100/),
-    ]);
-    copy = undefined;
-    await fleet.until(() => one.raft.currentStatus().warnings.length === 0);
   });
 
   test("an instance on the volume of another cluster stops", async () => {

@@ -20,7 +20,7 @@ const withoutDisk = { storage: undefined, snapshots: undefined, formUntil: undef
 // `Fleet.start` has only the types of a node with a disk.
 export const EPHEMERAL = { ...withoutDisk, ephemeral: true } as unknown as InstanceOptions;
 
-/** Returns the options of an instance that lists these instances, and may always form a cluster. */
+/** Returns the options of an instance that lists these instances. */
 export function listing(...numbers: readonly number[]): InstanceOptions {
-  return { peers: numbers.map(addressOf), formUntil: undefined };
+  return { peers: numbers.map(addressOf) };
 }

@@ -14,7 +14,7 @@ import {
 import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
 import { seededRandom } from "./seeded-random.ts";
 import { WALL_START } from "./site.ts";
-import { counters, type Node } from "./state-cluster.ts";
+import { counters, hit, type Node } from "./state-cluster.ts";
 
 export type InstanceOptions = Partial<StartNodeOptions<{ readonly counters: typeof counters }>> & {
   readonly disk?: MemoryDisk;
@@ -98,6 +98,15 @@ export class Fleet {
 
   async ready(instances: readonly Node[]): Promise<void> {
     await this.settle(Promise.all(instances.map((instance) => instance.ready())));
+  }
+
+  /** Makes a write at each instance. Returns the numbers of those that acknowledge it. */
+  async writing(instances: readonly Instance[]): Promise<readonly number[]> {
+    const writes = instances.map(({ call }) => call.counters.add(hit, { timeoutMs: 3000 }));
+    const results = await this.settle(Promise.allSettled(writes));
+    return instances.flatMap(({ number }, at) =>
+      results[at]?.status === "fulfilled" ? number : [],
+    );
   }
 
   /** Cuts all links between the two groups. */

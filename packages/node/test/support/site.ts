@@ -42,6 +42,8 @@ export class Site {
   readonly messages: Message[] = [];
   /** Returns the message to deliver in place of each message, or undefined to drop it. */
   tamper: (message: Message) => Message | undefined = (message) => message;
+  /** If true, a message reaches every process with the id of its receiver, at any address. */
+  isBroker = false;
   readonly #listeners = new Map<string, TransportReceiver>();
   readonly #deliveries = new WeakMap<Message, () => void>();
   readonly processes: Process[] = [];
@@ -151,18 +153,23 @@ export class Site {
       start: async (receiver) => {
         own = receiver;
         listeners.set(address, receiver);
+        if (this.isBroker) receiver.onEvent({ type: "brokerConnected", broker: "broker" });
         onStart(() => listeners.set(address, receiver));
       },
       setPeers: (peers) => {
         directory = peers;
       },
       send: (sent) => {
-        const target = listeners.get(directory.get(sent.to) ?? "");
+        const dialled = listeners.get(directory.get(sent.to) ?? "");
+        const reached = this.isBroker ? [...listeners.values()] : [dialled];
+        const targets = reached.filter((target) => target?.identity.nodeId === sent.to);
         const message = this.tamper(sent);
-        if (!isPluggedIn() || target?.identity.nodeId !== sent.to || message === undefined) return;
+        if (!isPluggedIn() || targets.length === 0 || message === undefined) return;
         const incarnation = own?.identity.incarnation ?? "";
         this.messages.push(message);
-        const deliver = () => target.onMessage(message, incarnation);
+        const deliver = () => {
+          for (const target of targets) target?.onMessage(message, incarnation);
+        };
         this.#deliveries.set(message, deliver);
         queueMicrotask(deliver);
       },

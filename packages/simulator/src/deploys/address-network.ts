@@ -114,7 +114,10 @@ export class AddressNetwork {
       if (found === undefined) {
         throw new QuorateError({ code: UNREACHABLE, message: `${address} has not answered` });
       }
-      return { nodeId: found.receiver.identity.nodeId, ownAddress: asker.address };
+      const { nodeId, incarnation } = found.receiver.identity;
+      const own = this.#listeners.get(asker.address);
+      const isCopy = found !== own && incarnation === own?.receiver.identity.incarnation;
+      return { nodeId, ownAddress: asker.address, isCopy };
     });
   }
 

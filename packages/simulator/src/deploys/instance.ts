@@ -16,6 +16,7 @@ import { type DeployState, state, type Writes } from "./writes.ts";
 const GRACE_MS = 15_000;
 /** The longest pause between two writes of an instance. */
 const MAX_THINK_MS = 1500;
+const WRONG_VOLUME_CODES = ["QUORATE_DUPLICATE_ID", "QUORATE_CLUSTER_MISMATCH"];
 
 /** The services of the site that an instance uses. */
 export type Platform = {
@@ -35,6 +36,11 @@ export type InstanceOptions = {
   readonly voters: number;
   /** Undefined in an ephemeral cluster. */
   readonly disk: Disk | undefined;
+  /**
+   * - `wrongVolume`: the disk is a copy, or belongs to another cluster, so the node may refuse it.
+   * - `noPeers`: the option `peers` is missing. No caller uses this instance.
+   */
+  readonly mistake?: "wrongVolume" | "noPeers" | undefined;
 };
 
 export class Instance {
@@ -111,7 +117,7 @@ export class Instance {
     this.phase = "ready";
     this.#note("ready", "");
     const { process } = this.#host;
-    while (this.isWanted) {
+    while (this.isWanted && this.options.mistake !== "noPeers") {
       await this.#write(node);
       const thinkMs = this.#random.between(0, MAX_THINK_MS);
       await new Promise<void>((resolve) => process.post(thinkMs, resolve));
@@ -120,12 +126,12 @@ export class Instance {
 
   #startNode(): Promise<StateNode<DeployState>> {
     const site = this.#site;
-    const { voters, disk } = this.options;
+    const { voters, disk, mistake } = this.options;
     const { process } = this.#host;
     const originMs = this.#random.integer(1_000_000);
     const common = {
       cluster: "deploys",
-      peers: "app.internal:7100",
+      peers: mistake === "noPeers" ? undefined : "app.internal:7100",
       voters,
       state,
       transport: () => site.network.transport(this.#host),
@@ -163,7 +169,10 @@ export class Instance {
 
   #onEvent(event: NodeEvent): void {
     if (this.phase === "ended") return;
-    if (event.type === "failed") {
+    const mayRefuse = this.options.mistake === "wrongVolume";
+    if (event.type === "failed" && mayRefuse && WRONG_VOLUME_CODES.includes(event.code)) {
+      this.#end("exit", { isSilent: false });
+    } else if (event.type === "failed") {
       this.#site.report("unexpected stop", `${this.options.name}: ${event.code}: ${event.detail}`);
     } else if (event.type === "nodeWarning") {
       this.#note("warning", `${event.code}: ${event.detail}`);

@@ -8,7 +8,7 @@ import type { SeededRandom } from "../world/random.ts";
 import { World } from "../world/world.ts";
 import { AddressNetwork } from "./address-network.ts";
 import { Dns } from "./dns.ts";
-import { Instance, type Platform } from "./instance.ts";
+import { Instance, type InstanceOptions, type Platform } from "./instance.ts";
 import { Writes } from "./writes.ts";
 
 /** The pool of addresses is small, so that a new instance often gets the address of an old one. */
@@ -69,13 +69,13 @@ export class Site implements Platform {
   }
 
   /** Starts an instance at a free address, with this volume or an empty one. */
-  start(volume?: Disk): Instance {
+  start(volume?: Disk, mistake?: InstanceOptions["mistake"]): Instance {
     const disk = this.isEphemeral
       ? undefined
       : (volume ?? new Disk(this.world, this.random.fork()));
     const name = `i${this.#instances.length + 1}`;
     const address = this.#freeAddress();
-    const instance = new Instance(this, { name, address, voters: this.voters, disk });
+    const instance = new Instance(this, { name, address, voters: this.voters, disk, mistake });
     this.#instances.push(instance);
     return instance;
   }

@@ -1,6 +1,7 @@
 // The deploys and accidents that `simulateDeploys` chooses from. Each step stays within the limits
 // that docs/deploy/application.md states, and has no other limits.
 
+import type { Disk } from "../ports/disk.ts";
 import type { Instance } from "./instance.ts";
 import type { Site } from "./site.ts";
 
@@ -21,9 +22,13 @@ export type StepName =
   | "lateReturn"
   | "restartAll"
   | "partition"
-  | "killMajority";
+  | "killMajority"
+  | "clonedVolumes"
+  | "ranAlone"
+  | "missingVolumes";
 
 const hasSpareVoter = (site: Site): boolean => site.voters >= 3;
+const hasDisks = (site: Site): boolean => !site.isEphemeral;
 
 export const steps: Readonly<Record<StepName, Step>> = {
   surge: { run: surge },
@@ -32,11 +37,17 @@ export const steps: Readonly<Record<StepName, Step>> = {
   changeVoters: { run: changeVoters },
   scaleOutAndIn: { run: scaleOutAndIn },
   crashes: { run: crashes, isPossible: hasSpareVoter },
-  lateReturn: { run: lateReturn, isPossible: (site) => hasSpareVoter(site) && !site.isEphemeral },
+  lateReturn: { run: lateReturn, isPossible: (site) => hasSpareVoter(site) && hasDisks(site) },
   restartAll: { run: restartAll },
   partition: { run: partition },
   // A cluster with disks would need `quorate recover` after this step.
   killMajority: { run: killMajority, isPossible: (site) => site.isEphemeral },
+  clonedVolumes: { run: clonedVolumes, isPossible: hasDisks },
+  ranAlone: { run: ranAlone, isPossible: hasDisks },
+  missingVolumes: {
+    run: missingVolumes,
+    isPossible: (site) => hasSpareVoter(site) && hasDisks(site),
+  },
 };
 
 /** Starts enough instances for one cluster or for two. One of them may crash meanwhile. */
@@ -174,10 +185,65 @@ async function killMajority(site: Site): Promise<void> {
   await untilAllWrite(site);
 }
 
+/** Starts copies of the volumes of running instances, up to all of them. */
+async function clonedVolumes(site: Site): Promise<void> {
+  const originals = site.pick(1 + site.random.integer(site.wanted.length));
+  await runOnWrongVolumes(
+    site,
+    originals.flatMap(({ options }) => options.disk?.clone() ?? []),
+  );
+}
+
+/** Adds instances whose first deploy has forgotten `peers`, so each has a cluster of its own. */
+async function ranAlone(site: Site): Promise<void> {
+  const length = 1 + site.random.integer(3);
+  const alone = Array.from({ length }, () => site.start(undefined, "noPeers"));
+  await site.untilReady(alone);
+  for (const instance of alone) instance.terminate();
+  await site.untilExited();
+  await runOnWrongVolumes(
+    site,
+    alone.flatMap(({ options }) => options.disk ?? []),
+  );
+}
+
+/** Runs further instances for a while. A cluster of several voters must keep writing meanwhile. */
+async function runOnWrongVolumes(site: Site, volumes: readonly Disk[]): Promise<void> {
+  const { network, dns, random, wanted: members } = site;
+  const { loss } = network;
+  // An instance that cannot find the cluster has no way to learn that its volume is wrong.
+  network.loss = 0;
+  dns.omission = 0;
+  await site.sleep(random.between(6000, 10_000));
+  const wrong = volumes.map((volume) => site.start(volume, "wrongVolume"));
+  await site.sleep(3000);
+  network.loss = loss;
+  await site.sleep(random.between(0, 10_000));
+  if (hasSpareVoter(site)) await untilAllWrite(site, members);
+  for (const instance of wrong) instance.crash();
+  await untilAllWrite(site);
+}
+
+/** All instances but one restart without their volumes, then the last one. The volumes return. */
+async function missingVolumes(site: Site): Promise<void> {
+  const old = site.pick(site.wanted.length);
+  for (const group of [old.slice(1), old.slice(0, 1)]) {
+    for (const instance of group) instance.crash();
+    await site.sleep(6000);
+    site.startMany(group.length);
+    await site.sleep(site.random.between(10_000, 30_000));
+  }
+  for (const instance of site.wanted) instance.crash();
+  for (const { options } of old) site.start(options.disk);
+}
+
 /** Waits until each instance has made a new write. */
-export function untilAllWrite(site: Site): Promise<void> {
+export function untilAllWrite(
+  site: Site,
+  instances: readonly Instance[] = site.wanted,
+): Promise<void> {
   const sinceMs = site.world.nowMs;
-  const haveWritten = () => site.wanted.every(({ wroteAtMs }) => wroteAtMs >= sinceMs);
+  const haveWritten = () => instances.every(({ wroteAtMs }) => wroteAtMs >= sinceMs);
   return site.until("a write of each instance", haveWritten);
 }
 

@@ -132,8 +132,15 @@ export class Operator {
       if (machine.isRetired) continue;
       const isForeign = lives.isForeign(machine);
       if (isForeign) machine.replaceDisk();
-      if (isForeign || machine.running?.isOutvoted === true) machine.start();
+      const isOutvoted = machine.running?.isOutvoted === true;
+      if (isForeign || isOutvoted || this.#waitsForLostData(machine)) machine.start();
     }
+  }
+
+  /** True for an empty node that has met data which no disk has now. Its hint asks for a restart. */
+  #waitsForLostData({ running }: Machine): boolean {
+    if (this.#cluster.machines.some(({ log }) => log.hasData)) return false;
+    return running?.node?.explain().includes("restart the empty nodes") === true;
   }
 
   /** True if a cluster has won its first election, and then lost a majority of its disks. */

@@ -46,6 +46,15 @@ export function declareDiscovery(suite: TransportSuite): void {
     assertEqual(n1.events.slice(eventsBefore), [], "the events");
   });
 
+  law("distinguishes a copy of the server from itself and from others", async ({ start }) => {
+    const n1 = await start("n1");
+    const other = await start("n2");
+    const copy = await start("n3", { nodeId: "n1", incarnation: "n1-i" });
+    assertEqual((await identify(n1, n1)).isCopy, false, "isCopy of the server itself");
+    assertEqual((await identify(n1, other)).isCopy, false, "isCopy of another server");
+    assertEqual((await identify(n1, copy)).isCopy, true, "isCopy of a copy");
+  });
+
   law("returns an own address at which the found server reaches it", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");

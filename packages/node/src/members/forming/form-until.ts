@@ -15,7 +15,7 @@ const SUGGESTED_MS = 2 * 60 * 60 * 1000;
 /** `later` means that the 24 hours before `formUntil` have not begun. */
 export type Permission = "granted" | "later" | "expired";
 
-/** Returns the permission at a wall-clock time. Without `formUntil`, it is always granted. */
+/** Returns the permission at a wall-clock time. Without `formUntil`, it never expires. */
 export function permissionAt(wallMs: number, formUntilMs: number | undefined): Permission {
   if (formUntilMs === undefined) return "granted";
   if (wallMs >= formUntilMs) return "expired";

@@ -37,6 +37,11 @@ export type EmptyNode = {
   readonly permission: Permission | "missing";
   /** The most recent contact of each node id. */
   readonly contacts: readonly Contact[];
+  /**
+   * A node with committed data that this process has met at any time. If that node returns empty,
+   * its volume may only be missing.
+   */
+  readonly metHolder: Contact | undefined;
   readonly startedAtMs: number;
   readonly nowMs: number;
 };
@@ -105,7 +110,7 @@ export function ownObstacle(node: EmptyNode): Obstacle | undefined {
   const running = node.contacts.filter((contact) => isCurrent(contact, node));
   const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact, node));
   if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
-  const [holder] = holders;
+  const holder = holders[0] ?? node.metHolder;
   if (holder !== undefined) return { type: "dataExists", holder };
   if (node.instances !== undefined) return obstacleWithPeers(node, node.instances);
   if (!node.founders.includes(node.id)) return { type: "notAFounder" };

@@ -8,9 +8,11 @@ import { storeOutdated } from "../../errors.ts";
 import { encodeJson } from "../../raft/json.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import type { Suspension } from "../forks/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type Notebook, withKnownStore } from "../identity/notes.ts";
-import { continues, currentRun, type StoreVersion, versionOf } from "../identity/store-history.ts";
+import { continues, currentRun, versionOf } from "../identity/store-history.ts";
+import type { Succession } from "../identity/succession.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "../problems/duplicates.ts";
 import { isOfOtherCluster } from "../problems/other-clusters.ts";
@@ -34,6 +36,8 @@ type Dependencies = {
   readonly notebook: Notebook;
   readonly contacts: Contacts;
   readonly duplicates: Duplicates;
+  readonly succession: Succession;
+  readonly suspension: Suspension;
   readonly peers: PeerRegistry;
   /** True with the option `peers`. Nodes then also report the instances that are not members. */
   readonly hasPeers: boolean;
@@ -42,6 +46,8 @@ type Dependencies = {
   readonly sentTerm: () => number;
   /** Returns true if this process has admitted a message. */
   readonly hasTakenPart: () => boolean;
+  /** See `Hello.hasPromised`. */
+  readonly hasPromised: () => boolean;
 };
 
 export class HelloExchange {
@@ -55,6 +61,7 @@ export class HelloExchange {
   readonly #owedReplies = new Map<NodeId, number>();
   /** The introduction that was last sent to the peers. */
   #announced: Introduction | undefined;
+  #isOlderCopy = false;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
@@ -89,13 +96,26 @@ export class HelloExchange {
       this.#onForeignNode(peer, received, nowMs);
       return;
     }
-    this.#checkOwnStore(message, hello, nowMs);
-    this.#onPeer(peer, received, nowMs);
+    identity.onContest(hello.contestedMark);
+    // The sender is checked first. A copy knows of other copies, and must not stop their originals.
+    if (!this.#checkSender(peer, received, nowMs)) return;
+    if (!this.#namesForgottenVersion(hello)) this.#onPeer(peer, received, nowMs);
+    else if (isReply) this.#stopAsOlderCopy(message, nowMs);
+    // Any process can send a hello. Only a reply comes from the peer that this node has asked.
+    else peer.helloTimer.sendSoon(nowMs);
+  }
+
+  /** Tells all peers that this node stops, because its store lacks what it had promised. */
+  announceOlderCopy(nowMs: number): void {
+    const { identity, peers } = this.#dependencies;
+    this.#isOlderCopy = true;
+    for (const peer of peers.all()) this.#sendTo(peer, identity.introduction(), nowMs);
   }
 
   /** Sends the hellos that are due: replies, repetitions, and changes of this node. */
   send(nowMs: number): void {
-    const { identity, peers, changes } = this.#dependencies;
+    const { identity, peers, changes, suspension } = this.#dependencies;
+    if (suspension.isMuted) return;
     const introduction = { ...identity.introduction(), ...changes.introduction() };
     const hasNews =
       this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
@@ -117,6 +137,7 @@ export class HelloExchange {
   /** Returns when {@link send} must be called next. */
   nextDeadline(): number {
     let deadlineMs = Number.POSITIVE_INFINITY;
+    if (this.#dependencies.suspension.isMuted) return deadlineMs;
     for (const { helloTimer } of this.#dependencies.peers.all()) {
       deadlineMs = Math.min(deadlineMs, helloTimer.dueAtMs);
     }
@@ -134,11 +155,15 @@ export class HelloExchange {
     route.learn("announced", peers.peerAddressOf(received.hello.address));
   }
 
-  /** Stops this node if the sender has seen a version of its store that the store has forgotten. */
-  #checkOwnStore({ from: peer, term }: Received, { known }: Hello, nowMs: number): void {
-    const { loop, incarnation, identity, notebook, peers, hasTakenPart } = this.#dependencies;
+  /** True if the sender has seen a version of this store that the store has forgotten. */
+  #namesForgottenVersion({ known }: Hello): boolean {
+    const { incarnation, notebook } = this.#dependencies;
     const version = known.find((each) => each.incarnation === incarnation);
-    if (version === undefined || continues(notebook.latest.history, version)) return;
+    return version !== undefined && !continues(notebook.latest.history, version);
+  }
+
+  #stopAsOlderCopy({ from: peer, term }: Received, nowMs: number): never {
+    const { loop, notebook, hasTakenPart } = this.#dependencies;
     // A term above the sender's means that this copy may have helped to elect a leader, perhaps
     // before its last restart.
     const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
@@ -146,55 +171,51 @@ export class HelloExchange {
     // Store the refusal. A supervisor will restart this node, and the peer that has detected the
     // copy may be down by then. Closing the storage waits for this write.
     notebook.changeAtOnce({ ...notebook.latest, refusal });
-    for (const each of peers.all()) this.#sendTo(each, identity.introduction(), nowMs);
+    this.announceOlderCopy(nowMs);
     throw storeOutdated(refusal);
   }
 
+  /**
+   * Returns true if the sender speaks for its store. Otherwise its hello is not recorded, so no
+   * message with its stamp is admitted. The next hello names the known generation, which stops an
+   * older copy.
+   */
+  #checkSender(peer: Peer, received: ReceivedHello, nowMs: number): boolean {
+    const { loop, duplicates, succession } = this.#dependencies;
+    const { nodeId, hello } = received;
+    if (hello.isOlderCopy) {
+      succession.onCopyStopped(received);
+      loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+      return false;
+    }
+    duplicates.onHello(nodeId, currentRun(hello.history), nowMs);
+    this.#learnAddress(peer, received, nowMs);
+    const verdict = succession.judge(received, nowMs);
+    if (verdict === "contested") peer.helloTimer.sendNow(nowMs);
+    if (verdict === "refused") peer.helloTimer.sendSoon(nowMs);
+    return verdict === "accepted";
+  }
+
   #onPeer(peer: Peer, received: ReceivedHello, nowMs: number): void {
-    const { loop, identity, notebook, contacts, duplicates } = this.#dependencies;
+    const { identity, notebook, contacts } = this.#dependencies;
     const { nodeId, incarnation, hello } = received;
     const { history, founders } = hello;
-    if (hello.isOlderCopy) {
-      loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
-      return;
-    }
-    duplicates.onHello(nodeId, currentRun(history), nowMs);
-    this.#learnAddress(peer, received, nowMs);
-    const known = findKnownStore(notebook.latest, received);
-    if (known !== undefined) {
-      // An outdated hello was delayed, or comes from an older copy. It is not recorded, so no
-      // message with its stamp is admitted. The next hello to the sender names the later
-      // generation, which stops an older copy.
-      const isOutdated = !continues(history, known);
-      if (isOutdated || this.#mayBeClone(peer, received, known)) {
-        peer.helloTimer.sendSoon(nowMs);
-        return;
-      }
-    }
+    const isFirst = !contacts.of(nodeId).some((each) => each.incarnation === incarnation);
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
+    identity.onContact(contact);
+    const hasReplied = Number.isFinite(contact.repliedAtMs);
+    if (isFirst && !hasReplied) peer.helloTimer.sendNow(nowMs);
     // Only a reply shows that the sender is at the address in use, and an empty node needs recent
     // replies. It requests at most one a second. Otherwise two empty nodes would exchange hellos
     // without a pause.
-    const needsReply = identity.hasData
-      ? !Number.isFinite(contact.repliedAtMs)
-      : nowMs - contact.repliedAtMs >= RETRY_MS;
+    const needsReply = identity.hasData ? !hasReplied : nowMs - contact.repliedAtMs >= RETRY_MS;
     if (needsReply) peer.helloTimer.sendSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), founders };
-    notebook.change(withKnownStore(notebook.latest, store));
+    // The first run that is stored must have replied too, or a copy could come before its original.
+    const isVerified = hasReplied || findKnownStore(notebook.latest, received) !== undefined;
+    if (isVerified) notebook.change(withKnownStore(notebook.latest, store));
     if (hello.stage === "member" || this.#dependencies.hasPeers) this.#learnMembers(hello, nowMs);
-  }
-
-  /**
-   * True for a new run of a known store that announces another address, until it replies.
-   *
-   * It may be a clone of a member that is still running. If this node stored the clone's run, the
-   * real member would look like an older copy, and would stop.
-   */
-  #mayBeClone({ route }: Peer, { hello, isReply }: ReceivedHello, known: StoreVersion): boolean {
-    if (isReply || known.run === currentRun(hello.history)) return false;
-    const address = this.#dependencies.peers.peerAddressOf(hello.address);
-    return address !== undefined && address !== route.address;
   }
 
   #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
@@ -225,7 +246,7 @@ export class HelloExchange {
   }
 
   #sendTo({ id: to, helloTimer }: Peer, introduction: Introduction, nowMs: number): void {
-    const { loop, notebook, peers, changes, sentTerm } = this.#dependencies;
+    const { loop, identity, succession, peers, changes, sentTerm } = this.#dependencies;
     const { raft, transport } = loop;
     const { id } = raft.options;
     const sequence = this.#nextSequence;
@@ -236,7 +257,11 @@ export class HelloExchange {
       wantsReply: nowMs >= helloTimer.dueAtMs,
       replyTo: this.#owedReplies.get(to),
       isLeader: raft.isLeader,
-      isOlderCopy: notebook.latest.refusal !== undefined,
+      voterCount: identity.voterCount,
+      mayHaveCommitted: identity.mayHaveCommitted,
+      isOlderCopy: this.#isOlderCopy,
+      hasPromised: this.#dependencies.hasPromised(),
+      contestedMark: succession.contestedMark(to),
       routes: this.#routesFor(to, nowMs),
       known: this.#storesOf(to),
       recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),

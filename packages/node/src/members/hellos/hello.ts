@@ -60,8 +60,16 @@ export type Hello = Introduction & {
   /** The sequence number of the hello to which this hello replies. */
   readonly replyTo?: number | undefined;
   readonly isLeader: boolean;
+  /** The number of voters of the sender's cluster, if the sender is one of them. */
+  readonly voterCount?: number | undefined;
+  /** False while the sender's log can contain no acknowledged write. */
+  readonly mayHaveCommitted: boolean;
   /** True if the sender is stopping because its store is an older copy. */
   readonly isOlderCopy: boolean;
+  /** True if the sending process has voted, or has acknowledged entries. */
+  readonly hasPromised: boolean;
+  /** The mark of a generation of the receiver's store that another process claims to continue. */
+  readonly contestedMark?: number | undefined;
   /** The other members and instances, with the peer addresses that the sender uses. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
   /** The latest versions of the receiver's stores that the sender has seen. */
@@ -115,7 +123,11 @@ const helloShape = object<Hello>({
   wantsReply: flag,
   replyTo: optional(count),
   isLeader: flag,
+  voterCount: optional(count),
+  mayHaveCommitted: flag,
   isOlderCopy: flag,
+  hasPromised: flag,
+  contestedMark: optional(count),
   address: optional(address),
   routes: listUpTo(MAX_LISTED, object({ id: name, address })),
   known: listUpTo(MAX_LISTED, version),

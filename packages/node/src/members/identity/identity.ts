@@ -3,7 +3,7 @@
 
 import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
-import { incarnationOf } from "@quorate/core/internal";
+import { incarnationOf, votersOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import { permissionAt } from "../forming/form-until.ts";
@@ -59,6 +59,7 @@ const CHUNK_PAUSE_MS = 3000;
 export class Identity {
   readonly #dependencies: Dependencies;
   readonly #startedAtMs: number;
+  readonly #hasStartedWithData: boolean;
   readonly #latestVote = new LatestVote();
   readonly #obstacles = new ObstacleDebouncer();
   #stage: Stage = "waiting";
@@ -68,11 +69,13 @@ export class Identity {
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
   #isFormingAllowed = false;
   #isLeftOut = false;
+  #metHolder: Contact | undefined;
   #nextGenerationMs: number;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
     this.#startedAtMs = dependencies.loop.clock.now();
+    this.#hasStartedWithData = this.hasData;
     this.#nextGenerationMs = this.#startedAtMs + GENERATION_MS;
   }
 
@@ -90,6 +93,21 @@ export class Identity {
   get hasData(): boolean {
     this.#hasData ||= this.#dependencies.loop.raft.status().lastIndex > 0;
     return this.#hasData;
+  }
+
+  /** False while no write can have been acknowledged. A restart forgets the commit index. */
+  get mayHaveCommitted(): boolean {
+    return this.#hasStartedWithData || this.#dependencies.loop.raft.status().commitIndex > 0;
+  }
+
+  /** The number of voters of this node's cluster; undefined unless this store is one of them. */
+  get voterCount(): number | undefined {
+    const { loop, incarnation } = this.#dependencies;
+    const { id } = loop.raft.options;
+    const { configuration } = loop.raft.latestConfiguration;
+    const voters = votersOf(configuration);
+    const isOwnStore = (incarnationOf(configuration, id) ?? incarnation) === incarnation;
+    return this.hasData && isOwnStore && voters.includes(id) ? voters.length : undefined;
   }
 
   /** The id of the cluster whose messages this node admits; undefined while a new id is written. */
@@ -166,6 +184,21 @@ export class Identity {
     return byMember;
   }
 
+  /** Remembers that data exists. Only the data of an ephemeral node ends with its process. */
+  onContact(contact: Contact): void {
+    const { stage, mayHaveCommitted, isEphemeral } = contact.hello;
+    if (isEphemeral || this.isEphemeral) return;
+    // Any other hello may be a late one from a cluster that was given up on purpose.
+    const hasReplied = Number.isFinite(contact.repliedAtMs);
+    if (stage === "member" && mayHaveCommitted && hasReplied) this.#metHolder = contact;
+  }
+
+  /** Begins a generation if the present one is contested. That makes every copy an older copy. */
+  onContest(mark: number | undefined): void {
+    const { clusterId, history } = this.#dependencies.notebook.latest;
+    if (mark === history.marks.at(-1)) this.#beginGeneration(clusterId);
+  }
+
   onSnapshotChunk(nowMs: number): void {
     this.#snapshotChunkAtMs = nowMs;
   }
@@ -212,6 +245,7 @@ export class Identity {
       instances: deployment.instances,
       permission: this.#permission(),
       contacts: this.#rememberedContacts(nowMs),
+      metHolder: this.#metHolder,
       startedAtMs: this.#startedAtMs,
       nowMs,
     };
@@ -317,7 +351,9 @@ export class Identity {
   /** Returns the voters with which this node would form a cluster if it lost its disk. */
   #founders(): readonly NodeId[] | undefined {
     const { loop, deployment } = this.#dependencies;
-    if (deployment.isAlone || this.#permission() === "expired") return undefined;
+    const permission = this.#permission();
+    if (deployment.isAlone || permission === "expired" || permission === "missing")
+      return undefined;
     if (deployment.peerDiscovery !== undefined) return deployment.listedInstances;
     return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
   }
@@ -325,7 +361,7 @@ export class Identity {
   #permission(): EmptyNode["permission"] {
     const { wallClock, formUntilMs, deployment } = this.#dependencies;
     if (deployment.isAlone) return "granted";
-    const needsDate = deployment.instances?.isDns === true && !deployment.isEphemeral;
+    const needsDate = deployment.isBeyondLoopback && !deployment.isEphemeral;
     if (formUntilMs === undefined && needsDate) return "missing";
     return permissionAt(wallClock(), formUntilMs);
   }

@@ -32,6 +32,8 @@ export type Notes = {
   readonly promiseMs?: number;
   /** Set if a peer has detected that this store is an older copy. The store cannot start again. */
   readonly refusal?: OlderCopy;
+  /** Set if this store is a copy of the member at this address. The store cannot start again. */
+  readonly originalAt?: string;
   /** The log was committed up to this index. No leader may replace those entries. */
   readonly committedIndex?: number;
   /** Set if a leader has tried to replace committed entries. The store cannot start again. */

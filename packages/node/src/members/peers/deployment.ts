@@ -1,12 +1,13 @@
 // How this node is deployed: with named members, with `peers`, or alone. From that follow its own
 // address and, with `peers`, the instances that it has discovered.
 
+import { isRemoteAddress } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../raft/loop.ts";
 import type { RaftNodeOptions } from "../../raft/options.ts";
 import type { Instances } from "../forming/founders.ts";
-import { encodeOwnAddress } from "./addresses.ts";
+import { decodeAddress, encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
@@ -31,6 +32,8 @@ export class Deployment {
   readonly isAlone: boolean;
   readonly isEphemeral: boolean;
   readonly #options: DeploymentOptions;
+  readonly #loop: Loop;
+  readonly #listsRemoteAddress: boolean;
   #ownAddress: string | undefined;
 
   constructor({ loop, options, peers, onChange }: Dependencies) {
@@ -43,6 +46,9 @@ export class Deployment {
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
     };
+    const named = (configuration.records ?? []).map((record) => reachedAt(record.address));
+    this.#listsRemoteAddress = [names, named].flat().some(isRemoteAddress);
+    this.#loop = loop;
     this.#options = options;
     this.isEphemeral = options.ephemeral === true;
     this.isAlone = options.nodeId === undefined && names === undefined;
@@ -69,6 +75,12 @@ export class Deployment {
     return this.#ownAddress;
   }
 
+  /** False only if all nodes run on this machine, where no volume can be missing by accident. */
+  get isBeyondLoopback(): boolean {
+    const isDns = this.peerDiscovery?.result.isDns === true;
+    return isDns || this.#listsRemoteAddress || this.#loop.transport.isRemote === true;
+  }
+
   /** The instances that `peers` leads to; undefined without `peers`. */
   get instances(): Instances | undefined {
     if (this.peerDiscovery === undefined) return undefined;
@@ -88,4 +100,10 @@ export class Deployment {
     const { peers = [] } = this.#options;
     return peers.length >= instances.voters ? instances.ids : undefined;
   }
+}
+
+/** Returns the address that shows where a member runs. Over a broker, it has none for peers. */
+function reachedAt(address = ""): string | undefined {
+  const decoded = decodeAddress(address);
+  return decoded === undefined ? address : (decoded.peer ?? decoded.http ?? decoded.client);
 }

@@ -64,7 +64,7 @@ export type DiscoveryMode = "searching" | "guarding" | "idle";
 
 /** The time between two rounds. */
 const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
-  /** The node has no leader. */
+  /** The node has no leader, or has met another cluster or a copy of itself. */
   searching: RETRY_MS,
   /**
    * The node leads, and `formUntil` still lets new instances form a cluster. If their DNS answers
@@ -113,22 +113,19 @@ export class PeerDiscovery {
 
   /** The address at which this node has found itself, or else the address that it connects from. */
   get ownAddress(): string | undefined {
-    const own = [...this.#probes].find(([, { found }]) => found?.nodeId === this.#dependencies.id);
+    const own = [...this.#probes].find(([, { found }]) => this.#isSelf(found));
     return own?.[0] ?? this.#found()[0]?.ownAddress;
   }
 
-  /**
-   * The addresses at which this node's id is found, if they cannot all belong to one host.
-   *
-   * This is the only way to detect copies of a single voter's directory. Each copy leads its own
-   * cluster, and none sends a hello to the others.
-   */
+  /** The addresses at which another process runs with this node's store. */
   get addressesOfCopies(): readonly string[] {
-    const own: string[] = [];
-    for (const [address, { found, failure }] of this.#probes) {
-      if (found?.nodeId === this.#dependencies.id && failure === undefined) own.push(address);
-    }
-    return fitOneHost(own) ? [] : own.toSorted();
+    return [...this.#probes.keys()].filter((address) => this.#serverAt(address)?.isCopy === true);
+  }
+
+  /** True once every address has answered or failed. */
+  get hasProbedAll(): boolean {
+    const hasEnded = ({ found, failure }: Probe) => found !== undefined || failure !== undefined;
+    return this.#lookups.length > 0 && [...this.#probes.values()].every(hasEnded);
   }
 
   /** True if another node has taken the address of the node with this id. */
@@ -190,12 +187,12 @@ export class PeerDiscovery {
 
   /** Probes an address unless its node still replies to hellos there. A probe costs a handshake. */
   #visit(address: string): void {
-    const { id, peers, clock } = this.#dependencies;
+    const { peers, clock } = this.#dependencies;
     const probe = this.#probes.get(address) ?? { isProbing: false };
     this.#probes.set(address, probe);
-    const nodeId = probe.failure === undefined ? probe.found?.nodeId : undefined;
-    const isOwn = nodeId === id && this.addressesOfCopies.length === 0;
-    if (isOwn || probe.isProbing) return;
+    const found = this.#serverAt(address);
+    if (this.#isSelf(found) || probe.isProbing) return;
+    const nodeId = found?.nodeId;
     const isInUse = nodeId !== undefined && peers.get(nodeId)?.route.address === address;
     const isReplying = isInUse && peers.isReplying(nodeId, clock.now());
     if (isReplying && !this.#mustProbeAll) peers.keep(nodeId, clock.now());
@@ -213,13 +210,32 @@ export class PeerDiscovery {
       }
       probe.found = found;
       probe.failure = undefined;
-      peers.onFound(found.nodeId, address, clock.now());
+      peers.onFound(found.nodeId, this.#addressToUse(found.nodeId, address), clock.now());
     } catch (error) {
       const isSilent = codeOf(error) === "QUORATE_PEER_UNREACHABLE";
       probe.failure = { isSilent, cause: messageOf(error) };
     }
     probe.isProbing = false;
     this.#onChange();
+  }
+
+  /**
+   * Prefers the address in use, if the node is found there too. Otherwise a copy that replies to no
+   * hello could take the route from its original in every round.
+   */
+  #addressToUse(id: NodeId, foundAt: string): string {
+    const inUse = this.#dependencies.peers.get(id)?.route.address ?? foundAt;
+    return this.#serverAt(inUse)?.nodeId === id ? inUse : foundAt;
+  }
+
+  /** Returns the server that has answered the latest probe of an address. */
+  #serverAt(address: string): FoundServer | undefined {
+    const probe = this.#probes.get(address);
+    return probe?.failure === undefined ? probe?.found : undefined;
+  }
+
+  #isSelf(found: FoundServer | undefined): boolean {
+    return found?.nodeId === this.#dependencies.id && !found.isCopy;
   }
 
   #onChange(): void {

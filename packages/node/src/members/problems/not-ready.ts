@@ -126,7 +126,7 @@ function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAn
   const hint =
     "missing volumes look the same, so check them first. If this is a new cluster, set " +
     `"formUntil": "${suggestFormUntil(wallMs)}" on all founders`;
-  if (permission === "missing") return ["with DNS in peers, forming requires formUntil", hint];
+  if (permission === "missing") return ["beyond loopback, forming requires formUntil", hint];
   if (permission === "expired") return ["its formUntil has passed", hint];
   return ["its formUntil is more than 24 hours ahead", hint];
 }

@@ -6,6 +6,7 @@ import { votersOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import type { Suspension } from "../forks/suspension.ts";
 import type { Contacts } from "../hellos/contacts.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -15,7 +16,6 @@ import type { Duplicates } from "./duplicates.ts";
 import { noLeader } from "./not-ready.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
 import {
-  copies,
   duplicate,
   listsTooFew,
   otherCluster,
@@ -31,6 +31,7 @@ type Dependencies = {
   readonly peers: PeerRegistry;
   readonly deployment: Deployment;
   readonly duplicates: Duplicates;
+  readonly suspension: Suspension;
   readonly changes: AutomaticChanges;
 };
 
@@ -70,14 +71,17 @@ export class Problems {
    * `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
-    const { identity, duplicates } = this.#dependencies;
+    const { identity, duplicates, suspension } = this.#dependencies;
+    const ofForks = suspension.warnings;
     const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
     const ofLists = this.#watchLists(nowMs, leaderlessMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
-    const ofElections = leaderlessMs >= NO_LEADER_MS ? this.#explainNoLeader(nowMs) : [];
+    const lacksLeader = leaderlessMs >= NO_LEADER_MS && !suspension.isSuspended;
+    const ofElections = lacksLeader ? this.#explainNoLeader(nowMs) : [];
     const ofEmptyStore = identity.warnings();
-    const ofIds = [...ofDuplicates, ...this.#findCopies()];
-    this.#report([ofOtherClusters, ofEmptyStore, ofLists, ofIds, ofElections].flat());
+    this.#report(
+      [ofForks, ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat(),
+    );
     const isListWarningDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
     return ofOtherClusters.length + ofDuplicates.length > 0 || isListWarningDue;
   }
@@ -95,12 +99,6 @@ export class Problems {
     );
     const own = { id: loop.raft.options.id, isEphemeral };
     return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
-  }
-
-  #findCopies(): readonly MemberWarning[] {
-    const { loop, deployment } = this.#dependencies;
-    const addresses = deployment.peerDiscovery?.addressesOfCopies ?? [];
-    return addresses.length > 0 ? [copies(loop.raft.options.id, addresses)] : [];
   }
 
   #explainNoLeader(nowMs: number): readonly MemberWarning[] {

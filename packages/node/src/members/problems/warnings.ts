@@ -24,7 +24,7 @@ export function otherCluster(
     detail: `${clusterOf(foreignNode)}, but ${own.id} belongs to cluster ${own.clusterId}`,
     hint:
       "check the volumes and the addresses of both nodes, and delete no data until you know " +
-      "which is wrong. Start that node with its own data directory, or with an empty one",
+      "which is wrong. Give that node its own data directory, or move the wrong one aside",
   };
 }
 
@@ -42,8 +42,8 @@ export function wrongDisk(
       `members (${list(peers)}) belongs to cluster ${otherClusterId} of the same name`,
     hint:
       "if this directory is the right one, such as after a restore, stop all other nodes, move " +
-      `their data away, and start ${own.id} again. Otherwise start ${own.id} with its own data ` +
-      "directory, or with an empty one",
+      `their data aside, and start ${own.id} again. Otherwise give ${own.id} its own data ` +
+      "directory, or move this one aside",
     details: { clusterId: own.clusterId, otherClusterId, peers },
   });
 }
@@ -99,16 +99,32 @@ export function duplicate(peer: NodeId): MemberWarning {
   };
 }
 
-export function copies(id: NodeId, addresses: readonly string[]): MemberWarning {
+export function copies(
+  own: { readonly id: NodeId; readonly isSuspended: boolean },
+  addresses: readonly string[],
+): MemberWarning {
+  const fact = `another process at ${list(addresses)} has the same data directory as ${own.id}`;
   return {
     code: "QUORATE_DUPLICATE_ID",
-    peer: id,
-    detail:
-      `the node id ${id} answers at several addresses of peers (${list(addresses)}), so ` +
-      "instances probably run on copies of one directory, and each may accept writes",
+    peer: own.id,
+    ...(own.isSuspended && { refusesWrites: true }),
+    detail: own.isSuspended ? `${fact}, so this process refuses writes` : fact,
     hint:
-      "keep one copy, and start the other instances with empty directories. If these are " +
-      "addresses of one instance, let peers name only one of them",
+      "keep the original, which has the latest writes. Stop each copy, move its data directory " +
+      "aside, and start it again",
+  };
+}
+
+/** The warning of a node that is suspended because of other clusters. */
+export function forked(id: NodeId, rivals: readonly Contact[]): MemberWarning {
+  const others = rivals.map(clusterOf).toSorted().join("; ");
+  return {
+    code: "QUORATE_CLUSTER_MISMATCH",
+    refusesWrites: true,
+    detail: `${id} refuses writes, because another cluster could serve the same callers: ${others}`,
+    hint:
+      "choose the cluster whose data you keep. Stop all other instances, move their data " +
+      `directories aside, and start them again. If they are gone for good, restart ${id}`,
   };
 }
 
@@ -117,6 +133,6 @@ export function peerWasOlderCopy(peer: NodeId): MemberWarning {
     code: "QUORATE_STORE_OUTDATED",
     peer,
     detail: `${printable(peer)} ran on an older copy of its store, and has stopped`,
-    hint: "its own error reports whether writes may be lost. Start it with an empty directory",
+    hint: "see its own error. Move its data directory aside, and start it again",
   };
 }

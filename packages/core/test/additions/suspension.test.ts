@@ -1,0 +1,30 @@
+// A server that its driver has suspended.
+import { expect, test } from "vitest";
+import { LoneServer } from "../support/lone-server.ts";
+
+function timeOut(server: LoneServer) {
+  return server.wait(server.raft.nextDeadline() - server.now);
+}
+
+test("a suspended server ends its campaign, and starts none until it is resumed", () => {
+  const server = new LoneServer({});
+  timeOut(server);
+  server.raft.suspend();
+  expect(server.raft.explain(server.now)).toBe("n1 is suspended, and starts no election.");
+  expect(timeOut(server)).toEqual([]);
+  server.raft.resume();
+  expect(timeOut(server)).toMatchObject([{ type: "preVoteRequest" }, { type: "preVoteRequest" }]);
+});
+
+test("a suspended leader steps down", () => {
+  const server = new LoneServer({ protection: { preVote: false } });
+  timeOut(server);
+  server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
+  server.raft.suspend();
+  expect(server.raft.ready().events).toContainEqual({
+    type: "steppedDown",
+    term: 1,
+    reason: "suspended",
+    detail: "this server is suspended",
+  });
+});

@@ -1,0 +1,55 @@
+// Finds "rivals": other clusters that could serve the same callers as this node's cluster. Three
+// instances that have each run alone are an example. All three would grant the same lock.
+//
+// A cluster is a rival if this node's own options lead to a majority of its voters. So neither a
+// leftover member nor a node that dials this cluster by mistake can suspend it.
+
+import type { NodeId } from "@quorate/core";
+import type { Contact } from "../hellos/contacts.ts";
+import { isRecent } from "../hellos/hello-timer.ts";
+import { isOfOtherCluster, type NodeWithData } from "../problems/other-clusters.ts";
+
+export type Contender = NodeWithData & {
+  readonly hasSeveralVoters: boolean;
+  readonly isEphemeral: boolean;
+  readonly configurationIndex: number;
+  /** The previous result of {@link rivalsOf}. */
+  readonly rivals: readonly Contact[];
+};
+
+/** Returns the voters of the rivals to which this node must yield. */
+export function rivalsOf(node: Contender): readonly Contact[] {
+  const ids = new Set([...node.listed, ...node.rivals.map(({ nodeId }) => nodeId)]);
+  const foreign = [...ids].flatMap((id) => foreignNodeWith(id, node) ?? []);
+  const voters = foreign.filter((contact) => yieldsTo(contact, node));
+  const clusters = Map.groupBy(voters, ({ hello }) => hello.clusterId);
+  return [...clusters.values()].filter(isMajority).flat();
+}
+
+/** Returns the process with this id, if it belongs to another cluster and may be running. */
+function foreignNodeWith(id: NodeId, node: Contender): Contact | undefined {
+  const { clusterId, contacts, listed, rivals, nowMs } = node;
+  const replying = contacts.of(id).filter(({ repliedAtMs }) => isRecent(repliedAtMs, nowMs));
+  if (replying.some(({ hello }) => !isOfOtherCluster(hello, clusterId))) return undefined;
+  // Silence does not end a rivalry. After a partition, both sides would serve again.
+  const silent = listed.includes(id) ? rivals.find(({ nodeId }) => nodeId === id) : undefined;
+  const hasLeft = contacts.of(id)[0]?.hello.leaving !== undefined;
+  return hasLeft ? undefined : (replying[0] ?? silent);
+}
+
+function yieldsTo({ hello }: Contact, node: Contender): boolean {
+  if (hello.voterCount === undefined || hello.isEphemeral !== node.isEphemeral) return false;
+  // A stray directory is a single voter, and must not stop a cluster that tolerates faults.
+  const hasSeveralVoters = hello.voterCount > 1;
+  if (hasSeveralVoters !== node.hasSeveralVoters) return hasSeveralVoters;
+  // Only an operator knows which disks have the right data, so both sides yield.
+  if (!node.isEphemeral) return true;
+  // An ephemeral node without a leader drops its data, so one side must continue. The side with
+  // the later configuration has probably run longer.
+  const lead = hello.configurationIndex - node.configurationIndex;
+  return lead === 0 ? hello.clusterId < node.clusterId : lead > 0;
+}
+
+function isMajority(voters: readonly Contact[]): boolean {
+  return voters.some(({ hello }) => 2 * voters.length > (hello.voterCount ?? Infinity));
+}

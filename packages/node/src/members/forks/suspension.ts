@@ -1,0 +1,148 @@
+// Keeps a node from serving while a second history could be served beside its own: by a copy of its
+// store (copies.ts), or by another cluster (rivals.ts).
+//
+// A suspended node neither leads nor follows. So every entrance refuses writes, locks expire, and
+// the readiness probe fails. Its data does not change, and it continues when the danger has ended.
+
+import { votersOf } from "@quorate/core/internal";
+import type { MemberWarning } from "../../api.ts";
+import { copyOfMember } from "../../errors.ts";
+import type { Contact, Contacts } from "../hellos/contacts.ts";
+import type { Notebook } from "../identity/notes.ts";
+import { copies, forked } from "../problems/warnings.ts";
+import { Copies, type CopiesDependencies } from "./copies.ts";
+import { rivalsOf } from "./rivals.ts";
+
+type Dependencies = CopiesDependencies & {
+  readonly contacts: Contacts;
+  readonly notebook: Notebook;
+};
+
+/** How long a starting node waits for addresses that neither answer nor refuse. */
+const FIRST_LOOK_MS = 2000;
+/** A longer time between two reviews is a pause of this process, in which no answer could arrive. */
+const MAX_STEP_MS = 300;
+
+export class Suspension {
+  readonly #dependencies: Dependencies;
+  readonly #copies: Copies;
+  #rivals: readonly Contact[] = [];
+  #isSuspended = false;
+  #isMuted: boolean;
+  /** True once this process may have sent a hello. */
+  #hasSpoken = false;
+  /** The rest of {@link FIRST_LOOK_MS}. */
+  #firstLookMs: number;
+  #reviewedAtMs: number | undefined;
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+    this.#copies = new Copies(dependencies);
+    this.#isMuted = this.#copies.isSearching;
+    this.#firstLookMs = dependencies.identity.hasData ? FIRST_LOOK_MS : 0;
+  }
+
+  /** True while this node must admit no message. */
+  get isSuspended(): boolean {
+    return this.#isSuspended;
+  }
+
+  /** True while this node may be a copy. It sends no hello, so no peer takes it for the member. */
+  get isMuted(): boolean {
+    return this.#isMuted;
+  }
+
+  /** True while {@link review} must be called regularly. */
+  get isUnsettled(): boolean {
+    return this.#isSuspended || this.#copies.isUnsettled;
+  }
+
+  get warnings(): readonly MemberWarning[] {
+    const { id } = this.#dependencies.loop.raft.options;
+    const { addresses } = this.#copies;
+    const warnings = this.#rivals.length > 0 ? [forked(id, this.#rivals)] : [];
+    if (addresses.length > 0) warnings.push(copies({ id, isSuspended: this.#isMuted }, addresses));
+    return warnings;
+  }
+
+  onListening(): void {
+    this.#copies.onListening();
+  }
+
+  /** Throws `QUORATE_DUPLICATE_ID` if this node has started on a copy of a running member. */
+  review(nowMs: number): void {
+    this.#firstLookMs -= Math.min(nowMs - (this.#reviewedAtMs ?? nowMs), MAX_STEP_MS);
+    this.#reviewedAtMs = nowMs;
+    const isStarting = this.#firstLookMs > 0;
+
+    const yieldsToCopy = this.#copies.review(nowMs);
+    this.#stopIfCopy();
+    this.#isMuted = yieldsToCopy || (isStarting && this.#copies.isSearching);
+    this.#hasSpoken ||= !this.#isMuted;
+
+    this.#rivals = this.#findRivals(nowMs);
+    const mayHaveRival = this.#rivals.length > 0 || (isStarting && this.#awaitsReplies());
+    const isSuspended = this.#isMuted || mayHaveRival;
+    if (!isSuspended) this.#firstLookMs = 0;
+    if (isSuspended !== this.#isSuspended) this.#change(isSuspended, nowMs);
+  }
+
+  /**
+   * Refuses this store for good. Otherwise a supervisor would restart the copy until its original
+   * is down for a moment, and the copy would take over without the latest writes.
+   *
+   * A process that has spoken may have acknowledged writes of its own, so it is only suspended.
+   */
+  #stopIfCopy(): void {
+    const { notebook } = this.#dependencies;
+    const originalAt = this.#copies.addressOfOriginal;
+    if (originalAt === undefined || this.#hasSpoken) return;
+    notebook.changeAtOnce({ ...notebook.latest, originalAt });
+    throw copyOfMember(originalAt);
+  }
+
+  #findRivals(nowMs: number): readonly Contact[] {
+    const { loop, identity, contacts } = this.#dependencies;
+    const { clusterId, hasData, isEphemeral } = identity;
+    if (!hasData || clusterId === undefined) return [];
+    const { configuration, index } = loop.raft.latestConfiguration;
+    return rivalsOf({
+      clusterId,
+      isEphemeral,
+      hasSeveralVoters: votersOf(configuration).length > 1,
+      configurationIndex: index,
+      listed: this.#listedOthers(),
+      rivals: this.#rivals,
+      contacts,
+      nowMs,
+    });
+  }
+
+  /** True for a single voter that has not heard all listed nodes. It would elect itself at once. */
+  #awaitsReplies(): boolean {
+    const { identity, deployment, contacts, peers } = this.#dependencies;
+    if (identity.voterCount !== 1) return false;
+    if (deployment.peerDiscovery?.hasProbedAll === false) return true;
+    return this.#listedOthers().some((id) => {
+      const hasReplied = contacts.of(id).some(({ repliedAtMs }) => Number.isFinite(repliedAtMs));
+      return !hasReplied && peers.get(id)?.failure === undefined;
+    });
+  }
+
+  #listedOthers() {
+    const { loop, identity, deployment } = this.#dependencies;
+    const listed = deployment.peerDiscovery?.result.ids ?? identity.listed;
+    return listed.filter((id) => id !== loop.raft.options.id);
+  }
+
+  #change(isSuspended: boolean, nowMs: number): void {
+    const { loop, identity } = this.#dependencies;
+    this.#isSuspended = isSuspended;
+    if (isSuspended) {
+      loop.raft.suspend();
+      return;
+    }
+    loop.raft.resume();
+    if (identity.voterCount === 1) loop.raft.campaign(nowMs);
+  }
+}

@@ -1,0 +1,100 @@
+// Decides whether a new run of a peer's store replaces the run that this node knows.
+//
+// A restart and a fresh copy of the directory send the same hello. If this node stored the run of a
+// copy, the healthy original would look like an older copy, and would stop for good. So:
+//
+// 1. A new run counts only when it replies. Hellos go to the address of the original for as long as
+//    the original answers there.
+// 2. Meanwhile, those hellos "contest" the known generation. An original that still runs begins a
+//    new generation, which turns the copy into an older copy.
+// 3. A broker delivers each hello to both processes, so the original gets time for step 2.
+// 4. A copy that stops before it has promised anything is forgotten, so its original can return.
+
+import type { Message } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { Contacts, ReceivedHello } from "../hellos/contacts.ts";
+import { findKnownStore, type KnownStore, type Notebook, withKnownStore } from "./notes.ts";
+import { continues, currentRun } from "./store-history.ts";
+
+/**
+ * - `accepted`: the sender speaks for its store.
+ * - `contested`: the hello is the first of a new run, and a hello to the peer is due at once.
+ * - `refused`: the hello was delayed, comes from an older copy, or its run does not count yet.
+ */
+type Verdict = "accepted" | "contested" | "refused";
+
+/** The claim of a new run to continue `predecessor`. */
+type Claim = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
+
+/** How long an original has to answer a contest over a broker. It must sync its disk for that. */
+const CONTEST_MS = 1000;
+
+export class Succession {
+  isOverBroker = false;
+  readonly #notebook: Notebook;
+  readonly #contacts: Contacts;
+  /** The latest claim to each node id. */
+  readonly #claims = new Map<NodeId, Claim>();
+
+  constructor(notebook: Notebook, contacts: Contacts) {
+    this.#notebook = notebook;
+    this.#contacts = contacts;
+  }
+
+  judge(received: ReceivedHello, nowMs: number): Verdict {
+    const { nodeId, hello, isReply } = received;
+    const known = findKnownStore(this.#notebook.latest, received);
+    if (known === undefined) return "accepted";
+    if (!continues(hello.history, known)) return "refused";
+    const run = currentRun(hello.history);
+    if (run === known.run) return "accepted";
+
+    const earlier = this.#claims.get(nodeId);
+    const isRepeated = earlier?.predecessor === known;
+    const sinceMs = isRepeated ? earlier.sinceMs : nowMs;
+    this.#forgetUnknownNodes();
+    this.#claims.set(nodeId, { run, predecessor: known, sinceMs });
+    const waitMs = this.isOverBroker && !this.#hasLeft(known) ? CONTEST_MS : 0;
+    if (isReply && nowMs - sinceMs >= waitMs) return "accepted";
+    return isRepeated ? "refused" : "contested";
+  }
+
+  /** Returns the field `contestedMark` of a hello to this peer. */
+  contestedMark(id: NodeId): number | undefined {
+    const predecessor = this.#claims.get(id)?.predecessor;
+    return this.#notebook.latest.peers.find((known) => known === predecessor)?.mark;
+  }
+
+  /** Handles the last hello of an older copy. */
+  onCopyStopped(received: ReceivedHello): void {
+    const { nodeId, hello } = received;
+    const notes = this.#notebook.latest;
+    const claim = this.#claims.get(nodeId);
+    const run = currentRun(hello.history);
+    const wasAccepted = claim?.run === run && findKnownStore(notes, received)?.run === run;
+    if (!wasAccepted || hello.hasPromised) return;
+    this.#claims.delete(nodeId);
+    this.#notebook.change(withKnownStore(notes, claim.predecessor));
+  }
+
+  #hasLeft({ nodeId, run }: KnownStore): boolean {
+    const contact = this.#contacts
+      .of(nodeId)
+      .find(({ hello }) => currentRun(hello.history) === run);
+    return contact?.hello.leaving !== undefined;
+  }
+
+  #forgetUnknownNodes(): void {
+    const { peers } = this.#notebook.latest;
+    for (const id of this.#claims.keys()) {
+      if (!peers.some(({ nodeId }) => nodeId === id)) this.#claims.delete(id);
+    }
+  }
+}
+
+/** True for a message after which no earlier state of the sender's store may take part again. */
+export function isPromise(message: Message): boolean {
+  if (message.type === "appendResponse") return message.accepted;
+  if (message.type === "voteResponse") return message.granted;
+  return ["voteRequest", "appendRequest", "snapshotResponse"].includes(message.type);
+}

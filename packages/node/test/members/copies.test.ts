@@ -1,0 +1,108 @@
+// Copies of a directory that run beside their originals.
+
+import { expect, test } from "vitest";
+import { addressOf, type Instance, reported } from "../support/fleet.ts";
+import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
+import { hit } from "../support/state-cluster.ts";
+
+useFleet();
+
+const REFUSED = { code: "QUORATE_DUPLICATE_ID", hint: expect.stringContaining("aside") };
+
+/** Copies the disks of both followers, and then makes a write that the copies lack. */
+async function copyFollowers(members: readonly Instance[]) {
+  await fleet.run(500);
+  const leader = members.find(({ raft }) => raft.currentStatus().role === "leader");
+  const [one, other] = members.filter((member) => member !== leader);
+  if (leader === undefined || one === undefined || other === undefined)
+    throw new Error("no leader");
+  const disks = [structuredClone(one.disk), structuredClone(other.disk)] as const;
+  await fleet.settle(leader.call.counters.add(hit));
+  await fleet.run(100);
+  return { leader, one, other, disks };
+}
+
+test("a copy of a neighbour's disk is refused at every start, and the neighbour continues", async () => {
+  const options = listing(1, 2, 3);
+  const { leader, one, other, disks } = await copyFollowers(await fleet.form(options));
+  await other.close();
+  const copy = await fleet.start(other.number, { ...options, disk: disks[0] });
+  await fleet.run(5000);
+  expect(await fleet.writing([leader, one])).toHaveLength(2);
+  expect(copy.signal.reason).toMatchObject(REFUSED);
+  await fleet.crash([copy, one]);
+  await expect(fleet.start(other.number, { disk: disks[0] })).rejects.toMatchObject(REFUSED);
+});
+
+test("clones of both followers are refused, and no write is lost", async () => {
+  const members = await fleet.form();
+  const { leader, disks } = await copyFollowers(members);
+  fleet.publish([1, 2, 3, 4, 5]);
+  const clones = await Promise.all(disks.map((disk, at) => fleet.start(4 + at, { disk })));
+  expect(await fleet.writing(clones)).toEqual([]);
+  expect(clones.map(({ signal }) => signal.reason)).toMatchObject([REFUSED, REFUSED]);
+  expect(await fleet.settle(leader.read.counters.get("hits"))).toBe(1);
+  expect(await fleet.writing(members)).toEqual([1, 2, 3]);
+});
+
+test("clones of named members that list each other are refused", async () => {
+  const named = (id: string, numbers: readonly number[]) => {
+    const entries = numbers.map((number, at) => ["abc".charAt(at), addressOf(number)] as const);
+    return { id, members: Object.fromEntries(entries), peers: undefined, voters: undefined };
+  };
+  const members = await Promise.all(
+    ["a", "b", "c"].map((id, at) => fleet.start(1 + at, named(id, [1, 2, 3]))),
+  );
+  await fleet.ready(members);
+  const clones = await Promise.all(
+    members.map(({ id, disk }, at) =>
+      fleet.start(4 + at, { ...named(id, [4, 5, 6]), disk: structuredClone(disk) }),
+    ),
+  );
+  expect(await fleet.writing([...members, ...clones])).toEqual([1, 2, 3]);
+});
+
+test("clones that start behind a partition stop serving when it ends, and harm no member", async () => {
+  const members = await fleet.form();
+  const { disks } = await copyFollowers(members);
+  fleet.publish([1, 2, 3, 4, 5]);
+  fleet.partition([1, 2, 3], [4, 5]);
+  const clones = await Promise.all(disks.map((disk, at) => fleet.start(4 + at, { disk })));
+  await fleet.run(5000);
+  fleet.network.heal();
+  await fleet.run(5000);
+  expect(await fleet.writing([...members, ...clones])).toEqual([1, 2, 3]);
+});
+
+test("a copy that fails while its original is down does not keep the original out", async () => {
+  const { one, disks } = await copyFollowers(await fleet.form());
+  await one.close();
+  const copy = await fleet.start(one.number, { disk: disks[0] });
+  await fleet.until(() => copy.signal.aborted);
+  const original = await fleet.start(one.number, { disk: one.disk });
+  expect(await fleet.writing([original])).toHaveLength(1);
+});
+
+test("a copy of a running single voter is refused, and the original continues", async () => {
+  fleet.publish([1]);
+  const one = await fleet.start(1, { voters: 1 });
+  await fleet.ready([one]);
+  fleet.publish([1, 2]);
+  const copy = await fleet.start(2, { voters: 1, disk: structuredClone(one.disk) });
+  expect(await fleet.writing([one, copy])).toEqual([1]);
+  expect(one.events.map(({ type }) => type)).not.toContain("steppedDown");
+});
+
+test("copies of a laptop's directory serve nothing until one is left", async () => {
+  const laptop = await fleet.start(9, ALONE);
+  await fleet.ready([laptop]);
+  await laptop.close();
+  fleet.publish([1, 2]);
+  const start = (number: number) => fleet.start(number, { disk: structuredClone(laptop.disk) });
+  const [one, two] = await Promise.all([start(1), start(2)]);
+  expect(await fleet.writing([one, two])).toEqual([]);
+  expect(reported(one)).toEqual([expect.stringMatching(/^QUORATE_DUPLICATE_ID.*10.0.0.2:7100/)]);
+  await two.close();
+  await fleet.run(5000);
+  expect(await fleet.writing([one])).toEqual([1]);
+});

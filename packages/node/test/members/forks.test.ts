@@ -1,0 +1,92 @@
+// Clusters with different ids that find each other. At most one of them may serve.
+
+import { expect, test } from "vitest";
+import { type Instance, type InstanceOptions, reported, votersOf } from "../support/fleet.ts";
+import { ALONE, EPHEMERAL, fleet, listing, useFleet } from "../support/fleet-setup.ts";
+import { hit } from "../support/state-cluster.ts";
+
+useFleet();
+
+/** Starts an instance with `peers` on a directory with which it has run alone. */
+async function afterRunningAlone(number: number, options?: InstanceOptions): Promise<Instance> {
+  const alone = await fleet.start(number, ALONE);
+  await fleet.settle(alone.call.counters.add(hit));
+  await alone.close();
+  return fleet.start(number, { ...options, disk: alone.disk });
+}
+
+/** Forms two clusters behind a partition, and lets them find each other. */
+async function twoClusters(options?: InstanceOptions) {
+  const first = await fleet.form(options);
+  fleet.partition([1, 2, 3], [4, 5, 6]);
+  fleet.publish([4, 5, 6]);
+  const second = await fleet.startEach([4, 5, 6], options);
+  await fleet.ready(second);
+  fleet.network.heal();
+  fleet.publish([1, 2, 3, 4, 5, 6]);
+  await fleet.run(5000);
+  return { first, second };
+}
+
+test.each([
+  ["DNS", {}],
+  ["a list", listing(1, 2, 3)],
+])(
+  "instances that ran alone and meet through %s serve nothing until one is left",
+  async (_, options) => {
+    fleet.publish([1, 2, 3]);
+    const one = await afterRunningAlone(1, options);
+    await fleet.ready([one]);
+    const others = [await afterRunningAlone(2, options), await afterRunningAlone(3, options)];
+    expect(await fleet.writing(others)).toEqual([]);
+    expect(await fleet.writing([one])).toEqual([]);
+    await expect(fleet.settle(one.ready({ timeoutMs: 1000 }))).rejects.toThrow(/another cluster/);
+    expect(reported(one).join()).not.toContain("recover");
+
+    await fleet.crash(others);
+    await fleet.startEach([2, 3], options);
+    await fleet.until(() => votersOf(one).length === 3);
+    expect(await fleet.settle(one.read.counters.get("hits"))).toBe(1);
+  },
+);
+
+test("clusters that have met do not serve again when a partition separates them", async () => {
+  fleet.publish([1, 2]);
+  const both = [await afterRunningAlone(1), await afterRunningAlone(2)];
+  await fleet.run(2000);
+  fleet.partition([1], [2]);
+  await fleet.run(12_000);
+  expect(await fleet.writing(both)).toEqual([]);
+});
+
+test("two clusters of three voters serve nothing until one of them is closed", async () => {
+  const { first, second } = await twoClusters();
+  expect(await fleet.writing([...first, ...second])).toEqual([]);
+  await fleet.settle(Promise.all(second.map((each) => each.close({ timeoutMs: 5000 }))));
+  expect(await fleet.writing(first)).toEqual([1, 2, 3]);
+});
+
+test("of two ephemeral clusters, one continues and takes in the other", async () => {
+  const { first, second } = await twoClusters(EPHEMERAL);
+  const before = fleet.clusterIds;
+  expect(await fleet.writing([...first, ...second])).toHaveLength(3);
+  await fleet.run(25_000);
+  expect(await fleet.writing([...first, ...second])).toHaveLength(6);
+  expect(fleet.clusterIds).toEqual([expect.toBeOneOf([...before])]);
+});
+
+test("any number of single voters cannot stop a cluster of several, and serve nothing", async () => {
+  const members = await fleet.form();
+  fleet.publish([1, 2, 3, 4, 5, 6, 7]);
+  const strays: Instance[] = [];
+  for (const number of [4, 5, 6, 7]) strays.push(await afterRunningAlone(number));
+  await fleet.run(5000);
+  expect(await fleet.writing([...members, ...strays])).toEqual([1, 2, 3]);
+});
+
+test("a node that peers does not lead to cannot stop a single voter", async () => {
+  const one = await afterRunningAlone(1, listing(1));
+  const stray = await afterRunningAlone(2, listing(1, 2));
+  await fleet.run(3000);
+  expect(await fleet.writing([one, stray])).toEqual([1]);
+});
