@@ -38,7 +38,7 @@ const descriptions = {
   QUORATE_RUNTIME_UNSUPPORTED: permanent("The runtime is too old", "Use Node 22.12 or later."),
   QUORATE_RUNS_ALONE: permanent(
     "An instance with a secret runs alone",
-    "In a cluster, set peers, and empty the data directories of all instances but one. " +
+    "In a cluster, set peers, and move the data directories of all instances but one aside. " +
       "On a laptop, unset the secret.",
   ),
   QUORATE_TIMEOUTS_UNSAFE: permanent(
@@ -193,7 +193,7 @@ const descriptions = {
   ),
   QUORATE_STORAGE_MISMATCH: permanent(
     "The data belongs to another storage",
-    "Use the storage that wrote the directory, or an empty directory.",
+    "Use the storage that wrote the directory, or move the directory aside.",
   ),
   QUORATE_DATABASE_FOUND: permanent(
     "The cluster has a SQLite database, but this node was started without it",
@@ -228,13 +228,13 @@ const descriptions = {
   QUORATE_LOG_CORRUPT: permanent(
     "The log is damaged",
     "Durable data was lost, so this server must not vote or acknowledge with the remaining data. " +
-      "Keep the directory for analysis, and start the server with an empty directory. " +
+      "Move the directory aside, and start the server again. " +
       "If a majority of the servers is intact, they readmit this server and send it the log.",
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
     "The snapshot is damaged",
     "Do not restore from this snapshot. If it was being received, the leader sends it again. " +
-      "If the server needs it to start, start the server with an empty directory: " +
+      "If the server needs it to start, move its data directory aside: " +
       "the other servers send it their data.",
   ),
   QUORATE_SNAPSHOT_STALE: permanent(
@@ -374,12 +374,12 @@ const descriptions = {
   ),
   QUORATE_STORE_OUTDATED: permanent(
     "The data directory is an older copy",
-    "Start the node with an empty directory: the other servers send it their data.",
+    "Move the directory aside, and start the node: the other servers send it their data.",
   ),
   QUORATE_WRITES_LOST: permanent(
     "The leader lacks committed entries",
     "A member probably ran on an older copy of its disk. Keep this data directory: it has the " +
-      "lost writes. To rejoin without them, start with an empty directory.",
+      "lost writes. To rejoin without them, move it aside and start again.",
   ),
   QUORATE_SIMULATION_FAILED: permanent(
     "A simulated cluster broke a guarantee",
@@ -449,7 +449,7 @@ const descriptions = {
   ),
   QUORATE_STATE_DIVERGED: permanent(
     "The checksum of the state differs from that of the leader",
-    "Compare stateHash of all members. Start the member that differs with an empty directory.",
+    "Compare stateHash of all members. Stop the one that differs, and move its directory aside.",
   ),
   QUORATE_STATE_CORRUPT: permanent(
     "A record or a database page of this member does not match its checksum",

@@ -142,8 +142,8 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
       `the log of ${id} ends at index ${lastIndex}, ` +
       `but ${leaderId} knows of later entries that it had made durable`,
     hint:
-      "its storage lost acknowledged entries: replace the disk, start with an empty data " +
-      "directory, and the other servers bring it up to date",
+      "its storage lost acknowledged entries: check the disk, move the data directory aside, " +
+      "and start again. The other servers bring it up to date",
     details: { lastIndex },
   });
 }

@@ -136,7 +136,7 @@ function damageOf(facts: Pick<Damage, "file" | "offset" | "expected" | "found">)
     ...facts,
     means: "The database cannot be rebuilt from this directory alone.",
     remedy:
-      "If a majority of the members is intact, move this directory away and start the member " +
-      "with an empty one. Otherwise use the directory of another member, or a backup.",
+      "If a majority of the members is intact, move this directory aside and start the member " +
+      "again. Otherwise use the directory of another member, or a backup.",
   };
 }

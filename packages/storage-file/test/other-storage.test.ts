@@ -14,7 +14,7 @@ test("the log of another storage is refused, and nothing is written beside it", 
   await expect(storage.load()).rejects.toMatchObject({
     code: "QUORATE_STORAGE_MISMATCH",
     message: expect.stringContaining('the storage "other"'),
-    hint: expect.stringContaining("empty directory"),
+    hint: expect.stringContaining("directory aside"),
   });
   await storage.close();
   expect(readdirSync(directory)).toEqual(["raft-log.other"]);

@@ -227,7 +227,7 @@ test("a state that differs from the leader's is reported as long as it does", as
   expect((await cluster.cli(["status"])).stdout).toMatch(/^n3 .*state differs$/m);
   expect(await cluster.cli(["doctor"])).toMatchObject({
     exitCode: 1,
-    stdout: expect.stringMatching(/n3 differs from that of the leader.*empty data directory/s),
+    stdout: expect.stringMatching(/n3 differs from that of the leader.*directory aside/s),
   });
   await cluster.write("damaged");
   await cluster.clock.run(200);

@@ -158,7 +158,7 @@ function requireDirectory(directory: string): void {
 function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Inconsistency[] {
   const { directory, identity, clusterId, base, last } = log;
   const remedy =
-    "Do not start from it: let the other nodes bring this one up to date in an empty directory.";
+    "Do not start from it: move it aside, and let the other nodes bring this one up to date.";
   if (last.index === 0 && latest === undefined) return [];
   if (identity === undefined || clusterId === undefined) {
     const missing = identity === undefined ? "identity" : "notes of its own";

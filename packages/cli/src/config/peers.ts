@@ -33,7 +33,7 @@ export function checkPeers(
     problems.add({
       path: "storage.onCorruption",
       message: "cannot be rebuild with peers",
-      hint: "Start a damaged node with an empty directory. It joins as a new member.",
+      hint: "Move the directory of a damaged node aside. The node then joins as a new member.",
     });
   }
   if (settings.listen.http === undefined) {

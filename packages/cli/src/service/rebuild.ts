@@ -92,7 +92,7 @@ function withAdvice(cause: Damage, { data, storage, peers }: Config): QuorateErr
     peers === undefined
       ? 'with --rebuild, or with "storage": {"onCorruption": "rebuild"}. It moves the files to a ' +
         "folder in the data directory, and copies all data from the other nodes."
-      : "with an empty directory. It joins as a new member, and copies all data from the others.";
+      : "after you have moved its directory aside. It joins as a new member, and copies all data.";
   const hint =
     `The node did not start, and its files were not changed. ${inspection}` +
     `If a majority of the nodes has intact files, start this node ${remedy}`;

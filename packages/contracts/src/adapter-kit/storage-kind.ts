@@ -62,7 +62,7 @@ export function checkStorageKind(options: StorageDirectory): void {
         `Nothing was changed. Open the directory with the storage "${storage}". ` +
         "To change the storage of a member, convert its data " +
         "(quorate start --storage-convert, or copyStores of @quorate/node), " +
-        "or start it with an empty directory while a majority runs.",
+        "or move the directory aside while a majority runs.",
       details: { directory, file, storage },
     });
   }

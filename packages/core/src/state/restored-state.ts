@@ -123,7 +123,7 @@ function checkWholeNumber(name: string, value: unknown): void {
 
 function corrupt(reason: string): RaftOptionsError {
   const hint =
-    "pass the state exactly as it was stored; if the store is damaged, start with an empty store " +
-    "and a new incarnation";
+    "pass the state exactly as it was stored; if the store is damaged, move it aside, and start " +
+    "with a new incarnation";
   return new RaftOptionsError("QUORATE_LOG_CORRUPT", `corrupt store: ${reason}`, hint);
 }

@@ -145,7 +145,7 @@ export function clusterIdOf(
       `the snapshot at index ${snapshot.index} belongs to cluster ${snapshot.clusterId}, ` +
       `but the log beside it belongs to cluster ${clusterId}`,
     hint:
-      "put this node's own snapshot back, or start it with an empty data directory while a " +
+      "put this node's own snapshot back, or move its data directory aside while a " +
       "majority runs; to use the other snapshot, restore it as a new cluster",
     details: { clusterId, otherClusterId: snapshot.clusterId },
   });

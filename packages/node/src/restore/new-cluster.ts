@@ -152,7 +152,7 @@ export function clusterDataFromSnapshot(source: SnapshotSource): ClusterData {
  *
  * Resolves when everything is durable, with the new cluster id and the position of the new
  * configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not empty. After a
- * failure, delete the stores.
+ * failure, move the stores aside.
  */
 export async function writeNewCluster(
   data: ClusterData,
@@ -246,7 +246,7 @@ async function loadFresh({ storage, snapshots }: Stores): Promise<void> {
   throw new QuorateError({
     code: "QUORATE_ALREADY_INITIALISED",
     message: "the target has no identity, but it has data: an earlier attempt may have failed",
-    hint: "use an empty log and an empty snapshot store",
+    hint: "move that data aside, or use a new log and a new snapshot store",
   });
 }
 

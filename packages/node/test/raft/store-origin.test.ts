@@ -76,7 +76,7 @@ describe("the snapshot of another cluster with the same name", () => {
       expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
         code: "QUORATE_CLUSTER_MISMATCH",
         message: expect.stringMatching(`${other.clusterId}.*${own.clusterId}`),
-        hint: expect.stringContaining("empty data directory"),
+        hint: expect.stringContaining("directory aside"),
       });
       expect(own.disk).toEqual(before);
     });

@@ -64,6 +64,6 @@ function checksumsDamaged({ files }: Versions): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `the checksums of the database in ${files.name.directory} differ from the leader's`,
-    hint: "check the disk, and start this member with an empty directory: it copies the database",
+    hint: "check the disk, and move this member's directory aside: it then copies the database",
   });
 }

@@ -53,7 +53,7 @@ function databaseWithoutSnapshot(file: string): QuorateError {
     hint:
       "If another program has written this file, move only the file aside. Otherwise " +
       "put back the log and the snapshots that belong to this file. Or move the whole data " +
-      "directory away and start with an empty one: the member copies the database from the " +
+      "directory aside and start again: the member copies the database from the " +
       "leader. To begin a new cluster with this data, pass a copy of the file as `from`.",
     details: { file },
   });

@@ -150,7 +150,7 @@ describe("damage on the disk", () => {
       await expect(machine.start()).rejects.toMatchObject({
         ...corrupt,
         details: { file: `/database/${name}` },
-        hint: expect.stringContaining("empty data directory"),
+        hint: expect.stringContaining("directory aside"),
       });
       expect(machine.openFiles).toBe(0);
     });

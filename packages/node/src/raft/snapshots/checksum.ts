@@ -93,7 +93,7 @@ export class ChecksumReader {
     return new QuorateError({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: `the snapshot at index ${index}, of ${sizeBytes} bytes, is damaged: ${problem}`,
-      hint: "check the disk, and start this member with an empty directory: it copies the state",
+      hint: "check the disk, and move this member's directory aside: it then copies the state",
     });
   }
 }
