@@ -224,7 +224,7 @@ export type Transport = {
   readonly maxMessageBytes: number;
   /**
    * True if the transport's own options lead beyond loopback, such as to a remote broker. Empty
-   * nodes then form a cluster only with `formUntil`. Read after `start`. Default false.
+   * nodes then form a cluster only with `formUntil`. Undefined if the transport uses no network.
    */
   readonly isRemote?: boolean | undefined;
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */

@@ -112,7 +112,7 @@ export type MemberWarning = {
   /** True if the node would form a new cluster, but some founders do not respond. */
   readonly lacksFounders?: boolean;
   /** True if the node neither leads nor follows because of this problem. */
-  readonly refusesWrites?: true;
+  readonly refusesWrites?: boolean;
 };
 
 /**

@@ -67,6 +67,11 @@ test("a DNS name without formUntil forms no cluster", async () => {
   expect(await check({ ephemeral: true, data: undefined })).toContain('"mayForm":true');
 });
 
+test("a list without formUntil forms a cluster only on loopback", async () => {
+  expect(await check({ peers: ["10.0.0.1:7101", "10.0.0.2:7101"] })).toContain('"mayForm":false');
+  expect(await check({ peers: ["127.0.0.1:7101", "127.0.0.2:7101"] })).toContain('"mayForm":true');
+});
+
 test.each([
   [{ id: "n1" }, "id: cannot be combined with peers"],
   [{ voters: undefined }, "voters: is missing"],

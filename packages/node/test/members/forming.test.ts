@@ -1,7 +1,7 @@
 // When empty nodes form a cluster, and when they must not.
 
 import type { Message } from "@quorate/contracts";
-import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { memoryDisk, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { MembershipChange } from "../../src/index.ts";
 import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
@@ -228,7 +228,6 @@ describe("formUntil", () => {
   test.each([
     ["10.0.0.1:7100", false],
     ["db.example.com:7100", false],
-    [{ http: "https://db.example.com" }, false],
     ["127.0.0.1:7100", true],
     ["[::1]:7100", true],
     [{ peer: "localhost:7100", http: "https://db.example.com" }, true],
@@ -237,6 +236,17 @@ describe("formUntil", () => {
     await site.run(500);
     expect(a.raft.clusterId !== undefined).toBe(forms);
     expect(a.raft.explain().includes('"formUntil": "2027-01-15T10:00Z"')).toBe(!forms);
+  });
+
+  test.each([
+    [true, "http://localhost", false],
+    [false, "https://db.example.com", false],
+    [false, "http://localhost", true],
+  ])("is missing, the broker is remote: %s, and %s forms: %s", async (isRemote, http, forms) => {
+    const transport = { ...memoryNetwork().transport("a"), isRemote };
+    const a = await site.start("a", { members: { a: { http } }, transport });
+    await site.run(500);
+    expect(a.raft.clusterId !== undefined).toBe(forms);
   });
 
   test("that has passed on one founder prevents the cluster", async () => {

@@ -57,8 +57,8 @@ test.each([
   ["alone", { transport: undefined }, { client: "127.0.0.1:8200" }],
   [
     "with peers",
-    { peers: ["10.0.0.1:7100"], listen: "10.0.0.1:7100", voters: 1 },
-    { peer: "10.0.0.1:7100", client: "10.0.0.1:8200" },
+    { peers: ["127.0.0.9:7100"], listen: "127.0.0.9:7100", voters: 1 },
+    { peer: "127.0.0.9:7100", client: "127.0.0.9:8200" },
   ],
 ])("a node %s has the id and the addresses that its worker found", async (_, place, addresses) => {
   await using node = await startNode({

@@ -7,7 +7,7 @@ import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../raft/loop.ts";
 import type { RaftNodeOptions } from "../../raft/options.ts";
 import type { Instances } from "../forming/founders.ts";
-import { decodeAddress, encodeOwnAddress } from "./addresses.ts";
+import { decodeAddress, encodeOwnAddress, type MemberAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
@@ -33,7 +33,9 @@ export class Deployment {
   readonly isEphemeral: boolean;
   readonly #options: DeploymentOptions;
   readonly #loop: Loop;
-  readonly #listsRemoteAddress: boolean;
+  readonly #listsRemotePeer: boolean;
+  /** True if a member without an address for peers serves HTTP beyond loopback. */
+  readonly #listsRemoteHttp: boolean;
   #ownAddress: string | undefined;
 
   constructor({ loop, options, peers, onChange }: Dependencies) {
@@ -46,8 +48,9 @@ export class Deployment {
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
     };
-    const named = (configuration.records ?? []).map((record) => reachedAt(record.address));
-    this.#listsRemoteAddress = [names, named].flat().some(isRemoteAddress);
+    const named = (configuration.records ?? []).map((record) => addressesIn(record.address));
+    this.#listsRemotePeer = [names, ...named.map(({ peer }) => peer)].flat().some(isRemoteAddress);
+    this.#listsRemoteHttp = named.some(({ peer, http }) => !peer && isRemoteAddress(http));
     this.#loop = loop;
     this.#options = options;
     this.isEphemeral = options.ephemeral === true;
@@ -78,7 +81,10 @@ export class Deployment {
   /** False only if all nodes run on this machine, where no volume can be missing by accident. */
   get isBeyondLoopback(): boolean {
     const isDns = this.peerDiscovery?.result.isDns === true;
-    return isDns || this.#listsRemoteAddress || this.#loop.transport.isRemote === true;
+    const { isRemote } = this.#loop.transport;
+    if (isDns || this.#listsRemotePeer || isRemote === true) return true;
+    // A broker on this machine may relay to other machines. A network in memory cannot.
+    return isRemote === false && this.#listsRemoteHttp;
   }
 
   /** The instances that `peers` leads to; undefined without `peers`. */
@@ -102,8 +108,7 @@ export class Deployment {
   }
 }
 
-/** Returns the address that shows where a member runs. Over a broker, it has none for peers. */
-function reachedAt(address = ""): string | undefined {
-  const decoded = decodeAddress(address);
-  return decoded === undefined ? address : (decoded.peer ?? decoded.http ?? decoded.client);
+/** With `RaftNode.start`, the address of a member may be a plain `host:port`. */
+function addressesIn(text = ""): MemberAddress {
+  return decodeAddress(text) ?? { peer: text };
 }
