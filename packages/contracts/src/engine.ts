@@ -54,8 +54,11 @@ export type Engine<Query = never, Answer = unknown> = {
   isBlocked(request: Uint8Array): boolean;
   /** True if a time limit may end `run` at an arbitrary point. */
   readonly canBeInterrupted: boolean;
-  /** Runs a call on top of all pending writes. A failure of the call is returned as its outcome. */
-  run(request: Uint8Array, context: EngineContext): EngineRun;
+  /**
+   * Runs a call on top of all pending writes. A failure of the call is returned as its outcome.
+   * `limitMs` is the time for which the caller allows the call to block the leader, if it sets one.
+   */
+  run(request: Uint8Array, context: EngineContext, limitMs?: number): EngineRun;
   /**
    * The earliest `elapsedMs` at which `runDue` has work, including work that pending writes have
    * scheduled. Infinity if no work is scheduled.

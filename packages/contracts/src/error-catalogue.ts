@@ -321,7 +321,7 @@ const descriptions = {
     "Correct the cause in the message, then start the node again.",
   ),
   QUORATE_LOOP_SLOW: retryable(
-    "The event loop of a node stalls repeatedly",
+    "The event loop of a node is blocked, or stalls repeatedly",
     "Check the CPU limit, the memory, and long synchronous work in the process.",
   ),
   QUORATE_ELECTION_SLOW: retryable(

@@ -15,5 +15,6 @@ export { optionNames } from "./start-node.ts";
 export type { Extension, Inspection } from "./state/extension.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
+export { HangNotices } from "./worker/hang-notices.ts";
 export { LongWork } from "./worker/long-work.ts";
 export { memoryOfProcess } from "./state/memory.ts";

@@ -34,6 +34,7 @@ import {
 import type { CallOptions, Proposed, QueryOptions } from "./api.ts";
 import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
+import { commitUnlessBlocked } from "./members/changes/blocked-leader.ts";
 import { untilInPlace } from "./members/changes/readiness.ts";
 import type { AddressBook } from "./members/peers/addresses.ts";
 import { migrate } from "./migrations/migrate.ts";
@@ -211,6 +212,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * `QUORATE_NO_LEADER` or `QUORATE_MEMBER_BEHIND`. It rejects with `QUORATE_RELEASE_OUTDATED` if
    * this release lacks a breaking migration that has begun.
    *
+   * With `timeoutMs`, a follower is also ready while it can read and the leader's application is
+   * blocked. So one slow statement does not fail the probes of all members.
+   *
    * If the node is closed, it rejects with `QUORATE_CLOSED`, but only after `close()` has resolved.
    * So a handler of SIGTERM can exit first.
    */
@@ -273,7 +277,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     if (data[0] === callTypes.requests) return this.#calls.answer(data);
     if (data[0] === callTypes.keepAlive) return this.#calls.answerKeepAlive(data);
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
-    const { extension } = this.machine;
+    const { extension, hangNotices } = this.machine;
+    if (data[0] === callTypes.hangNotice) hangNotices.receive(data, this.#parts.onWarning);
     if (data[0] === callTypes.extension && extension) return extension.answer(data.subarray(1));
     return this.#reports.answer(data) ?? new Uint8Array(0);
   }
@@ -284,7 +289,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * @internal
    */
   callExtension(
-    request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock">,
+    request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs">,
     options: StateCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;
@@ -411,7 +416,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const { clock } = this.#parts;
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
     const deadlineMs = clock.now() + timeoutMs;
-    const { index } = await this.#calls.keepSession({ ...options, timeoutMs });
+    const commit = this.#calls.keepSession({ ...options, timeoutMs });
+    const { index } = await commitUnlessBlocked(this.#parts, commit, timeoutMs);
     const place = { id: this.id, minIndex: index, statuses: () => this.raft.status() };
     await untilInPlace({
       ...place,

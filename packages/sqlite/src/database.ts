@@ -182,6 +182,9 @@ export class Database<S extends State = State>
    * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REFUSED` if a step that
    * has run was changed, or if the `user_version` of an imported file may mean something else.
    * `details.step` of an error is the number of its step, from 1.
+   *
+   * A step may run for `timeoutMs`, or else for the option `statementHangMs`. A longer step is
+   * discarded. If the call still waits then, it rejects with `QUORATE_COMMAND_ABANDONED`.
    */
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(shape.listOf(shape.string), "steps", steps);

@@ -32,8 +32,8 @@ type OwnOptions<S extends State> = {
   /** The time after which a call is rejected, in milliseconds. Default 30 000. */
   readonly timeoutMs?: number | undefined;
   /**
-   * If SQL blocks the leader's thread for this many milliseconds, the leader transfers its
-   * leadership. Other code has the limit `worker.hangMs`. Default 60 000.
+   * The most milliseconds for which a write of this member may block the leader, unless its call
+   * has a finite `timeoutMs` of its own. The write is then discarded. Default 300 000.
    */
   readonly statementHangMs?: number | undefined;
   /** Ends the wait of `openDatabase` for its cluster, and closes the member. */

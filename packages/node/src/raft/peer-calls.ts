@@ -35,6 +35,7 @@ export const callTypes = {
   changes: 0x04,
   extension: 0x05,
   keepAlive: 0x06,
+  hangNotice: 0x07,
 } as const;
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */

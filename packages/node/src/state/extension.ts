@@ -6,6 +6,7 @@ import type { Call } from "@quorate/state/internal";
 import type { DatabaseStatus } from "../monitor/database-status.ts";
 import type { Problem } from "../monitor/problem.ts";
 import type { SnapshotParts, StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
+import type { HangNotices } from "../worker/hang-notices.ts";
 import type { LongWork } from "../worker/long-work.ts";
 
 /** The first rows of a query, formatted for people. */
@@ -18,8 +19,10 @@ export type Inspection = {
 
 export type Extension = {
   readonly engine: Engine;
-  /** Marks the statements for which the watchdog of a worker waits longer. */
+  /** The engine marks its statements here, for the watchdog of a worker. */
   readonly longWork?: LongWork;
+  /** The engine finds here the writes that it must not run. */
+  readonly hangNotices?: HangNotices;
   /** Replaces `withSnapshots`, so that the engine can keep its data in files of its own. */
   makeDurable(
     machine: StreamingStateMachine<Call, unknown, undefined>,

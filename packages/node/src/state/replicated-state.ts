@@ -27,6 +27,9 @@ import {
   type StreamingStateMachine,
   withSnapshots,
 } from "../raft/snapshots/streaming-machine.ts";
+import { blockWarning, READ_LIMIT_MS } from "../worker/block.ts";
+import { HangNotices } from "../worker/hang-notices.ts";
+import { LongWork } from "../worker/long-work.ts";
 import type { Extension } from "./extension.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
 
@@ -66,8 +69,11 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   readonly nameOfLocks: string | undefined;
   readonly extension: Extension | undefined;
   readonly layer: CallLayer;
+  readonly longWork: LongWork;
+  readonly hangNotices: HangNotices;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
+  readonly #parts: ReplicatedStateParts;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
   /**
@@ -81,12 +87,22 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   constructor(state: State, parts: ReplicatedStateParts) {
     const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
+    this.#parts = parts;
     this.limits = limits;
+    this.longWork = parts.extension?.longWork ?? new LongWork();
+    this.hangNotices = parts.extension?.hangNotices ?? new HangNotices(clock);
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
       onAlarm: onWarning,
-      onRun: (path, effectBytes) => this.#countRun(path, effectBytes),
+      onStart: (path) => {
+        this.longWork.begin({ kind: "command" });
+        this.longWork.setName(path);
+      },
+      onRun: (path, effectBytes) => {
+        this.longWork.end();
+        this.#countRun(path, effectBytes);
+      },
       around: (run) => this.#runUserCode(around, run),
     });
     this.nameOfLocks = nameOfLocksIn(state);
@@ -99,7 +115,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
       query: (call, observer) =>
         call.path === changesPath
           ? pages.read(call.input, { clusterId: this.#knownClusterId(), observer })
-          : this.tables.read(call, this.layer.queryContext(), observer),
+          : this.#read(call, observer),
       lastApplied: () => this.layer.lastIndex,
       canRead: () => !this.#isRestoring,
     });
@@ -171,7 +187,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   /** Answers a query. Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_DATA_INVALID`, or its own error. */
   query(call: Call): unknown {
-    return this.tables.read(call, this.layer.queryContext());
+    return this.#read(call);
   }
 
   snapshot(): Iterable<Uint8Array> {
@@ -224,6 +240,27 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   #presentHashes(): Hashes {
     return { tables: this.tables.hash, extension: this.extension?.engine.hash };
+  }
+
+  #read(call: Call, observer?: Parameters<TableEngine["read"]>[2]): unknown {
+    const { clock } = this.#parts;
+    const startMs = clock.now();
+    this.longWork.begin({ kind: "read" });
+    this.longWork.setName(call.path);
+    try {
+      return this.tables.read(call, this.layer.queryContext(), observer);
+    } finally {
+      this.longWork.end();
+      // A worker has already warned during the query.
+      if (!this.longWork.isShared) this.#warnIfSlow(call, clock.now() - startMs);
+    }
+  }
+
+  #warnIfSlow({ path }: Call, durationMs: number): void {
+    if (durationMs < READ_LIMIT_MS) return;
+    const work = { kind: "read", name: path } as const;
+    const { code, detail, hint } = blockWarning("this member", { work, durationMs, isHang: false });
+    this.#parts.onWarning(new QuorateError({ code, message: detail, hint }));
   }
 
   #runUserCode<T>(around: (run: () => T) => T, run: () => T): T {

@@ -25,7 +25,8 @@ export type AdapterModule = {
 export type WorkerOptions = {
   /**
    * If the application's thread does not respond for this many milliseconds, the member transfers
-   * its leadership and accepts no transfer. Default 5000.
+   * its leadership and accepts no transfer. Default 5000. A read has at most 1500, and a write of
+   * SQL has the limit of its call.
    */
   readonly hangMs?: number;
   /** The limit of the worker's heap, at least 16 MiB. Default: Node's own limit. */

@@ -33,7 +33,7 @@ export type HostSettings = Pick<
 > & {
   readonly snapshots: api.SnapshotTuning;
   readonly hangMs: number;
-  readonly longWork: SharedLongWork | undefined;
+  readonly longWork: SharedLongWork;
   /** How far the option `wallClock` is ahead of the system's. */
   readonly wallClockAheadMs: number;
 };

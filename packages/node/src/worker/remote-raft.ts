@@ -216,6 +216,7 @@ export class RemoteRaft implements StateRaft {
       event: ({ event, atMs }) => this.#onEvent(event, atMs),
       observe: (observation) => this.#setup.monitor.observe(observation),
       ping: () => {
+        this.#setup.machine.longWork.endAll();
         this.#channel.notify("pong", undefined);
         // The next block may begin in this turn, and two short blocks must not count as a hang.
         this.#channel.flush();
@@ -239,7 +240,7 @@ export class RemoteRaft implements StateRaft {
       limits: setup.limits ?? {},
       snapshots: setup.snapshots,
       hangMs: setup.hangMs,
-      longWork: setup.machine.extension?.longWork?.shared,
+      longWork: setup.machine.longWork.share(),
       wallClockAheadMs: wallClock() - clock.wallTime(),
     };
     const started = await this.#channel.call("start", settings, { signal });

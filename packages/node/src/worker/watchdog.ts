@@ -1,41 +1,43 @@
 // Keeps the leadership away from a member whose application hangs. The worker's heartbeats continue
 // during a hang, so no other member would replace a leader that runs no calls.
+//
+//   long-work.ts      shows what the application's thread is running
+//   block.ts          decides when a block is a hang
+//   hang-notices.ts   reports a hang to the other members
 
 import type { Clock, Transport } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
 import type { NodeWarning } from "../api.ts";
 import type { RaftNode } from "../raft/raft-node.ts";
-import { respondingVoters } from "../raft/status.ts";
-import { runningStatement, type SharedLongWork } from "./long-work.ts";
+import { Block, blockWarning, type Culprit, type Sample } from "./block.ts";
+import { encodeNotice } from "./hang-notices.ts";
+import { runningWork, type SharedLongWork } from "./long-work.ts";
 
 type WatchdogParts = {
   readonly raft: Pick<
     RaftNode<never, unknown, unknown>,
-    "activeMs" | "currentStatus" | "transferLeadership"
+    "activeMs" | "currentStatus" | "transferLeadership" | "peerCalls"
   >;
   readonly clock: Clock;
   readonly hangMs: number;
-  readonly longWork: SharedLongWork | undefined;
+  readonly longWork: SharedLongWork;
   readonly pingEveryMs: number;
   readonly sendPing: () => void;
   readonly onWarning: (warning: NodeWarning) => void;
 };
 
-/** The time since the unanswered ping, in `activeMs`. A pause of the whole process is no hang. */
-type Silence = {
-  /** The time of the latest tick, and the statement that was running then. */
-  readonly atMs: number;
-  readonly statement: number | undefined;
-  /** The time in statements that lasted from one tick to the next. */
-  readonly statementsMs: number;
-  /** All other time. An endless loop of short statements counts here. */
-  readonly otherMs: number;
-};
+const NOTICE_EVERY_MS = 500;
 
 export class Watchdog {
-  isHanging = false;
   readonly #parts: WatchdogParts;
-  #silence: Silence | undefined;
-  #transfers = 0;
+  /** Begins with each ping, and ends with its pong. */
+  #block: Block | undefined;
+  /** The latest warning about that block. */
+  #warning: NodeWarning | undefined;
+  #nextNoticeMs = 0;
+  #hasNamedCulprit = false;
+  /** The voters to which a transfer has failed during that block. */
+  readonly #failedTargets = new Set<NodeId>();
   #cancelTimer = (): void => {};
 
   constructor(parts: WatchdogParts) {
@@ -43,9 +45,17 @@ export class Watchdog {
     this.#tick();
   }
 
+  get isHanging(): boolean {
+    return this.#block?.isHang === true;
+  }
+
   onPong(): void {
-    this.#silence = undefined;
-    this.isHanging = false;
+    // A long write has ended within its limit, so other leaders may run it again.
+    if (this.#hasNamedCulprit && !this.isHanging) this.#sendNotices(undefined);
+    this.#hasNamedCulprit = false;
+    this.#block = undefined;
+    this.#warning = undefined;
+    this.#failedTargets.clear();
   }
 
   stop(): void {
@@ -53,41 +63,67 @@ export class Watchdog {
   }
 
   #tick(): void {
-    const { raft, clock, longWork, pingEveryMs, sendPing, onWarning } = this.#parts;
+    const { raft, clock, hangMs, pingEveryMs, sendPing, onWarning } = this.#parts;
     this.#cancelTimer = clock.schedule(clock.now() + pingEveryMs, () => this.#tick());
-    const now = { atMs: raft.activeMs(), statement: longWork && runningStatement(longWork) };
-    if (this.#silence === undefined) {
-      this.#silence = { ...now, statementsMs: 0, otherMs: 0 };
+    const sample = this.#sample();
+    const block = this.#block;
+    if (block === undefined) {
+      this.#block = new Block(sample, hangMs);
       sendPing();
       return;
     }
-    this.#silence = extended(this.#silence, now);
-    const warning = this.#warningAfter(this.#silence);
-    if (warning === undefined) return;
-    if (!this.isHanging) onWarning(warning);
-    this.isHanging = true;
-    this.#transferLeadership();
+    const wasHang = block.isHang;
+    block.extend(sample);
+    const isNewHang = block.isHang && !wasHang;
+    // A write within its limit is no hang, but an operator must learn why all writes wait.
+    const isNewLongWrite = this.#warning === undefined && block.isLongWrite;
+    if (isNewHang || isNewLongWrite) {
+      this.#warning = blockWarning(raft.currentStatus().id, block);
+      onWarning(this.#warning);
+      this.#sendNotices(block.culprit);
+      return;
+    }
+    const needsSuccessor = block.isHang && sample.leadingTerm !== undefined;
+    const concernsOthers = needsSuccessor || block.isLongWrite || block.culprit !== undefined;
+    if (concernsOthers && clock.now() >= this.#nextNoticeMs) this.#sendNotices(block.culprit);
   }
 
-  /** Returns undefined while the silence is within both limits. */
-  #warningAfter({ statementsMs, otherMs }: Silence): NodeWarning | undefined {
-    const { raft, hangMs, longWork } = this.#parts;
-    if (otherMs >= hangMs) return hangWarning(raft.currentStatus().id, hangMs);
-    if (longWork === undefined || statementsMs < longWork.hangMs) return undefined;
-    return statementWarning(raft.currentStatus().id, longWork.hangMs);
+  #sample(): Sample {
+    const { raft, longWork } = this.#parts;
+    const { role, term } = raft.currentStatus();
+    const leadingTerm = role === "leader" ? term : undefined;
+    return { atMs: raft.activeMs(), work: runningWork(longWork), leadingTerm };
   }
 
-  #transferLeadership(): void {
+  #sendNotices(culprit: Culprit | undefined): void {
+    if (this.#warning === undefined) return;
+    const { raft, clock } = this.#parts;
+    const { id, configuration } = raft.currentStatus();
+    const { detail, hint } = this.#warning;
+    const hang = this.isHanging ? this.#block : undefined;
+    const notice = encodeNotice({ peer: id, detail, hint, culprit });
+    this.#nextNoticeMs = clock.now() + NOTICE_EVERY_MS;
+    this.#hasNamedCulprit ||= culprit !== undefined;
+    for (const voter of configuration.voters) {
+      if (voter === id) continue;
+      const onResponse = (): void => {
+        if (hang !== undefined && hang === this.#block) this.#transferTo(voter);
+      };
+      raft.peerCalls.call(voter, notice, {}).then(onResponse, () => {});
+    }
+  }
+
+  /**
+   * The target has just answered a notice. So its application is not blocked, and it will not run
+   * the write that blocks this member.
+   */
+  #transferTo(voter: NodeId): void {
     const { raft } = this.#parts;
-    const status = raft.currentStatus();
-    if (status.role !== "leader" || status.transferringTo !== undefined) return;
-    // The most up-to-date voter may hang too, so each attempt has another target.
-    const voters = respondingVoters(status, 0);
-    const to = voters[this.#transfers % voters.length];
-    if (to === undefined) return;
-    this.#transfers += 1;
-    // After a failure, the next tick tries again.
-    raft.transferLeadership(to).catch(() => {});
+    const { role, transferringTo } = raft.currentStatus();
+    if (role !== "leader" || transferringTo !== undefined) return;
+    // The fastest voter may be unable to take over. It misses one round, so that another is tried.
+    if (this.#failedTargets.delete(voter)) return;
+    raft.transferLeadership(voter).catch(() => this.#failedTargets.add(voter));
   }
 }
 
@@ -115,32 +151,5 @@ export function refusingTransfers(transport: Transport, isHanging: () => boolean
     setPeers: (peers) => transport.setPeers(peers),
     send: (message) => transport.send(message),
     close: () => transport.close(),
-  };
-}
-
-function extended(silence: Silence, now: Pick<Silence, "atMs" | "statement">): Silence {
-  const { statementsMs, otherMs } = silence;
-  const passedMs = now.atMs - silence.atMs;
-  const isSameStatement = now.statement !== undefined && now.statement === silence.statement;
-  return isSameStatement
-    ? { ...now, statementsMs: statementsMs + passedMs, otherMs }
-    : { ...now, statementsMs, otherMs: otherMs + passedMs };
-}
-
-function statementWarning(id: string, hangMs: number): NodeWarning {
-  return {
-    type: "nodeWarning",
-    code: "QUORATE_LOOP_SLOW",
-    detail: `statements blocked the thread of ${id} for ${hangMs} ms, so ${id} must not lead`,
-    hint: "split the statement or add an index, or raise the option statementHangMs",
-  };
-}
-
-function hangWarning(id: string, hangMs: number): NodeWarning {
-  return {
-    type: "nodeWarning",
-    code: "QUORATE_LOOP_SLOW",
-    detail: `the application of ${id} blocked its thread for ${hangMs} ms, so ${id} must not lead`,
-    hint: "split the work that blocks the event loop, or raise the option worker.hangMs",
   };
 }

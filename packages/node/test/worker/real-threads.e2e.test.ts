@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { Worker } from "node:worker_threads";
 import { systemClock } from "@quorate/contracts";
 import { memoryLogStorage } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
@@ -36,20 +37,23 @@ test("the worker transfers leadership while the application's thread is blocked"
   const network = randomUUID();
   const options = { ...optionsOf(network), members: { a: "a", b: "b" } };
   await using a = await startNode({ ...options, worker: { hangMs: 200 } });
-  await using b = await startNode({ ...options, id: "b", worker: { hangMs: 600_000 } });
-  await Promise.all([a.ready(), b.ready()]);
+  // A leader hands over only to a member whose application responds, so b needs its own thread.
+  const ledTerm = new Int32Array(new SharedArrayBuffer(4));
+  const b = new Worker(new URL("../support/second-member.ts", import.meta.url), {
+    workerData: { options: JSON.stringify({ ...options, id: "b", state: undefined }), ledTerm },
+  });
+  onTestFinished(async () => void (await b.terminate()));
+  await a.ready();
   await expect
     .poll(async () => {
-      await b.raft.transferLeadership("a").catch(() => {});
+      await a.raft.transferLeadership("a").catch(() => {});
       return a.raft.currentStatus().role;
     })
     .toBe("leader");
-  const blocked = new Int32Array(new SharedArrayBuffer(4));
-  const hasTransferred = () => {
-    Atomics.wait(blocked, 0, 0, 1000);
-    return b.raft.currentStatus().role === "leader";
-  };
-  await expect.poll(hasTransferred).toBe(true);
+  const { term } = a.raft.currentStatus();
+  const ledBefore = Atomics.load(ledTerm, 0);
+  if (ledBefore < term) Atomics.wait(ledTerm, 0, ledBefore, 60_000);
+  expect(Atomics.load(ledTerm, 0)).toBeGreaterThan(term);
   expect(await a.call.counters.add(hit, { timeoutMs: 60_000 })).toBe(1);
 });
 

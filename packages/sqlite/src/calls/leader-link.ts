@@ -13,6 +13,9 @@ export type DatabaseNode = Omit<
   "call" | "batch" | "read" | "watch" | "changes" | "state"
 >;
 
+/** The options of `openDatabase` with these names. */
+type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number };
+
 /** A larger message would delay the messages of Raft behind it. */
 const MAX_SLICE_BYTES = 512 * 1024;
 
@@ -23,12 +26,19 @@ export class LeaderLink {
   /** The index of this member's latest write, while this member has not applied it. */
   unappliedIndex: number | undefined;
   readonly #timeoutMs: number;
+  readonly #statementHangMs: number;
 
-  constructor(node: DatabaseNode, timeoutMs: number) {
+  constructor(node: DatabaseNode, { timeoutMs, statementHangMs }: Defaults) {
     const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
     this.node = node;
     this.sliceBytes = Math.max(1, Math.min(MAX_SLICE_BYTES, roomBytes));
     this.#timeoutMs = timeoutMs;
+    this.#statementHangMs = statementHangMs;
+  }
+
+  /** The timeout of a tool's migration, which can pass no options. */
+  get migrationTimeoutMs(): number {
+    return Math.max(this.#timeoutMs, this.#statementHangMs);
   }
 
   /** Returns the options of a call with the default timeout. */
@@ -44,7 +54,8 @@ export class LeaderLink {
     const travelsAlone = ticket !== undefined;
     // A ticket gets its token together with the lock.
     const holdsLock = ticket !== undefined && ticket.token !== 0;
-    const call = { body: encodeRequest(request), travelsAlone, holdsLock };
+    const limitMs = this.#limitMsOf(options);
+    const call = { body: encodeRequest(request), travelsAlone, holdsLock, limitMs };
     const result = await this.node.callExtension(call, { ...options, ...bounds });
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);
@@ -54,6 +65,12 @@ export class LeaderLink {
   /** Resolves when this member has applied the log up to `minIndex`. */
   untilApplied(minIndex: number, options: CallOptions): Promise<void> {
     return this.node.catchUp({ consistency: "stale", minIndex, ...this.boundsOf(options) });
+  }
+
+  /** Returns for how long a write may block the leader. The result is finite. */
+  #limitMsOf({ timeoutMs }: CallOptions): number {
+    if (timeoutMs === undefined) return Math.min(this.#timeoutMs, this.#statementHangMs);
+    return timeoutMs === Infinity ? this.#statementHangMs : timeoutMs;
   }
 
   /**

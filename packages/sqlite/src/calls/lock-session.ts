@@ -84,7 +84,7 @@ export class LockSession {
     this.#step += 1;
     try {
       // The engine answers every provisional request with a `Step`.
-      const step = (await this.#link.send(request, this.#link.boundsOf(options))) as Step;
+      const step = (await this.#link.send(request, options)) as Step;
       this.#token = step.token;
       return step;
     } catch (error) {
@@ -110,7 +110,9 @@ export class LockSession {
 /** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
 function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
   // Callers repeat a lost transaction. That is useless after their abort, or on a stopped member.
-  const isFinal = ending.aborted || codeOf(cause) === "QUORATE_ABORTED";
+  // It is harmful if a statement has cost a leader.
+  const isAbandoned = codeOf(cause) === "QUORATE_COMMAND_ABANDONED";
+  const isFinal = ending.aborted || isAbandoned || codeOf(cause) === "QUORATE_ABORTED";
   if (isFinal && isQuorateError(cause)) {
     const { code, message, hint } = cause;
     return new QuorateError({ code, message, hint, outcome: "none", cause });

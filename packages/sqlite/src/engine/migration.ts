@@ -9,11 +9,11 @@ import type { Catalog } from "../replication/summary.ts";
 import type { Connection } from "../sql/connection.ts";
 import { refused } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
+import { checkingForeignKeys } from "./foreign-keys.ts";
 import type { Work } from "./requests.ts";
 
 type Migrated = { readonly results: readonly Result[]; readonly catalog: Catalog };
 
-const SQLITE_CONSTRAINT_FOREIGNKEY = 787;
 const EXISTS_HINT =
   "if the database began with the file of the option from, leave what that file already has out " +
   'of the steps, or write "if not exists"; otherwise correct the step';
@@ -27,8 +27,8 @@ export function migrate(connection: Connection, work: Work, catalog: Catalog): M
   connection.runOwn("pragma foreign_keys = off");
   try {
     connection.runOwn("begin immediate");
-    const results = connection.runAll(work.statements, "migration");
-    if (wereOn === 1n) checkForeignKeys(connection);
+    const run = () => connection.runAll(work.statements, "migration");
+    const results = wereOn === 1n ? checkingForeignKeys(connection, run) : run();
     if (steps !== undefined) markFile(connection, steps);
     connection.runOwn("commit");
     return { results, catalog: steps === undefined ? catalog : { ...catalog, steps } };
@@ -77,18 +77,4 @@ function markFile(connection: Connection, steps: readonly number[]): void {
 
 function findsRow(connection: Connection, query: Statement): boolean {
   return connection.runAll([query], "migration").some(({ rows }) => rows.length > 0);
-}
-
-function checkForeignKeys(connection: Connection): void {
-  const [violation] = connection.runOwn("select * from pragma_foreign_key_check limit 1");
-  if (violation === undefined) return;
-  const [table, rowid, parent] = violation.map(String);
-  throw new QuorateError({
-    code: "SQLITE_CONSTRAINT_FOREIGNKEY",
-    message: `after the migration, row ${rowid} of ${table} would have no parent in ${parent}`,
-    hint:
-      "update or delete such rows in the same step. They may be older than this migration: " +
-      "PRAGMA foreign_key_check lists them",
-    details: { errcode: SQLITE_CONSTRAINT_FOREIGNKEY },
-  });
 }

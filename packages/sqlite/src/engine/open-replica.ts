@@ -34,14 +34,14 @@ export class OpenReplica {
 
   /** `summary` describes the database file. */
   constructor(name: FilesName, summary: Summary, settings: ReplicaSettings) {
-    const { limits, setup } = settings;
+    const { limits } = settings;
     const onDamage = (pageNumber: number): void => this.damage.report(pageNumber);
     this.#onFileLost = settings.onFileLost;
     protectFromWrites(name);
     this.files = new DatabaseFiles(name, settings.onFileLost);
     this.pages = new ReplicatedPages({ files: this.files, limits, onDamage }, summary);
-    this.reader = new Reader(this.pages.versions, setup);
-    this.views = new ReadViews(this.pages.versions, setup);
+    this.reader = new Reader(this.pages.versions, settings);
+    this.views = new ReadViews(this.pages.versions, settings);
     this.runner = new RequestRunner(this.pages, settings);
     this.damage = new Damage(this.pages, (pageNumber) => {
       this.#suspend();

@@ -5,7 +5,7 @@
 // drops no frames while a view is open, and ends all views before a checkpoint changes the file.
 
 import type { Versions } from "../replication/versions.ts";
-import { Connection, type Setup } from "../sql/connection.ts";
+import { Connection, type Hooks } from "../sql/connection.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 
@@ -21,12 +21,12 @@ const CACHE_KIB = 256;
 
 export class ReadViews {
   readonly #versions: Versions;
-  readonly #setup: Setup | undefined;
+  readonly #hooks: Hooks;
   readonly #connections = new Set<Connection>();
 
-  constructor(versions: Versions, setup: Setup | undefined) {
+  constructor(versions: Versions, hooks: Hooks) {
     this.#versions = versions;
-    this.#setup = setup;
+    this.#hooks = hooks;
   }
 
   get isEmpty(): boolean {
@@ -36,7 +36,7 @@ export class ReadViews {
   open(): ReadView {
     const { files, committed } = this.#versions;
     files.index.show(committed.header);
-    const connection = new Connection(files, "reader", this.#setup);
+    const connection = new Connection(files, "reader", this.#hooks);
     this.#connections.add(connection);
     try {
       // This comes after `setup`, whose cache size is meant for the two lasting connections.

@@ -2,7 +2,7 @@
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { Versions } from "../replication/versions.ts";
-import { Connection, type Setup } from "../sql/connection.ts";
+import { Connection, type Hooks } from "../sql/connection.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { WalHeader } from "../wal/wal-index.ts";
 
@@ -13,15 +13,15 @@ const firstPage = Buffer.alloc(PAGE_BYTES);
 
 export class Reader {
   readonly #versions: Versions;
-  readonly #setup: Setup | undefined;
+  readonly #hooks: Hooks;
   #connection: Connection | undefined;
   /** The version that the last read has seen. */
   #header: WalHeader | undefined;
   #schema = "";
 
-  constructor(versions: Versions, setup: Setup | undefined) {
+  constructor(versions: Versions, hooks: Hooks) {
     this.#versions = versions;
-    this.#setup = setup;
+    this.#hooks = hooks;
   }
 
   /** All statements see the same version. Throws `SQLITE_READONLY` for a statement that writes. */
@@ -30,7 +30,7 @@ export class Reader {
     if (committed.header !== this.#header) this.#closeIfSchemaChanged();
     this.#header = committed.header;
     files.index.show(committed.header);
-    this.#connection ??= new Connection(files, "reader", this.#setup);
+    this.#connection ??= new Connection(files, "reader", this.#hooks);
     return this.#connection.runAll(statements, "read");
   }
 

@@ -3,7 +3,7 @@
 import { type Clock, type EngineRun, QuorateError, type Random } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/internal";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
-import type { Setup } from "../sql/connection.ts";
+import type { Hooks } from "../sql/connection.ts";
 import { sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
@@ -12,8 +12,7 @@ import { decodePayload, type SqlRequest, type Step, type Ticket } from "./reques
 import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, WriteLock } from "./write-lock.ts";
 import { type Admit, Writer } from "./writer.ts";
 
-export type RunnerSettings = {
-  readonly setup: Setup | undefined;
+export type RunnerSettings = Hooks & {
   readonly admit: Admit;
   readonly random: Random;
   readonly clock: Clock;
@@ -36,11 +35,11 @@ export class RequestRunner {
   readonly #onSqlError: RunnerSettings["onSqlError"];
 
   constructor(pages: ReplicatedPages, settings: RunnerSettings) {
-    const { setup, random, clock, maxResultBytes, onSqlError } = settings;
+    const { random, clock, maxResultBytes, onSqlError } = settings;
     this.#onSqlError = onSqlError;
     this.lock = new WriteLock(random);
     this.#pages = pages;
-    this.#writer = new Writer(pages, setup, settings.admit);
+    this.#writer = new Writer(pages, settings, settings.admit);
     this.#clock = clock;
     this.#maxResultBytes = maxResultBytes;
   }

@@ -12,6 +12,7 @@
 // An undo forgets the pending pages, and later pages overwrite them. Forwarding, sessions and the
 // holding of answers are the work of the call layer.
 
+import { crc32 } from "node:zlib";
 import {
   codeOf,
   type Engine,
@@ -19,7 +20,7 @@ import {
   type EngineRun,
   QuorateError,
 } from "@quorate/contracts";
-import type { LongWork } from "@quorate/node/internal";
+import type { HangNotices, LongWork } from "@quorate/node/internal";
 import type { Damage } from "../repair/damage.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
@@ -29,8 +30,9 @@ import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
+import { failed } from "./outcomes.ts";
 import type { ReadView } from "./read-views.ts";
-import { decodeRequest } from "./requests.ts";
+import { decodeRequest, type SqlRequest } from "./requests.ts";
 import { Throttle } from "./throttle.ts";
 import type { Holder } from "./write-lock.ts";
 
@@ -38,6 +40,7 @@ export type EngineSettings = ReplicaSettings &
   ApplierSettings & {
     /** Marks the work whose duration depends on the statements of the application. */
     readonly longWork: LongWork;
+    readonly hangNotices: HangNotices;
     /** Called after each change of the committed version while a checkpoint is due. */
     readonly onCheckpointDue: () => void;
     /** Called when a call that `isBlocked` has refused may be able to run. */
@@ -48,6 +51,10 @@ export type EngineSettings = ReplicaSettings &
 
 /** A look at the files before every read would make a small read half as fast. */
 const NOTICE_EVERY_MS = 1;
+
+const reading = { kind: "read" } as const;
+/** Work that always ends, such as a commit. A transfer would discard the finished statements. */
+const finishing = { kind: "write", limitMs: 60_000 } as const;
 
 export class SqlEngine implements Engine {
   /** `node:sqlite` cannot interrupt a statement. A time limit would only discard finished work. */
@@ -174,14 +181,25 @@ export class SqlEngine implements Engine {
     this.#areWritesBlocked = true;
   }
 
-  run(request: Uint8Array, { elapsedMs }: EngineContext): EngineRun {
+  run(request: Uint8Array, { elapsedMs }: EngineContext, limitMs = 0): EngineRun {
     this.#trimWal();
     const replica = this.#open;
     const decoded = decodeRequest(request);
-    const run = this.#settings.longWork.run(() => replica.runner.run(decoded, elapsedMs));
+    const run = this.#runLimited(decoded, limitMs, () => replica.runner.run(decoded, elapsedMs));
     if (run.isProvisional !== true) replica.hasUnsealedCalls = true;
     if (this.lockHolder !== undefined) this.#settings.onLocked();
     return run;
+  }
+
+  /** Runs a request under the watchdog, unless its statements have cost an earlier leader. */
+  #runLimited({ type, payload }: SqlRequest, limitMs: number, run: () => EngineRun): EngineRun {
+    const { longWork, hangNotices } = this.#settings;
+    if (type !== "write" && type !== "execute") return longWork.run(finishing, run);
+    const write = { kind: "write", limitMs, fingerprint: crc32(payload) } as const;
+    const refusal = hangNotices.refusalOf(write);
+    if (refusal === undefined) return longWork.run(write, run);
+    // A final refusal is logged, so that no late duplicate runs. A temporary refusal must not be.
+    return { outcome: failed(refusal), revisions: 0, isProvisional: refusal.retryable };
   }
 
   get nextDueMs(): number {
@@ -218,11 +236,11 @@ export class SqlEngine implements Engine {
     if (replica.hasUnsealedCalls) this.#lookAtFiles();
     if (replica.isTainted) return undefined;
     replica.hasUnsealedCalls = false;
-    return this.#settings.longWork.run(() => replica.pages.seal());
+    return this.#settings.longWork.run(finishing, () => replica.pages.seal());
   }
 
   confirm(): void {
-    this.#settings.longWork.run(() => this.#open.pages.confirm());
+    this.#settings.longWork.run(finishing, () => this.#open.pages.confirm());
     this.#onCommitted();
   }
 
@@ -253,7 +271,7 @@ export class SqlEngine implements Engine {
   /** Runs statements on the committed version. Throws their error. */
   read(statements: readonly Statement[]): Result[] {
     const read = () => this.#open.reader.read(statements);
-    return this.#settings.longWork.run(() => withFullError(read));
+    return this.#settings.longWork.run(reading, () => withFullError(read));
   }
 
   /** Returns a view that keeps seeing the committed version. The caller closes it. */
@@ -261,7 +279,7 @@ export class SqlEngine implements Engine {
     const { read, close } = withFullError(() => this.#open.views.open());
     const readIntact: ReadView["read"] = (statements) => {
       this.noticeOutsideWrites();
-      return this.#settings.longWork.run(() => read(statements));
+      return this.#settings.longWork.run(reading, () => read(statements));
     };
     return { read: readIntact, close };
   }

@@ -6,7 +6,7 @@ import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Catalog } from "../replication/summary.ts";
 import type { TransactionSize } from "../space/admission.ts";
 import { RESET_TABLE } from "../sql/authorizer.ts";
-import { Connection, type Setup } from "../sql/connection.ts";
+import { Connection, type Hooks } from "../sql/connection.ts";
 import { refused, sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { migrate } from "./migration.ts";
@@ -19,14 +19,14 @@ const TEMPORARY_OBJECTS = `select name from temp.sqlite_schema where name <> '${
 
 export class Writer {
   readonly #pages: ReplicatedPages;
-  readonly #setup: Setup | undefined;
+  readonly #hooks: Hooks;
   readonly #admit: Admit | undefined;
   #connection: Connection | undefined;
 
-  constructor(pages: ReplicatedPages, setup: Setup | undefined, admit?: Admit) {
+  constructor(pages: ReplicatedPages, hooks: Hooks, admit?: Admit) {
     this.#admit = admit;
     this.#pages = pages;
-    this.#setup = setup;
+    this.#hooks = hooks;
   }
 
   get isInTransaction(): boolean {
@@ -110,7 +110,7 @@ export class Writer {
 
   #connect(): Connection {
     this.#showPending();
-    this.#connection ??= new Connection(this.#pages.versions.files, "writer", this.#setup);
+    this.#connection ??= new Connection(this.#pages.versions.files, "writer", this.#hooks);
     return this.#connection;
   }
 

@@ -22,6 +22,8 @@ export type Traits = {
   reportsOnWrite?: readonly string[];
   /** The statement itself inserts, and not only its triggers. */
   inserts?: true;
+  /** The tables whose rows or keys the statement or its triggers may change. */
+  changedTables?: Set<string>;
   isPragma?: true;
   /** `ANALYZE` or `PRAGMA optimize`. */
   analyzes?: true;
@@ -55,11 +57,16 @@ export const RESET_TABLE = "quorate_reset";
 const SQLITE_OK = 0;
 const SQLITE_DENY = 1;
 const SQLITE_IGNORE = 2;
+const SQLITE_DELETE = 9;
+const SQLITE_DROP_INDEX = 10;
+const SQLITE_DROP_TABLE = 11;
 const SQLITE_INSERT = 18;
 const SQLITE_PRAGMA = 19;
 const SQLITE_TRANSACTION = 22;
+const SQLITE_UPDATE = 23;
 const SQLITE_ATTACH = 24;
 const SQLITE_DETACH = 25;
+const SQLITE_ALTER_TABLE = 26;
 const SQLITE_ANALYZE = 28;
 const SQLITE_FUNCTION = 31;
 const SQLITE_SAVEPOINT = 32;
@@ -171,6 +178,7 @@ export class Authorizer {
         }
         return SQLITE_OK;
       default:
+        noteChangedTable({ code, first, second }, traits);
         if (code === SQLITE_INSERT && inside === null) traits.inserts = true;
         if (database === "temp") traits.usesTemporaryObject = true;
         return SQLITE_OK;
@@ -200,6 +208,28 @@ export class Authorizer {
     if (this.#isInSetup && !isFixed) return SQLITE_OK;
     traits.refusal = pragmaRefused(name);
     return SQLITE_DENY;
+  }
+}
+
+function noteChangedTable(action: Pick<Action, "code" | "first" | "second">, traits: Traits): void {
+  const table = changedTableOf(action);
+  if (table === null) return;
+  traits.changedTables ??= new Set();
+  traits.changedTables.add(table);
+}
+
+function changedTableOf(action: Pick<Action, "code" | "first" | "second">): string | null {
+  switch (action.code) {
+    case SQLITE_INSERT:
+    case SQLITE_UPDATE:
+    case SQLITE_DELETE:
+    case SQLITE_DROP_TABLE:
+      return action.first;
+    case SQLITE_ALTER_TABLE:
+    case SQLITE_DROP_INDEX:
+      return action.second;
+    default:
+      return null;
   }
 }
 

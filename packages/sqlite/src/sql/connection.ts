@@ -18,11 +18,19 @@ import {
   type Statement,
   type Value,
 } from "./statement.ts";
+import { withoutValues } from "./without-values.ts";
 
 /** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
 export type Setup = (connection: DatabaseSync) => void;
 
+export type Hooks = {
+  readonly setup: Setup | undefined;
+  /** Called before each of the user's statements runs, with its text without values. */
+  readonly onStatement?: (name: string) => void;
+};
+
 type Compiled = {
+  readonly name: string;
   readonly statement: StatementSync;
   readonly traits: Traits;
   readonly keyword: string;
@@ -52,8 +60,10 @@ export class Connection {
   #hasInserted = false;
   #stepCount = 0;
   readonly #hasForeignKeys: boolean;
+  readonly #onStatement: Hooks["onStatement"];
+  #onChange: ((table: string) => void) | undefined;
 
-  constructor(files: DatabaseFiles, role: "reader" | "writer", setup: Setup | undefined) {
+  constructor(files: DatabaseFiles, role: "reader" | "writer", { setup, onStatement }: Hooks) {
     const readOnly = role === "reader";
     const database = files.connect({
       readOnly,
@@ -63,6 +73,7 @@ export class Connection {
       limits: { length: constants.MAX_STRING_LENGTH },
     });
     this.#database = database;
+    this.#onStatement = onStatement;
     try {
       // The log of Raft is the only synced write, and the engine makes the checkpoints.
       database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
@@ -110,15 +121,25 @@ export class Connection {
   }
 
   /** Runs a statement of this package, which the authorizer does not check. Returns its rows. */
-  runOwn(sql: string): Value[][] {
+  runOwn(sql: string, args: readonly Value[] = []): Value[][] {
     this.#noteEndOfTransaction();
     const cached = this.#own.get(sql);
     const statement = cached ?? this.#inCall(() => this.#prepare(sql));
     // SQLite runs a pragma while it compiles it.
     if (cached === undefined && !sql.startsWith("pragma")) this.#own.set(sql, statement);
-    const rows: unknown = this.#inCall(() => statement.all());
+    const rows: unknown = this.#inCall(() => statement.all(...args));
     // The statement returns arrays, which the types of Node do not express.
     return rows as Value[][];
+  }
+
+  /** Calls `run`, and reports each table whose rows or keys its statements may change. */
+  observeChanges<Returned>(run: () => Returned, onChange: (table: string) => void): Returned {
+    this.#onChange = onChange;
+    try {
+      return run();
+    } finally {
+      this.#onChange = undefined;
+    }
   }
 
   /** Rolls an open transaction back. */
@@ -234,7 +255,8 @@ export class Connection {
       columns: described.map(({ name }) => name),
       types: described.map(({ type }) => type),
     };
-    return { statement, traits, keyword: keywordOf(sql), columns };
+    const name = withoutValues(statement.sourceSQL);
+    return { name, statement, traits, keyword: keywordOf(sql), columns };
   }
 
   #prepare(sql: string): StatementSync {
@@ -247,6 +269,8 @@ export class Connection {
   #execute(compiled: Compiled, args: NonNullable<Statement["args"]>, place: Place): Result {
     const { statement, traits, keyword, columns } = compiled;
     if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
+    this.#onStatement?.(compiled.name);
+    if (this.#onChange && !addsPlainColumn(compiled)) traits.changedTables?.forEach(this.#onChange);
     if (traits.inserts && rowKeywords.has(keyword)) this.#hasInserted = true;
     if (traits.usesTemporaryObject) this.hasUsedTemporaryObject = true;
     // A cached `select *` would keep its old columns.
@@ -275,6 +299,11 @@ export class Connection {
 function checkNoParameters({ sourceSQL }: StatementSync): void {
   const names = /[?:@$]/.test(sourceSQL) ? parameterNamesOf(sourceSQL) : [];
   if (names.length > 0) throw noValue(names[0]);
+}
+
+/** The most frequent migration takes no time, and changes no key. */
+function addsPlainColumn({ keyword, statement }: Compiled): boolean {
+  return keyword === "alter" && !/\b(?:rename|drop|references)\b/i.test(statement.sourceSQL);
 }
 
 function callSetup(setup: Setup, database: DatabaseSync): void {

@@ -12,7 +12,7 @@ import {
   type SnapshotStore,
 } from "@quorate/contracts";
 import type { DatabaseStatus, Problem } from "@quorate/node";
-import { type Extension, type Inspection, LongWork } from "@quorate/node/internal";
+import { type Extension, HangNotices, type Inspection, LongWork } from "@quorate/node/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
@@ -37,7 +37,6 @@ export type ExtensionSettings = {
   /** The file from which a new cluster takes its database. */
   readonly from?: string | undefined;
   readonly setup?: Setup | undefined;
-  readonly statementHangMs?: number | undefined;
   readonly clock: Clock;
   readonly random: Random;
   /** Tests use small limits. */
@@ -46,7 +45,6 @@ export type ExtensionSettings = {
 
 /** 32 MiB, 8 MiB and 1 MiB. */
 const defaultLimits: PageLimits = { checkpointFrames: 8192, largeFrames: 2048, partPages: 256 };
-const DEFAULT_STATEMENT_HANG_MS = 60_000;
 /** Large tables make the WAL at most this many times as large. */
 const MAX_WAL_GROWTH = 8;
 /**
@@ -63,7 +61,8 @@ export class SqlExtension implements Extension {
   readonly engine: SqlEngine;
   readonly monitor: DatabaseMonitor;
   readonly directory: string;
-  readonly longWork: LongWork;
+  readonly longWork: LongWork = new LongWork();
+  readonly hangNotices: HangNotices;
   /** Differs between the runs of a member. */
   readonly runId: string;
   readonly #settings: ExtensionSettings;
@@ -83,7 +82,7 @@ export class SqlExtension implements Extension {
     this.#settings = settings;
     this.runId = Math.floor(settings.random() * 2 ** 48).toString(36);
     this.directory = settings.directory;
-    this.longWork = new LongWork(settings.statementHangMs ?? DEFAULT_STATEMENT_HANG_MS);
+    this.hangNotices = new HangNotices(settings.clock);
     const tableBytes = (): number => this.#node?.machine.tables.size.bytes ?? 0;
     const owedBytes = (): number => this.engine.owedFrames * PAGE_BYTES + tableBytes();
     const isSpreading = (): boolean => this.engine.hasBacklog;
@@ -94,6 +93,8 @@ export class SqlExtension implements Extension {
       limits: adapting({ ...defaultLimits, ...settings.limits }, tableBytes, this.#space),
       admit: (transaction) => this.#space.admit(transaction),
       longWork: this.longWork,
+      hangNotices: this.hangNotices,
+      onStatement: (name) => this.longWork.setName(name),
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
       onUnblocked: () => this.#node?.machine.layer.wake(),

@@ -25,7 +25,7 @@ export function rehearse(directory: string, setup: Setup | undefined): void {
   const files = new DatabaseFiles(name);
   try {
     replicate(new ReplicatedPages({ files, limits, onDamage }, emptySummary()));
-    if (setup !== undefined) new Connection(files, "writer", setup).close();
+    if (setup !== undefined) new Connection(files, "writer", { setup }).close();
   } finally {
     files.close();
   }
@@ -35,8 +35,8 @@ export function rehearse(directory: string, setup: Setup | undefined): void {
 }
 
 function replicate(pages: ReplicatedPages): void {
-  const writer = new Writer(pages, undefined);
-  const reader = new Reader(pages.versions, undefined);
+  const writer = new Writer(pages, { setup: undefined });
+  const reader = new Reader(pages.versions, { setup: undefined });
   const write = (sql: string): Uint8Array => {
     writer.write({ place: "alone", statements: [{ sql }] }, () => new Uint8Array(0));
     return pages.seal() ?? new Uint8Array(0);

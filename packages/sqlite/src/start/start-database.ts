@@ -15,18 +15,22 @@ type StartSettings<S extends State> = ExtensionSettings & {
   /** Starts the node. Its snapshot store must be a `databaseStore` in `directory`. */
   readonly startNode: (extension: SqlExtension) => Promise<StateNode<S>>;
   readonly timeoutMs?: number | undefined;
+  readonly statementHangMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onStarted?: ((node: StateNode<S>) => unknown) | undefined;
 };
 
 /** A write may wait for other transactions, and for an election. */
 const DEFAULT_TIMEOUT_MS = 30_000;
+/** Long enough to index a large table. An endless migration must not stop all writes for ever. */
+const DEFAULT_STATEMENT_HANG_MS = 300_000;
 
 /** Resolves when the member has caught up. A failed start closes the node. */
 export async function startDatabase<S extends State>(
   settings: StartSettings<S>,
 ): Promise<Database<S>> {
   const { clock, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
+  const { statementHangMs = DEFAULT_STATEMENT_HANG_MS } = settings;
   const extension = new SqlExtension(settings);
   const { engine, runId } = extension;
   let node: StateNode<S> | undefined;
@@ -35,7 +39,7 @@ export async function startDatabase<S extends State>(
     extension.attach(node);
     using _ = reportProgress(node, engine, clock);
     await settings.onStarted?.(node);
-    const link = new LeaderLink(node, timeoutMs);
+    const link = new LeaderLink(node, { timeoutMs, statementHangMs });
     const driver = new Driver({ link, engine, repair: extension.repair, clock, runId });
     const patient = { timeoutMs: Infinity, ...(signal !== undefined && { signal }) };
     // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.

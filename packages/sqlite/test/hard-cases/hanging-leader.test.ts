@@ -1,10 +1,22 @@
 // Raft runs behind a port here, so that the thread of the application can block in virtual time.
 
 import { describe, expect, test } from "vitest";
+import type { Database } from "../../src/database.ts";
+import { libsql } from "../../src/libsql/index.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { type MemberOptions, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const patient = { timeoutMs: 600_000 };
+const abandoned = { code: "QUORATE_COMMAND_ABANDONED", outcome: "none" };
+const report = "select slow() where 'secret' > 4711";
+const insert = "insert into t values (slow())";
+const steps = ["create table t (n)", insert];
+
+type Use = (database: Database) => Promise<unknown>;
+
+function errorOf(promise: Promise<unknown>): Promise<unknown> {
+  return promise.catch((error: unknown) => error);
+}
 
 /** A cluster whose SQL function `slow()` blocks the thread of its member until `finish`. */
 class SlowCluster {
@@ -13,7 +25,7 @@ class SlowCluster {
   readonly cluster: VirtualCluster;
 
   constructor(options: MemberOptions) {
-    this.cluster = new VirtualCluster({ ...options, ...patient, hasWorker: true });
+    this.cluster = new VirtualCluster({ ...patient, ...options, hasWorker: true });
   }
 
   static async start(options: MemberOptions = {}) {
@@ -27,7 +39,8 @@ class SlowCluster {
     await cluster.settle(cluster.leader.migrate(["create table t (n)"]));
     await cluster.clock.run(500);
     const { leader, follower } = cluster;
-    return { slow, cluster, leader, follower, id: leader.node.id, term: slow.term };
+    const other = [...cluster.running.values()].findLast((each) => each !== leader) ?? follower;
+    return { slow, cluster, leader, follower, other, id: leader.node.id, term: slow.term };
   }
 
   get term(): number {
@@ -56,9 +69,9 @@ class SlowCluster {
   /** A function cannot wait for virtual time. So it prolongs the mark that the engine has set. */
   #run(id: string): number {
     const { longWork } = this.cluster.member(id).extension;
-    const isMarked = Atomics.load(longWork.shared.counter, 0) % 2 === 1;
+    const isMarked = Atomics.load(longWork.share().counter, 0) % 2 === 1;
     if (!isMarked) throw new Error("the engine has not marked its statement as long work");
-    longWork.begin();
+    longWork.begin({ kind: "read" });
     this.block(id);
     return this.runs.push(id);
   }
@@ -90,7 +103,6 @@ describe("The leader's application hangs", () => {
   test.each([
     ["write of the leader", "leader", "insert into t values (slow()) returning n"],
     ["write of a follower", "follower", "insert into t values (slow()) returning n"],
-    ["read", "leader", "select slow() as n"],
   ] as const)("a %s may take 59 s, and be followed by a block of 4 s", async (_, role, sql) => {
     const { slow, cluster, id, term, ...members } = await SlowCluster.start();
     const running = members[role].batch(() => [{ sql }]);
@@ -102,56 +114,22 @@ describe("The leader's application hangs", () => {
     await cluster.settle(members.leader.sql`insert into t values (2)`);
     expect(slow.runs).toEqual([id]);
     expect(slow.term).toBe(term);
-    expect(cluster.problems).toEqual([]);
+    const warning = { code: "QUORATE_LOOP_SLOW", detail: expect.stringContaining(sql) };
+    expect(cluster.problems).toMatchObject([warning, warning, warning]);
   });
 
   test.each([
-    [60_000, {}],
-    [8000, { statementHangMs: 8000 }],
-  ])("in a statement, another member leads after %i ms", async (limitMs, options) => {
-    const { slow, cluster, leader, id, term } = await SlowCluster.start(options);
-    const reading = leader.sql`select slow()`;
-    await cluster.clock.run(limitMs - 100);
-    expect(slow.term).toBe(term);
-    await cluster.clock.run(600);
-    expect(cluster.leader.node.id).not.toBe(id);
-    slow.finish(id);
-    await cluster.settle(reading);
-    await cluster.clock.run(10);
-    const hint = expect.stringContaining("statementHangMs");
-    expect(cluster.problems).toMatchObject([{ member: id, code: "QUORATE_LOOP_SLOW", hint }]);
-  });
-
-  test.each([
-    { eachMs: 50, limitMs: 5500 },
-    { eachMs: 3000, limitMs: 12_000 },
-  ])("statements of $eachMs ms that never yield are a hang", async ({ eachMs, limitMs }) => {
-    const { slow, cluster, leader, id } = await SlowCluster.start({ statementHangMs: 10_000 });
+    { kind: "read", withinMs: 2000 },
+    { kind: "write", withinMs: 5500 },
+  ] as const)("short statements of a $kind that never yield are a hang", async (row) => {
+    const { slow, cluster, leader, id } = await SlowCluster.start();
     slow.block(id);
-    for (let passedMs = 0; passedMs < limitMs; passedMs += eachMs) {
-      leader.extension.longWork.begin();
-      await cluster.clock.run(eachMs);
+    for (let passedMs = 0; passedMs < row.withinMs; passedMs += 50) {
+      leader.extension.longWork.begin({ kind: row.kind, limitMs: 10_000 });
+      await cluster.clock.run(50);
       slow.endStatement(id);
     }
     expect(cluster.leader.node.id).not.toBe(id);
-  });
-
-  test("a statement that stops two leaders is abandoned by the third", async () => {
-    const { slow, cluster, follower, id } = await SlowCluster.start({ statementHangMs: 8000 });
-    const third = [...cluster.running.values()].find(
-      (database) => database !== follower && database.node.id !== id,
-    );
-    // The caller must not be the second leader, because that thread blocks too.
-    cluster.isLost = ({ to, type }) => to === follower.node.id && type === "timeoutNow";
-    const writing = follower.sql`insert into t values (slow())`.catch((error: unknown) => error);
-    await cluster.clock.run(12_000);
-    expect(slow.runs).toEqual([id, third?.node.id]);
-    cluster.isLost = () => false;
-    expect(await cluster.settle(writing)).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
-    for (const member of slow.runs) slow.finish(member);
-    expect(await cluster.settle(follower.sql`select * from t`)).toEqual([]);
-    await expectEqualFiles(cluster);
-    expect(slow.runs).toHaveLength(2);
   });
 
   test.each(["leader", "follower"] as const)(
@@ -171,7 +149,7 @@ describe("The leader's application hangs", () => {
 
   test("the leader reports its leadership again after a long statement", async () => {
     const { slow, cluster, leader, id } = await SlowCluster.start();
-    const reading = leader.stale.sql`select slow()`;
+    const writing = leader.execute(insert);
     await cluster.clock.run(10_000);
     const leaders: (string | undefined)[] = [];
     const watch = async () => {
@@ -180,8 +158,144 @@ describe("The leader's application hangs", () => {
     void watch();
     await cluster.clock.run(1);
     slow.finish(id);
-    await cluster.settle(reading);
+    await cluster.settle(writing);
     await cluster.clock.run(10);
     expect([leaders[0], leaders.at(-1)]).toEqual([undefined, id]);
+  });
+});
+
+describe("A slow read on the leader", () => {
+  test.each<[string, Use]>([
+    ["execute", (db) => db.execute(report)],
+    ["stale", (db) => db.stale.execute(report)],
+    ["a batch", (db) => db.batch(() => [{ sql: "select 1" }, { sql: report }])],
+    ["a read transaction", async (db) => (await libsql(db).transaction("read")).execute(report)],
+  ])("in %s delays writes for 2 s, and every member names it", async (_, read) => {
+    const { slow, cluster, leader, follower, id } = await SlowCluster.start();
+    const reading = read(leader);
+    await cluster.clock.run(10);
+    await cluster.settle(follower.execute("insert into t values (1)", [], { timeoutMs: 2000 }));
+    const detail = expect.stringMatching(/^a read .*: select slow\(\) where \? > \?$/);
+    const ofPeer = { code: "QUORATE_LOOP_SLOW", detail, peer: id };
+    expect(cluster.problems).toMatchObject([ofPeer, ofPeer]);
+    slow.finish(id);
+    await cluster.settle(reading);
+    await cluster.clock.run(10);
+    expect(cluster.problems).toMatchObject([ofPeer, ofPeer, { member: id, detail }]);
+  });
+
+  test.each([
+    ["follower", "other"],
+    ["other", "follower"],
+  ] as const)("is not handed over to the %s that has just blocked", async (blocked, healthy) => {
+    const { slow, cluster, leader, term, ...members } = await SlowCluster.start();
+    void leader.execute(report);
+    await cluster.clock.run(1400);
+    slow.block(members[blocked].node.id);
+    await cluster.clock.run(600);
+    const status = members[healthy].node.raft.currentStatus();
+    expect(status).toMatchObject({ role: "leader", term: term + 1 });
+  });
+
+  test("is handed over to the second voter if the first does not take over", async () => {
+    const { cluster, leader, follower, other } = await SlowCluster.start();
+    cluster.isLost = ({ to, type }) => to === follower.node.id && type === "timeoutNow";
+    void leader.execute(report);
+    await cluster.clock.run(3000);
+    expect(other.node.raft.currentStatus().role).toBe("leader");
+  });
+});
+
+describe("The probe of a follower", () => {
+  test.each([report, insert])("passes while the leader runs: %s", async (sql) => {
+    const { cluster, leader, follower } = await SlowCluster.start();
+    void errorOf(leader.execute(sql));
+    for (let round = 0; round < 8; round += 1) {
+      await cluster.clock.run(10);
+      const probe = follower.node.ready({ timeoutMs: 1000 });
+      await expect(cluster.settle(probe)).resolves.toBeUndefined();
+    }
+  });
+
+  test("fails if it is cut off", async () => {
+    const { cluster, follower } = await SlowCluster.start();
+    cluster.isolate(follower.node.id);
+    const probe = errorOf(follower.node.ready({ timeoutMs: 1000 }));
+    expect(await cluster.settle(probe)).toMatchObject({ code: "QUORATE_NO_LEADER" });
+  });
+});
+
+describe("A long write", () => {
+  const strict = { statementHangMs: 2000 };
+
+  test.each<[string, MemberOptions, Use]>([
+    ["a migration with a timeout", strict, (db) => db.migrate(steps, patient)],
+    ["a transaction", strict, (db) => db.transaction((tx) => tx.execute(insert), patient)],
+    ["a migration", { timeoutMs: 2000 }, (db) => db.migrate(steps)],
+    ["a tool's migration", { timeoutMs: 2000 }, (db) => libsql(db).migrate([insert])],
+  ])("runs once within the limit of its caller: %s", async (_, options, write) => {
+    const { slow, cluster, follower, id, term } = await SlowCluster.start(options);
+    const writing = write(follower);
+    await cluster.clock.run(6000);
+    expect(slow.term).toBe(term);
+    slow.finish(id);
+    await cluster.settle(writing);
+    expect(slow.runs).toEqual([id]);
+  });
+
+  test("delays other writes only for the timeout of its call, even if its key returns", async () => {
+    const { slow, cluster, follower, other, id } = await SlowCluster.start();
+    const options = { timeoutMs: 3000, idempotencyKey: "k" };
+    void errorOf(follower.execute(insert, [], options));
+    await cluster.clock.run(10);
+    await cluster.settle(other.execute("insert into t values (0)", [], { timeoutMs: 3600 }));
+    await cluster.clock.run(11_000);
+    const repeating = errorOf(other.execute(insert, [], options));
+    expect(await cluster.settle(repeating)).toMatchObject(abandoned);
+    expect(slow.runs).toEqual([id]);
+  });
+
+  test.each<[string, Use]>([
+    ["a statement", (db) => db.execute(insert)],
+    ["a migration", (db) => db.migrate(steps)],
+    ["a transaction", (db) => db.transaction((tx) => tx.execute(insert))],
+    ["a write in slices", (db) => db.execute(`${insert}, (?)`, [new Uint8Array(600_000)])],
+  ])("costs one leader although all members send it: %s", async (_, write) => {
+    const { slow, cluster, leader, follower, other, id } = await SlowCluster.start(strict);
+    const errors = Promise.all([leader, follower, other].map((db) => errorOf(write(db))));
+    await cluster.clock.run(4000);
+    expect(slow.runs).toEqual([id]);
+    slow.finish(id);
+    const [own, ...others] = await cluster.settle(errors);
+    expect(own).toMatchObject({ outcome: "none" });
+    expect(others).toMatchObject([abandoned, abandoned]);
+    expect(slow.runs).toEqual([id]);
+    expect(await cluster.settle(follower.sql`select * from t`)).toEqual([]);
+    await expectEqualFiles(cluster);
+  });
+
+  test("is not repeated if its leader is killed after a long time", async () => {
+    const { slow, cluster, follower, id } = await SlowCluster.start();
+    const writing = errorOf(follower.migrate(steps));
+    await cluster.clock.run(21_000);
+    cluster.isolate(id);
+    await cluster.clock.run(2000);
+    expect(slow.runs).toEqual([id]);
+    expect(await cluster.settle(writing)).toMatchObject(abandoned);
+  });
+
+  test("runs again with a higher limit, but only after its first run has ended", async () => {
+    const { slow, cluster, follower, id } = await SlowCluster.start(strict);
+    void errorOf(follower.migrate(steps));
+    await cluster.clock.run(3000);
+    const successor = cluster.leader.node.id;
+    const writing = follower.migrate(steps, patient);
+    await cluster.clock.run(2000);
+    expect(slow.runs).toEqual([id]);
+    slow.finish(id);
+    await cluster.clock.run(11_000);
+    slow.finish(successor);
+    await cluster.settle(writing);
+    expect(await cluster.settle(follower.sql`select n from t`)).toEqual([{ n: 2 }]);
   });
 });

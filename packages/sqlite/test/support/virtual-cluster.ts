@@ -30,13 +30,14 @@ import { databaseStore } from "../../src/store/database-store.ts";
 import { temporaryDirectory } from "./directories.ts";
 import { immediateFileSystem } from "./immediate-file-system.ts";
 
-type OfExtension = Pick<ExtensionSettings, "from" | "setup" | "limits" | "statementHangMs">;
+type OfExtension = Pick<ExtensionSettings, "from" | "setup" | "limits">;
 
 export type MemberOptions = OfExtension & {
   readonly node?: Partial<Omit<StartNodeOptions<State>, "snapshots">> & {
     snapshots?: SnapshotTuning;
   };
   readonly timeoutMs?: number;
+  readonly statementHangMs?: number;
   readonly onStarted?: (node: Database["node"]) => void;
   /** Puts Raft behind a port, as in a worker. A test can then block either side: see `threads`. */
   readonly hasWorker?: boolean;

@@ -29,6 +29,8 @@ export type RunnerOptions = {
   readonly limits: StateLimits;
   /** Called with the error that a command or its schema threw. */
   readonly onCommandFailed?: ((failure: CommandFailure) => void) | undefined;
+  /** Called before each run of a command. */
+  readonly onStart?: ((path: string) => void) | undefined;
   /** Called after each run of a command, with the size of its writes and its outcome. */
   readonly onRun?: ((path: string, effectBytes: number) => void) | undefined;
 };
@@ -155,6 +157,7 @@ export class CommandRunner {
     const transaction = new Transaction(pending, progress.context.elapsedMs, allowance);
     const revision = progress.context.revision + progress.revisions;
     this.#transaction = transaction;
+    this.#options.onStart?.(call.path);
     let bytes: Uint8Array;
     let writeBytes = 0;
     try {

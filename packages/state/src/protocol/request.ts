@@ -1,7 +1,7 @@
 // The requests that callers send to the leader, and their bytes. Requests are not written to the
 // log. The parts in brackets are optional.
 //
-//   call      kind and flags · [survivals] · engine · [number] · [key] · body
+//   call      kind and flags · [survivals] · engine · [limit] · [number] · [key] · body
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
@@ -51,6 +51,11 @@ export type CallRequest = CallName & {
   readonly body: Uint8Array;
   /** True if `body` is a bundle of several calls, as `bundle.ts` describes. */
   readonly isBundle?: boolean | undefined;
+  /**
+   * For how many milliseconds the call may block the leader. Calls of tables have no such limit. It
+   * is not part of the body, because a repetition under the same key may have another limit.
+   */
+  readonly limitMs?: number | undefined;
   /**
    * True if a follower must forward the request in a message of its own, because the other
    * requests may wait for it. This field is not sent.
@@ -174,7 +179,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
 function writeCallHeader(
   writer: DataWriter,
   engine: number,
-  name: CallName & Pick<CallRequest, "isBundle">,
+  name: CallName & Pick<CallRequest, "isBundle" | "limitMs">,
 ): void {
   const { numbered, key, isRetry = false, isBundle = false } = name;
   let first: number = kinds.call;
@@ -184,6 +189,7 @@ function writeCallHeader(
   if (isBundle) first |= flags.bundle;
   writeFlags(writer, first, name);
   writer.value(engine);
+  if (engine !== TABLES) writer.value(name.limitMs);
   if (numbered !== undefined) {
     writer.values(numbered.session, numbered.secret, numbered.sequence, numbered.acknowledgedBelow);
   }
@@ -206,6 +212,7 @@ function writeFlags(
 function readCallRequest(reader: DataReader, first: number): CallRequest {
   const survivals = (first & flags.survived) === 0 ? 0 : reader.wholeNumber(1);
   const engine = reader.wholeNumber(0);
+  const limit = engine === TABLES ? undefined : reader.value();
   const numbered = (first & flags.numbered) === 0 ? undefined : readNumber(reader);
   const key = (first & flags.keyed) === 0 ? undefined : reader.string();
   if (key !== undefined && !isKey(key)) {
@@ -224,6 +231,7 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
     wasLostTwice,
     survivals,
     isBundle,
+    limitMs: typeof limit === "number" ? limit : undefined,
     body,
   };
 }

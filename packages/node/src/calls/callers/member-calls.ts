@@ -212,6 +212,7 @@ export class MemberCalls implements CallOwner {
       isBundle,
       travelsAlone,
       holdsLock: task.holdsLock,
+      limitMs: task.limitMs,
     };
   }
 

@@ -138,7 +138,7 @@ export class Pipeline {
     const { call, nextBody, sizeBytes } = bundle;
     const isLarge = this.#openBytes + sizeBytes >= LARGE_BYTES || sizeBytes >= LARGE_ANSWERS_BYTES;
     if (isLarge) bundle.skipRest();
-    else bundle.add(this.#execute(call.engine, nextBody, elapsedMs));
+    else bundle.add(this.#execute(call.engine, { body: nextBody }, elapsedMs));
     this.#finishComplete();
   }
 
@@ -244,7 +244,7 @@ export class Pipeline {
     // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
     // Only tables take this short way, because other engines may block a call or spread it.
     if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
-      const { outcome } = this.#execute(engine, body, time.elapsedMs);
+      const { outcome } = this.#execute(engine, request, time.elapsedMs);
       return this.#hold(submission, outcome);
     }
     const requestHash = hashOfRequest(request);
@@ -264,16 +264,15 @@ export class Pipeline {
     { elapsedMs, hasTimedOut }: CallTime,
   ): RunResult {
     const { submission, request, engine } = call;
-    const { body } = request;
     let run: ReturnType<Engine["run"]> | undefined;
     if (started === undefined) {
       // The usual case: this call is not a retry.
-      run = this.#execute(engine, body, elapsedMs);
+      run = this.#execute(engine, request, elapsedMs);
     } else if (hasTimedOut || started.term !== this.#term) {
       // The retry has exceeded its time limit here, or the leader that started it was lost too.
       run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
     } else {
-      const execute = () => this.#execute(engine, body, elapsedMs);
+      const execute = () => this.#execute(engine, request, elapsedMs);
       run = engine.canBeInterrupted ? this.#dependencies.timeLimit(execute) : execute();
     }
     if (run === undefined) return "timedOut";
@@ -282,7 +281,7 @@ export class Pipeline {
       submission.onResult({ index: 0, term: this.#term, outcome, replayed: false });
       return "answered";
     }
-    const running = new RunningCall(call, [body]);
+    const running = new RunningCall(call, [request.body]);
     running.add(run);
     return this.#finishOrKeep(running);
   }
@@ -343,8 +342,12 @@ export class Pipeline {
     return this.#hold(submission, outcome);
   }
 
-  #execute(engine: Engine, body: Uint8Array, elapsedMs: number): ReturnType<Engine["run"]> {
-    const run = engine.run(body, this.#contextAt(elapsedMs));
+  #execute(
+    engine: Engine,
+    { body, limitMs }: Pick<CallRequest, "body" | "limitMs">,
+    elapsedMs: number,
+  ): ReturnType<Engine["run"]> {
+    const run = engine.run(body, this.#contextAt(elapsedMs), limitMs);
     this.#revision += run.revisions;
     return run;
   }

@@ -15,6 +15,8 @@
 //
 // A healthy call that takes longer than an election timeout also causes an election. So the new
 // leader announces a pause to its followers before it runs a retry.
+//
+// SQL cannot be interrupted. worker/hang-notices.ts keeps a long statement from a second leader.
 
 import { QuorateError } from "@quorate/contracts";
 import { type Submission, SubmissionQueue } from "../submission.ts";

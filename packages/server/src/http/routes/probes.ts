@@ -68,9 +68,9 @@ export function isHealthCheck(path: string): boolean {
 
 async function readinessOf(service: Service): Promise<Readiness> {
   const [reads, refusals] = await Promise.all([readReasons(service), service.node.writeRefusals()]);
-  // If reads fail too, their reasons already explain why the leader is silent.
-  const silentLeader = reads.length > 0 ? [] : ["the leader does not respond"];
-  return { reads, writes: writeReasons(service, refusals ?? silentLeader) };
+  // A silent leader is lost, so that reads fail too, or its application is blocked. Writes then
+  // only wait. One slow statement must not fail the probes of all nodes.
+  return { reads, writes: writeReasons(service, refusals ?? []) };
 }
 
 function writeReasons(

@@ -1,0 +1,85 @@
+// The notice that a worker sends to the other members while its application hangs, and its effect
+// on them. Their applications answer the notice, not their workers. It has three purposes:
+//
+// - A response proves that the member can lead. See watchdog.ts.
+// - The receivers log the warning. The sender's application may never be able to do so.
+// - The receivers do not run the write that blocks the sender. Its caller repeats it, and every
+//   member of a release sends the same migration. It would otherwise block each leader in turn.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import { concatBytes, shape } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import type { NodeWarning } from "../api.ts";
+import { decodeJson, encodeJson } from "../raft/json.ts";
+import { callTypes } from "../raft/peer-calls.ts";
+import type { Culprit } from "./block.ts";
+
+type Notice = Pick<NodeWarning, "detail" | "hint"> & {
+  readonly peer: NodeId;
+  readonly culprit: Culprit | undefined;
+};
+
+/** A notice applies for this long. That covers the election after its sender was killed. */
+const VALID_MS = 10_000;
+
+const { number, object, optional, text } = shape;
+const noticeShape = object<Notice>({
+  peer: text,
+  detail: text,
+  hint: text,
+  culprit: optional(object<Culprit>({ fingerprint: number, limitMs: number })),
+});
+
+export function encodeNotice(notice: Notice): Uint8Array {
+  return concatBytes([Uint8Array.of(callTypes.hangNotice), encodeJson(notice)]);
+}
+
+/** The latest notice of each other member. */
+export class HangNotices {
+  readonly #clock: Clock;
+  readonly #latest = new Map<NodeId, Notice & { readonly untilMs: number }>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Records a notice. Calls `onWarning` unless it repeats the previous notice of its sender. */
+  receive(data: Uint8Array, onWarning: (warning: NodeWarning) => void): void {
+    // `decodeJson` checks the shape.
+    const notice = decodeJson(data.subarray(1), noticeShape) as Notice | undefined;
+    if (notice === undefined) return;
+    const { peer, detail, hint } = notice;
+    this.#expire();
+    const isNew = this.#latest.get(peer)?.detail !== detail;
+    this.#latest.set(peer, { ...notice, untilMs: this.#clock.now() + VALID_MS });
+    if (isNew) onWarning({ type: "nodeWarning", code: "QUORATE_LOOP_SLOW", detail, hint, peer });
+  }
+
+  /**
+   * Returns the error for a write that must not run, because it blocks another member.
+   *
+   * A call with a higher limit gets `QUORATE_BUSY`, which its member repeats. So that call runs
+   * once the write has proved to end.
+   */
+  refusalOf(write: Culprit): QuorateError | undefined {
+    if (this.#latest.size === 0) return undefined;
+    this.#expire();
+    for (const { culprit, detail } of this.#latest.values()) {
+      if (culprit?.fingerprint !== write.fingerprint) continue;
+      return new QuorateError({
+        code: write.limitMs > culprit.limitMs ? "QUORATE_BUSY" : "QUORATE_COMMAND_ABANDONED",
+        message: `the same write took too long on an earlier leader (${detail})`,
+        hint: "it had no effect. Correct or split the write, or give its call a higher timeoutMs",
+        details: { limitMs: culprit.limitMs },
+      });
+    }
+    return undefined;
+  }
+
+  #expire(): void {
+    const nowMs = this.#clock.now();
+    for (const [peer, { untilMs }] of this.#latest) {
+      if (untilMs <= nowMs) this.#latest.delete(peer);
+    }
+  }
+}

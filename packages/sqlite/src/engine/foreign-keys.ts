@@ -1,0 +1,47 @@
+// Checks the foreign keys that a migration may have broken. A check of all keys would read the
+// whole database after every step, while all writes wait.
+
+import { QuorateError } from "@quorate/contracts";
+import type { Connection } from "../sql/connection.ts";
+
+const SQLITE_CONSTRAINT_FOREIGNKEY = 787;
+const TABLES = "select name from main.sqlite_schema where type = 'table'";
+const KEYS =
+  'select child.name, reference."table" from main.sqlite_schema as child, ' +
+  "pragma_foreign_key_list(child.name, 'main') as reference where child.type = 'table'";
+const VIOLATION = "select * from pragma_foreign_key_check(?, 'main') limit 1";
+
+/** Calls `change`. Then checks each key whose child table or parent table it has changed. */
+export function checkingForeignKeys<Value>(connection: Connection, change: () => Value): Value {
+  const before = tablesOf(connection);
+  const changed = new Set<string>();
+  const value = connection.observeChanges(change, (table) => changed.add(table.toLowerCase()));
+  // SQLite reports only the old name of a renamed table.
+  for (const table of tablesOf(connection)) {
+    if (!before.has(table)) changed.add(table);
+  }
+  const affected = connection
+    .runOwn(KEYS)
+    .filter((tables) => tables.some((table) => changed.has(String(table).toLowerCase())))
+    .map(([child]) => String(child));
+  for (const child of new Set(affected)) checkTable(connection, child);
+  return value;
+}
+
+function tablesOf(connection: Connection): Set<string> {
+  return new Set(connection.runOwn(TABLES).map(([name]) => String(name).toLowerCase()));
+}
+
+function checkTable(connection: Connection, child: string): void {
+  const [violation] = connection.runOwn(VIOLATION, [child]);
+  if (violation === undefined) return;
+  const [table, rowid, parent] = violation.map(String);
+  throw new QuorateError({
+    code: "SQLITE_CONSTRAINT_FOREIGNKEY",
+    message: `after the migration, row ${rowid} of ${table} would have no parent in ${parent}`,
+    hint:
+      "update or delete such rows in the same step. They may be older than this migration: " +
+      "PRAGMA foreign_key_check lists them",
+    details: { errcode: SQLITE_CONSTRAINT_FOREIGNKEY },
+  });
+}
