@@ -22,7 +22,12 @@ import type { ClientCalls } from "./calls.ts";
 import type { Endpoints } from "./endpoints.ts";
 import { baseOf, type Receiver, type Sent } from "./links/link.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
-import { type ClientRequest, type EncodedRequest, encodeRequest } from "./protocol/requests.ts";
+import {
+  type ClientRequest,
+  type EncodedRequest,
+  encodeRequest,
+  markReadAsRetry,
+} from "./protocol/requests.ts";
 
 /** The properties of a request that decide where it is sent, and whether it may be retried. */
 export type CallKind = {
@@ -113,6 +118,8 @@ export class PendingCall {
   #errors: Map<string, QuorateError> | undefined;
   #attemptCount = 0;
   #rounds = 0;
+  /** Set if a node has interrupted this query, which must then block no further node. */
+  #interruption: QuorateError | undefined;
   #quickRounds = 0;
   /** The latest time at which the call had certainly not taken effect. */
   #withoutEffectAtMs = 0;
@@ -271,8 +278,11 @@ export class PendingCall {
     this.#errors ??= new Map();
     this.#errors.set(endpoint, error);
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
-    if (this.#isFinal(error)) {
-      this.end(error);
+    if (error.code === "QUORATE_COMMAND_ABANDONED") this.#interruption = error;
+    // The first attempt has no time limit, and may still be answered.
+    if (this.#interruption !== undefined && this.#attempts.open.length > 0) return;
+    if (this.#interruption !== undefined || this.#isFinal(error)) {
+      this.end(this.#interruption ?? error);
       return;
     }
     if (overloaded.has(error.code)) {
@@ -293,8 +303,9 @@ export class PendingCall {
     return this.#kind.effect !== "none" && this.#attempts.outcome !== "none";
   }
 
-  /** False if another attempt could take effect in addition to an open attempt. */
+  /** False if another attempt could take effect in addition to an open attempt, or do harm. */
   get #mayAskAgain(): boolean {
+    if (this.#interruption !== undefined) return false;
     return this.#kind.effect !== "each time" || this.#attempts.open.length === 0;
   }
 
@@ -371,12 +382,13 @@ export class PendingCall {
   }
 
   /**
-   * A command may have crashed or blocked a node that did not respond. The mark makes the next
-   * leader run the command under a time limit.
+   * A command or query may have crashed or blocked a node that did not respond. The mark makes the
+   * next node run it under a time limit.
    */
   #markedIfRetry(request: EncodedRequest): EncodedRequest {
     const { history } = this.#attempts;
-    if (this.identity === undefined || !history.isRetry) return request;
+    if (!history.isRetry) return request;
+    if (this.identity === undefined) return markReadAsRetry(request);
     const content = markRetry(request.content, history);
     return { kind: request.kind, content };
   }

@@ -7,7 +7,7 @@ import { answerOf, type Call, decodeResult, encodeCall } from "@quorate/state/in
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";
-import { encodeRequest } from "./protocol/requests.ts";
+import { encodeRequest, markReadAsRetry } from "./protocol/requests.ts";
 
 /** The bounds of the time that a node has for the first answer, before the next node is tried. */
 const FIRST_ANSWER = { minMs: 2000, maxMs: 16_000 };
@@ -145,8 +145,10 @@ export class QueryWatch implements Receiver {
 
   #ask(): void {
     const { clock, endpoints, watchStream } = this.#calls;
-    const request = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
+    const first = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
     const outage = this.#currentOutage();
+    // The query may have blocked the previous node, so the next node runs it under a time limit.
+    const request = outage.attempts === 0 ? first : markReadAsRetry(first);
     // If all nodes are too slow, a fixed limit would abandon every attempt before its answer.
     const rounds = Math.floor(outage.silences / endpoints.order.length);
     const limitMs = Math.min(FIRST_ANSWER.minMs * 2 ** rounds, FIRST_ANSWER.maxMs);

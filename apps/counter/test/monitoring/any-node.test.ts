@@ -163,6 +163,12 @@ test("a follower passes on no view if its leader does not respond", async () => 
   expect(json.leader).toBeNull();
 });
 
+test("a follower stays ready while only the application of its leader is silent", async () => {
+  await using cluster = await VirtualCluster.start();
+  cluster.loses = ({ type }) => type === "callRequest";
+  expect(await cluster.settle(cluster.get("n2", "/readyz"))).toMatchObject({ status: 200 });
+});
+
 test("a node reports its last minute to a caller that has never asked before", async () => {
   await using cluster = await VirtualCluster.start();
   const latest = async () => (await cluster.get("n2", "/v1/status/minute")).json.samples?.at(-1);

@@ -3,6 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { type Consistency, consistencies } from "@quorate/contracts/internal";
+import { markRetry } from "@quorate/state/internal";
 
 /** The conditions that the state must meet before a node answers a query. */
 export type ReadConditions = {
@@ -103,6 +104,15 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
     case "status":
       return { kind, content: nothing };
   }
+}
+
+/** Returns a query or a watch with the mark of a retry, and any other request unchanged. */
+export function markReadAsRetry(encoded: EncodedRequest): EncodedRequest {
+  const type = kinds[encoded.kind];
+  if (type !== "query" && type !== "watch") return encoded;
+  const content = encoded.content.slice();
+  content.set(markRetry(content.subarray(conditionBytes), {}), conditionBytes);
+  return { kind: encoded.kind, content };
 }
 
 /**

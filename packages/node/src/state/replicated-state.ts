@@ -27,11 +27,11 @@ import {
   type StreamingStateMachine,
   withSnapshots,
 } from "../raft/snapshots/streaming-machine.ts";
-import { blockWarning, READ_LIMIT_MS } from "../worker/block.ts";
 import { HangNotices } from "../worker/hang-notices.ts";
 import { LongWork } from "../worker/long-work.ts";
 import type { Extension } from "./extension.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
+import { QueryGuard } from "./query-guard.ts";
 
 export type ReplicatedStateParts = {
   readonly limits: StateLimits;
@@ -73,7 +73,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   readonly hangNotices: HangNotices;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
-  readonly #parts: ReplicatedStateParts;
+  readonly #queries: QueryGuard;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
   /**
@@ -87,10 +87,10 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   constructor(state: State, parts: ReplicatedStateParts) {
     const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
-    this.#parts = parts;
     this.limits = limits;
     this.longWork = parts.extension?.longWork ?? new LongWork();
     this.hangNotices = parts.extension?.hangNotices ?? new HangNotices(clock);
+    this.#queries = new QueryGuard({ ...parts, longWork: this.longWork });
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
@@ -243,24 +243,8 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   }
 
   #read(call: Call, observer?: Parameters<TableEngine["read"]>[2]): unknown {
-    const { clock } = this.#parts;
-    const startMs = clock.now();
-    this.longWork.begin({ kind: "read" });
-    this.longWork.setName(call.path);
-    try {
-      return this.tables.read(call, this.layer.queryContext(), observer);
-    } finally {
-      this.longWork.end();
-      // A worker has already warned during the query.
-      if (!this.longWork.isShared) this.#warnIfSlow(call, clock.now() - startMs);
-    }
-  }
-
-  #warnIfSlow({ path }: Call, durationMs: number): void {
-    if (durationMs < READ_LIMIT_MS) return;
-    const work = { kind: "read", name: path } as const;
-    const { code, detail, hint } = blockWarning("this member", { work, durationMs, isHang: false });
-    this.#parts.onWarning(new QuorateError({ code, message: detail, hint }));
+    const read = () => this.tables.read(call, this.layer.queryContext(), observer);
+    return this.#queries.run(call, read);
   }
 
   #runUserCode<T>(around: (run: () => T) => T, run: () => T): T {

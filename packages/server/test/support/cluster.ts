@@ -83,6 +83,8 @@ export class Cluster {
   /** All connections of clients. */
   readonly connections: Connection[] = [];
   readonly clients: Client[] = [];
+  /** Runs the retries of commands and queries. Undefined stands for an interruption. */
+  timeLimit = <T>(run: () => T): T | undefined => run();
   #network = memoryNetwork();
   /** The members that receive requests and never answer. */
   readonly #hanging = new Set<string>();
@@ -230,6 +232,7 @@ export class Cluster {
       snapshots: { store },
       transport: this.#network.transport(id),
       onEvent: () => {},
+      host: { timeLimit: (run) => this.timeLimit(run) },
       clock,
       wallClock: () => 1_700_000_000_000 + clock.now(),
       random: () => this.#random(),

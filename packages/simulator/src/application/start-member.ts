@@ -67,8 +67,9 @@ export function startMember(state: State, parts: MemberParts): Promise<StateNode
     host: {
       startRaft: (setup) => startRaft(setup, parts),
       around: withSeededGlobals({ wallTime: wallClock, random: random.fork().next }),
-      timeLimit: (run) => {
+      timeLimit: (run, kind) => {
         const result = run();
+        if (kind === "query") return result;
         return faults.strikes("timedOutCommand", random) ? undefined : result;
       },
     },

@@ -13,6 +13,8 @@ export type Call = {
   readonly path: string;
   /** Must be plain data. */
   readonly input?: unknown;
+  /** Set for a query that a client repeats, because it may have blocked another member. */
+  readonly isRetry?: true;
 };
 
 /** A call whose input is known to be plain data. */
@@ -28,7 +30,7 @@ const SINGLE_CALL = 0;
 
 /** Returns a call that later changes of its input do not affect. Throws `QUORATE_DATA_INVALID`. */
 export function copyCall(call: Call): Call {
-  return typeof call.input === "object" ? plainCall(call) : call;
+  return typeof call.input === "object" ? { ...call, input: copyData(call.input) } : call;
 }
 
 /**

@@ -116,7 +116,7 @@ export function decodeCall(bytes: Uint8Array): Call {
   const request = decodeRequest(bytes);
   if (request.type === "call" && request.engine === TABLES && !request.isBundle) {
     const call = decodeBody(request.body);
-    if ("path" in call) return call;
+    if ("path" in call) return request.isRetry ? { ...call, isRetry: true } : call;
   }
   return new DataReader(bytes).fail("expected a single call");
 }

@@ -5,7 +5,7 @@ import { codeOf } from "@quorate/contracts";
 import { inInterruptibleContext } from "@quorate/contracts/internal";
 
 /** Returns the result of `run`, or undefined if `run` was interrupted at an arbitrary point. */
-export type TimeLimit = <T extends object>(run: () => T) => T | undefined;
+export type TimeLimit = <T extends object>(run: () => T, kind?: "query") => T | undefined;
 
 export const TIME_LIMIT_MS = 1000;
 

@@ -1,0 +1,68 @@
+// Limits the harm of a slow query of tables.
+//
+// A client that gets no response sends its query or watch to the next member. An endless query
+// would so block all members. The client therefore marks those attempts as retries, and they run
+// under the time limit of retried commands.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import { type Call, emptyQuery } from "@quorate/state/internal";
+import { TIME_LIMIT_MS, type TimeLimit } from "../calls/leader/time-limit.ts";
+import { blockWarning, READ_LIMIT_MS } from "../worker/block.ts";
+import type { LongWork } from "../worker/long-work.ts";
+
+type GuardParts = {
+  readonly clock: Clock;
+  readonly timeLimit: TimeLimit;
+  readonly longWork: LongWork;
+  readonly onWarning: (warning: QuorateError) => void;
+};
+
+export class QueryGuard {
+  readonly #parts: GuardParts;
+  /** The retries that have ended in time. The limit is too costly for every run of a watch. */
+  readonly #proven = new WeakSet<Call>();
+
+  constructor(parts: GuardParts) {
+    this.#parts = parts;
+  }
+
+  /** Returns the result of `read`. Throws its error, or `QUORATE_COMMAND_ABANDONED`. */
+  run(call: Call, read: () => unknown): unknown {
+    if (call.path === emptyQuery.path) return read();
+    const { clock, longWork } = this.#parts;
+    const isSuspect = call.isRetry === true && !this.#proven.has(call);
+    const startMs = clock.now();
+    longWork.begin({ kind: "read" });
+    longWork.setName(call.path);
+    try {
+      return isSuspect ? this.#runLimited(call, read) : read();
+    } finally {
+      longWork.end();
+      const durationMs = clock.now() - startMs;
+      // A worker has already warned during the query.
+      if (durationMs >= READ_LIMIT_MS && !longWork.isShared) this.#warn(call, durationMs);
+    }
+  }
+
+  #runLimited(call: Call, read: () => unknown): unknown {
+    const ended = this.#parts.timeLimit(() => ({ answer: read() }), "query");
+    if (ended !== undefined) {
+      this.#proven.add(call);
+      return ended.answer;
+    }
+    this.#warn(call, TIME_LIMIT_MS);
+    throw new QuorateError({
+      code: "QUORATE_COMMAND_ABANDONED",
+      message:
+        `the query ${call.path} was repeated after a member did not respond, ` +
+        `and did not end within ${TIME_LIMIT_MS} ms`,
+      hint: "look for an endless loop in the query, or read fewer records",
+    });
+  }
+
+  #warn({ path }: Call, durationMs: number): void {
+    const work = { kind: "read", name: path } as const;
+    const { code, detail, hint } = blockWarning("this member", { work, durationMs, isHang: false });
+    this.#parts.onWarning(new QuorateError({ code, message: detail, hint }));
+  }
+}

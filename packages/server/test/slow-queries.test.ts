@@ -1,0 +1,50 @@
+// A client must not carry a query that blocks one member to all the others.
+
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { Cluster } from "./support/cluster.ts";
+
+let cluster: Cluster;
+afterEach(() => cluster.close());
+
+const abandoned = { code: "QUORATE_COMMAND_ABANDONED" };
+
+describe.each(["tcp", "http"] as const)("over %s", (wire) => {
+  /** Every query that runs under a time limit exceeds it. The client asks the leader first. */
+  async function start() {
+    cluster = await Cluster.start();
+    const timeLimit = vi.fn<() => undefined>();
+    cluster.timeLimit = timeLimit;
+    return { client: cluster.connect(wire, [cluster.leader, ...cluster.followers]), timeLimit };
+  }
+
+  test.each(["linearizable", "stale"] as const)(
+    "a %s query that has silenced a member is interrupted once, and not sent again",
+    async (consistency) => {
+      const { client, timeLimit } = await start();
+      await cluster.settle(client.read.counters.get("hits"));
+      cluster.suspend(cluster.leader);
+      const reading = client.read.counters.get("hits", { consistency, timeoutMs: 2000 });
+      await expect(cluster.settle(reading)).rejects.toMatchObject(abandoned);
+      expect(timeLimit).toHaveBeenCalledTimes(1);
+    },
+  );
+
+  test("a slow query still gets the answer of its first member", async () => {
+    const { client, timeLimit } = await start();
+    const { raft } = cluster.member(cluster.leader).node;
+    const slow = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
+    vi.spyOn(raft, "query").mockReturnValueOnce(slow.promise);
+    const reading = client.read.counters.get("hits", { consistency: "stale" });
+    await cluster.clock.run(1000);
+    slow.resolve({ answer: 7, index: 1, term: 1, consistency: "stale" });
+    expect(await cluster.settle(reading)).toBe(7);
+    expect(timeLimit).toHaveBeenCalledTimes(1);
+  });
+
+  test("a watch that has silenced a member is interrupted, and ends", async () => {
+    const { client } = await start();
+    cluster.suspend(cluster.leader);
+    const first = client.watch.counters.get("hits")[Symbol.asyncIterator]().next();
+    await expect(cluster.settle(first)).rejects.toMatchObject(abandoned);
+  });
+});
