@@ -155,7 +155,9 @@ export class Session {
   }
 
   #runAlone(work: Work): Promise<readonly Result[]> {
-    return this.#driver.run(work, this.#bounds, this.#client);
+    const timeoutMs = this.#driver.link.migrationTimeoutMs;
+    const bounds = work.place === "migration" ? { ...this.#bounds, timeoutMs } : this.#bounds;
+    return this.#driver.run(work, bounds, this.#client);
   }
 
   /** Keeps the rest of a script from running after other code has ended its transaction. */
