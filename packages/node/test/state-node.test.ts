@@ -218,8 +218,12 @@ test("calls that wait for the same session end by their own deadline and signal"
 test("a node does nothing while its transport waits for the port", async () => {
   const waiting = new Cluster();
   const transport = waiting.network.transport("a");
-  transport.start = async ({ onEvent }) => {
-    onEvent({ type: "transportWarning", code: "QUORATE_ADDRESS_IN_USE", detail: "in use" });
+  transport.start = async (receiver) => {
+    receiver.onEvent({
+      type: "transportWarning",
+      code: "QUORATE_ADDRESS_IN_USE",
+      detail: "in use",
+    });
     await waiting.clock.run(30_000);
     throw new Error("still in use");
   };

@@ -130,7 +130,7 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   codec: port("a codec", "encode", "decode"),
   subjectPrefix: optional(shape.text),
   limits: optional(
-    onlyKeys<NatsLimits>(
+    onlyKeys(
       "maxMessageBytes",
       "controlInFlightBytes",
       "appendQueueBytes",
@@ -139,8 +139,8 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
       "windowBytes",
     ),
   ),
-  timeouts: optional(onlyKeys<NatsTimeouts>("connectMs", "startMs", "pingMs", "closeMs")),
-  reconnect: optional(onlyKeys<NatsReconnect>("minMs", "maxMs")),
+  timeouts: optional(onlyKeys("connectMs", "startMs", "pingMs", "closeMs")),
+  reconnect: optional(onlyKeys("minMs", "maxMs")),
 });
 
 const hint = "Correct this option of natsTransport. The other options are not checked yet.";

@@ -136,13 +136,11 @@ const transportOptions = exactObject<TcpTransportOptions>({
   codec: shape.port("a codec", "encode", "decode"),
   // `Secret` checks it, because the error of a shape would contain the value.
   secret: () => undefined,
-  tls: optional(
-    onlyKeys<TcpTls>("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock"),
-  ),
+  tls: optional(onlyKeys("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock")),
   dnsServers: optional(is("a list of IP addresses, with optional ports", areDnsServers)),
   insecure: optional(flag),
   limits: optional(
-    onlyKeys<TcpLimits>(
+    onlyKeys(
       "maxMessageBytes",
       "controlQueueBytes",
       "appendQueueBytes",
@@ -150,8 +148,8 @@ const transportOptions = exactObject<TcpTransportOptions>({
       "maxConnections",
     ),
   ),
-  timeouts: optional(onlyKeys<TcpTimeouts>("handshakeMs", "keepAliveMs", "idleMs", "frameMs")),
-  backoff: optional(onlyKeys<TcpBackoff>("minMs", "maxMs")),
+  timeouts: optional(onlyKeys("handshakeMs", "keepAliveMs", "idleMs", "frameMs")),
+  backoff: optional(onlyKeys("minMs", "maxMs")),
   clock: optional(shape.port("a clock", "now", "schedule", "defer")),
   random: optional(callback),
 });

@@ -174,8 +174,8 @@ describe("listening", () => {
     const n1 = await stage.start("n1");
     const clock = new VirtualClock();
     // The first pause outlasts the wait for the port.
-    vi.spyOn(clock, "schedule").mockImplementationOnce((_atMs, callback) => {
-      void clock.run(30_000).then(callback);
+    vi.spyOn(clock, "schedule").mockImplementationOnce((_atMs, wake) => {
+      void clock.run(30_000).then(wake);
       return () => {};
     });
     const second = stage.start("n2", { listen: addressOf(n1), clock });

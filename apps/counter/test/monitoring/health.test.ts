@@ -175,6 +175,15 @@ test("doctor names the lost disks of a majority that has no HTTP addresses", asy
   expect(stdout).toMatch(/^Cause: .*with other disks run in the place of n2, n3.*quorate recover/);
 });
 
+test("doctor advises no recovery for a node that is cut off from a working cluster", async () => {
+  await using cluster = await VirtualCluster.start();
+  cluster.loses = ({ from, to }) => from === "n3" || to === "n3";
+  await cluster.clock.run(7000);
+  const { stdout } = await cluster.cli(["doctor"]);
+  expect(stdout).toMatch(/^Cause: n3: n3 has no leader.*Check that it can reach/);
+  expect(stdout).not.toContain("recover");
+});
+
 test("a bundle has events and metrics of all nodes, and neither passwords nor data", async () => {
   await using cluster = await VirtualCluster.start();
   const folder = await mkdtemp(join(tmpdir(), "quorate-doctor-"));

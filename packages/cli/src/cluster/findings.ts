@@ -19,11 +19,23 @@ import type { NodeReport } from "./node-reports.ts";
  * - `writes`: a node refuses writes.
  * - `down`: a node has stopped or does not respond.
  * - `fault`: any other problem that names its cause.
+ * - `leaderless`: a node has no leader.
+ * - `slow`: a disk, a link or an event loop is slow.
  * - `symptom`: a problem that many faults cause.
  * - `job`: a scheduled job is failing.
  * - `notice`: the cluster still works as usual.
  */
-const kinds = ["data", "writes", "down", "fault", "symptom", "job", "notice"] as const;
+const kinds = [
+  "data",
+  "writes",
+  "down",
+  "fault",
+  "leaderless",
+  "slow",
+  "symptom",
+  "job",
+  "notice",
+] as const;
 type Kind = (typeof kinds)[number];
 
 const kindOfCode: Readonly<Record<string, Kind>> = {
@@ -31,9 +43,12 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_STATE_DIVERGED: "data",
   QUORATE_UNREACHABLE: "down",
   QUORATE_CLOSED: "down",
+  QUORATE_NO_LEADER: "leaderless",
+  QUORATE_DISK_SLOW: "slow",
+  QUORATE_LINK_SLOW: "slow",
+  QUORATE_LOOP_SLOW: "slow",
   QUORATE_COMMIT_STALLED: "symptom",
   QUORATE_MEMBER_BEHIND: "symptom",
-  QUORATE_NO_LEADER: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",
   QUORATE_CERTIFICATE_EXPIRING: "notice",
 };
@@ -64,7 +79,7 @@ export function listFindings(
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
 }
 
-/** Unlike a query, the metrics need neither a leader nor the name of the definition of the locks. */
+/** Unlike a query, the metrics need neither a leader nor the name of `locks.state`. */
 function failingJobsIn(metrics: string, node: string): readonly Finding[] {
   const series = metrics.matchAll(/^quorate_job_failing\{.*?,name=(".*")\} 1$/gm);
   return Array.from(series, ([, quotedName]) => ({
@@ -140,6 +155,6 @@ function findingOf(node: string, problem: Problem): Finding {
   const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
   const kind = kindOfCode[problem.code] ?? (problem.refusesWrites === true ? "writes" : "fault");
   // A node without a leader may advise a recovery, although the other nodes have a leader.
-  if (problem.code === "QUORATE_NO_LEADER") return { kind, node, detail };
-  return { kind, node, detail, hint };
+  const isRash = kind === "leaderless" && hint.includes("recover");
+  return { kind, node, detail, hint: isRash ? "Check that it can reach the other voters." : hint };
 }

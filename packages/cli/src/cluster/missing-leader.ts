@@ -60,7 +60,10 @@ function explainAbsentVoters(
   if (statuses.length === running.length) {
     return `${cause} Only if their data is lost, use quorate recover.`;
   }
-  return `${cause} Other nodes cannot replace them: if their data is lost, use quorate recover.`;
+  return (
+    `${cause} Check their volumes, because a node with an empty directory has a new id. ` +
+    "Other nodes cannot replace them: if their data is lost, use quorate recover."
+  );
 }
 
 function explainImpairedVoters(

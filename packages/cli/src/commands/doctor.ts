@@ -1,4 +1,4 @@
-// The command `doctor`. It names the one cause to repair first, and then lists the problems of every
+// The command `doctor`. It names the one cause to repair first, and lists the problems of every
 // reachable node with their remedies.
 
 import type { ServiceEvent } from "@quorate/server/http";

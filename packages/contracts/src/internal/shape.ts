@@ -201,7 +201,7 @@ export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]
 }
 
 /** An object without other properties than these. The caller checks their values. */
-export function onlyKeys<T>(...names: readonly (keyof T & string)[]): Shape {
+export function onlyKeys(...names: readonly string[]): Shape {
   return exactObject(Object.fromEntries(names.map((name) => [name, () => undefined])));
 }
 

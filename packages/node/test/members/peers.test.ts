@@ -36,6 +36,7 @@ describe("a member without peers", () => {
     const alone = await fleet.start(1, { ...ALONE, disk: one.disk });
     await fleet.run(6000);
     expect(reported(alone)).toEqual([expect.stringContaining("so set peers")]);
+    expect(alone.raft.explain()).not.toContain("recover");
   });
 
   test.each<[string, InstanceOptions]>([

@@ -66,7 +66,7 @@ test("a node without a disk waits for its port", async () => {
 
 test("the signal of openDatabase ends the wait", async () => {
   const data = temporaryDirectory();
-  await using _old = await start({ state, data });
+  await using _ = await start({ state, data });
   const ending = new AbortController();
   const { signal } = ending;
   const { starting } = await untilWaiting((onEvent) => openDatabase({ data, signal, onEvent }));

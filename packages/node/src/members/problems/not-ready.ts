@@ -51,7 +51,11 @@ export function noLeader(node: Leaderless): MemberWarning {
   const hints = hasMajority
     ? ["see the warnings of the other voters, and check that they reach each other"]
     : hintsWithoutMajority({ ...node, silent });
-  if (isAlone) hints.unshift("this data belongs to a cluster of several members, so set peers");
+  if (isAlone) {
+    // The other members probably run, and a recovery would create a second cluster.
+    const hint = "this data belongs to a cluster of several members, so set peers";
+    return { code: "QUORATE_NO_LEADER", detail: facts.join(". "), hint };
+  }
   if (replaced.length > 0) {
     facts.push(`Nodes with other disks run in the place of ${list(replaced)}`);
     hints.unshift(`keep the directory of ${id}, and check the volumes of those nodes`);
