@@ -142,9 +142,9 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
         failures = await Promise.all(strays);
         throw new Error("rolled back by its callback");
       });
-      expect.soft(await failureOf(transaction), `${outer}`).toMatch("by its callback");
+      expect.soft(await failureOf(transaction), `in ${outer}`).toMatch("by its callback");
       expect
-        .soft(failures, `${outer}`)
+        .soft(failures, `in ${outer}`)
         .toEqual(entrances.map(() => expect.stringMatching("wait for")));
     }
 

@@ -17,7 +17,7 @@ import type { LeaderLink } from "./leader-link.ts";
 /** The client of all calls in this process. Each user of Hrana is another client. */
 export const LOCAL_CLIENT = "";
 
-/** Ends before the leader's limit, so that the caller gets this cause and not a lost transaction. */
+/** Ends before the leader's limit, so that the caller gets this cause instead of a loss. */
 const BUSY_AFTER_MS = IDLE_LIMIT_MS - 500;
 const SQLITE_BUSY = 5;
 

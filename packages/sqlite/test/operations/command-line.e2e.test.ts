@@ -102,6 +102,25 @@ describe("snapshot save and restore", () => {
     await db.close();
     expect(await itemsIn(data)).toEqual(["tea", "milk", "rum"]);
   });
+
+  it("refuse a file that is cut short, extended or changed, and write nothing", async () => {
+    const file = join(temporaryDirectory(), "shop.snapshot");
+    await using old = await openShop(temporaryDirectory());
+    await using service = await serve(old.node, {});
+    await quorate(["snapshot", "save", file], service);
+    const intact = readFileSync(file);
+    const offsets = [0, 40, PAGE_BYTES, intact.length - 1];
+    const cut = offsets.map((offset) => intact.subarray(0, offset));
+    const changed = offsets.map((offset) => intact.with(offset, intact.readUInt8(offset) ^ 1));
+
+    for (const bytes of [...cut, ...changed, Buffer.concat([intact, intact])]) {
+      const data = temporaryDirectory();
+      writeFileSync(file, bytes);
+      const restore = await quorate(["snapshot", "restore", file, "--data", data]);
+      expect(restore).toMatchObject({ exitCode: 1 });
+      expect(readdirSync(data)).toEqual([]);
+    }
+  });
 });
 
 describe("recover", () => {
