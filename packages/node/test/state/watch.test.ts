@@ -156,7 +156,7 @@ test("a watch throws when a breaking migration begins that its release lacks", a
     migrations: { clean: { drop: "unused", breaking: true } },
   });
   const newer = newState({ counters: breaking });
-  const step = encodeBody({ path: migratePath, input: "counters.clean" });
+  const step = encodeBody({ path: migratePath, input: "unused.clean" });
   newer.tables.run(step, newer.layer.queryContext());
   const { follower } = await started();
   const watch = await opened(follower);
