@@ -54,6 +54,8 @@ export class ClientCalls {
   lastTerm = 0;
   /** The shortest window of idempotency keys that a node has reported over HTTP, in ms. */
   keyWindowMs: number | undefined;
+  /** A time that the cluster has reached, in its `elapsedMs`. See `CallStart`. */
+  seenElapsedMs = 0;
   /** True if a different node has responded as the leader since the last tick. */
   hasNewLeader = false;
   isClosed = false;

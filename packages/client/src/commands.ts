@@ -15,6 +15,7 @@ import {
   CallerSession,
   type CallRequest,
   type CallResult,
+  CallStart,
   emptyQuery,
   encodeBody,
   encodeCall,
@@ -127,8 +128,10 @@ export class Commands {
       this.whenClusterKnown(pending, () => keyed.send());
     } else {
       this.#sessions.closeIfIdle(pending.startedAtMs);
-      pending.identity = new NumberedCommand(this.#sessions, pending, command);
-      pending.identity.send();
+      const numbered = new NumberedCommand(this.#sessions, pending, command);
+      if (command.key !== undefined) numbered.start = noteStart(this.#calls);
+      pending.identity = numbered;
+      numbered.send();
     }
     return pending.result;
   }
@@ -231,6 +234,8 @@ class NumberedCommand implements Identity {
   readonly canRenew = true;
   /** The nodes keep the answer until it is acknowledged, even if the command also has a key. */
   readonly retryWithinMs = Infinity;
+  readonly hasRandomKey = false;
+  start: CallStart | undefined;
   readonly #sessions: Sessions;
   readonly #pending: PendingCall;
   readonly #command: Command;
@@ -255,7 +260,8 @@ class NumberedCommand implements Identity {
   updatedRequest(): ClientRequest | undefined {
     const last = this.#numbered;
     const next = last && this.#session?.caller.forRetry(last);
-    return next === undefined || next === last ? undefined : this.#requestWith(next);
+    const isUnchanged = next === last && this.start === undefined;
+    return next === undefined || isUnchanged ? undefined : this.#requestWith(next);
   }
 
   release(hasSessionEnded: boolean): void {
@@ -267,17 +273,25 @@ class NumberedCommand implements Identity {
 
   #requestWith(numbered: NumberedCall): ClientRequest {
     this.#numbered = numbered;
-    return toClientRequest({ ...this.#command, type: "call", engine: TABLES, numbered });
+    const beganMs = this.start?.beganMs;
+    return toClientRequest({ ...this.#command, type: "call", engine: TABLES, numbered, beganMs });
   }
 }
 
 /** A command that is identified by the caller's idempotency key, or else by a random key. */
 class KeyedCommand implements Identity {
+  readonly hasRandomKey: boolean;
+  start: CallStart;
+  #key: string | undefined;
+  #sentBeganMs = 0;
   readonly #calls: ClientCalls;
   readonly #pending: PendingCall;
   readonly #command: Command;
 
   constructor(calls: ClientCalls, pending: PendingCall, command: Command) {
+    this.hasRandomKey = command.key === undefined;
+    this.start = noteStart(calls);
+    this.#key = command.key;
     this.#calls = calls;
     this.#pending = pending;
     this.#command = command;
@@ -285,21 +299,39 @@ class KeyedCommand implements Identity {
 
   /** The caller's key must not change, because another process may repeat the command with it. */
   get canRenew(): boolean {
-    return this.#command.key === undefined;
+    return this.hasRandomKey;
   }
 
-  /** A retry after the key window would run again. Half of the window allows for network delay. */
+  /** A retry after the key window would be refused. Half of it allows for network delay. */
   get retryWithinMs(): number {
     return (this.#calls.keyWindowMs ?? DEFAULT_KEY_WINDOW_MS) / 2;
   }
 
   send(): void {
-    const { body, key = randomKey() } = this.#command;
-    void this.#pending.send(toClientRequest({ type: "call", engine: TABLES, body, key }));
+    if (this.hasRandomKey) {
+      this.#key = randomKey();
+      this.start = noteStart(this.#calls);
+    }
+    void this.#pending.send(this.#request());
+  }
+
+  updatedRequest(): ClientRequest | undefined {
+    return this.start.beganMs === this.#sentBeganMs ? undefined : this.#request();
   }
 
   /** Does nothing, because keys expire on the nodes. */
   release(): void {}
+
+  #request(): ClientRequest {
+    const { body } = this.#command;
+    const { beganMs } = this.start;
+    this.#sentBeganMs = beganMs;
+    return toClientRequest({ type: "call", engine: TABLES, body, key: this.#key, beganMs });
+  }
+}
+
+function noteStart({ clock, seenElapsedMs }: ClientCalls): CallStart {
+  return new CallStart(clock, seenElapsedMs);
 }
 
 function toClientRequest(request: Request): ClientRequest {

@@ -12,6 +12,7 @@ import { isQuorateError, QuorateError } from "@quorate/contracts";
 import {
   Attempts,
   type CallResult,
+  type CallStart,
   decodeResult,
   dependsOnRelease,
   errorOf,
@@ -57,6 +58,10 @@ export type Identity = {
   readonly canRenew: boolean;
   /** How long a retry is safe after an attempt that may have taken effect. */
   readonly retryWithinMs: number;
+  /** When the command began, if it has a key. */
+  readonly start: CallStart | undefined;
+  /** True if no other call can have used its key. */
+  readonly hasRandomKey: boolean;
   /** Sends the command under a new identity. */
   send(): void;
   /** Returns the request for the next attempt, if it differs from the previous request. */
@@ -250,6 +255,11 @@ export class PendingCall {
       this.#onSessionEnded(attempt, rejection);
       return;
     }
+    if (
+      rejection?.code === "QUORATE_ANSWER_DISCARDED" &&
+      this.#retriesLateKey(attempt, result, rejection)
+    )
+      return;
     // This leader's release lacks the command, but a later leader may have it. The refusal is
     // recorded under the current identity, so the retry needs a new identity.
     if (rejection !== undefined && dependsOnRelease(result) && this.identity?.canRenew) {
@@ -331,6 +341,21 @@ export class PendingCall {
   #isFinal(error: QuorateError): boolean {
     if (!error.retryable) return true;
     return this.#kind.effect === "each time" && (this.#isOutcomeUnknown || isSpecificError(error));
+  }
+
+  /** Returns true if the call continues after the leader has found it too late for its key. */
+  #retriesLateKey(attempt: Attempt, result: CallResult, refusal: QuorateError): boolean {
+    const { start, hasRandomKey } = this.identity ?? {};
+    if (start === undefined) return false;
+    this.#attempts.ruleOut(attempt);
+    if (start.correctBy(result)) {
+      this.#calls.seenElapsedMs = Math.max(this.#calls.seenElapsedMs, start.beganMs);
+      this.#ask(attempt.endpoint);
+      return true;
+    }
+    const mayRenew = hasRandomKey === true && !this.#isOutcomeUnknown;
+    if (mayRenew) this.#renewAfterPause(attempt, refusal);
+    return mayRenew;
   }
 
   #onSessionEnded(attempt: Attempt, error: QuorateError): void {

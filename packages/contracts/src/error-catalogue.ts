@@ -502,9 +502,9 @@ const descriptions = {
     "Repeat the call when older calls of the session have ended.",
   ),
   QUORATE_ANSWER_DISCARDED: permanent(
-    "The answer was acknowledged and is no longer kept",
-    "Do not repeat a call after acknowledging its answer. " +
-      "Read the state to see whether the call took effect.",
+    "The answer to an earlier attempt is no longer kept",
+    "Read the state to see whether the call took effect. " +
+      "If calls with an idempotency key wait for long, raise keyWindowMs.",
     "unknown",
   ),
 

@@ -74,6 +74,29 @@ describe.each(wires)("over %s", (wire) => {
     expect(namesOf(calls).size).toBe(1);
   });
 
+  test("a retry that is delayed until its key is deleted does not run again", async () => {
+    cluster = await Cluster.start({}, { keyWindowMs: 1000 });
+    const keyed = { idempotencyKey: "order" };
+    const client = cluster.connect(wire, [cluster.leader]);
+    await cluster.settle(client.call.counters.add(hit, keyed));
+    const delay = Promise.withResolvers<void>();
+    intercept(cluster.leader, (run) => delay.promise.then(run));
+    cluster.clock.schedule(cluster.clock.now() + 2600, delay.resolve);
+    const error = await errorOf(client.call.counters.add(hit, keyed));
+    expect(error).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED", outcome: "unknown" });
+    // This client does not know the time of the cluster yet.
+    const fresh = cluster.connect(wire);
+    expect(await cluster.settle(fresh.call.counters.add(hit, { idempotencyKey: "new" }))).toBe(2);
+  });
+
+  test("an answer that cannot be read leaves the outcome unknown, and runs nothing twice", async () => {
+    cluster = await Cluster.start();
+    const client = await warmClient(wire);
+    intercept(cluster.leader, async (run) => ({ result: { ...(await run()).result, index: -1 } }));
+    const calls = Promise.all([client.call.counters.add(hit), client.call.counters.add(hit)]);
+    expect(await errorOf(calls)).toMatchObject({ outcome: "unknown" });
+  });
+
   test("a call that the leader's release lacks is repeated under new names", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);

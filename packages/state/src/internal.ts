@@ -5,6 +5,7 @@
 export { Attempts } from "./callers/attempts.ts";
 export { batchCaller } from "./callers/batch.ts";
 export { Bundler, type OutgoingRequest } from "./callers/bundler.ts";
+export { CallStart, tooLateForKey } from "./callers/call-start.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
 export type { AnswerOf, InputOf } from "./callers/caller-types.ts";
 export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";

@@ -28,7 +28,7 @@ import {
   type EngineContext,
   QuorateError,
 } from "@quorate/contracts";
-import type { CallRequest, Place } from "@quorate/state/internal";
+import { type CallRequest, CallStart, type Place } from "@quorate/state/internal";
 import type { AnswersSize } from "./committed/answer-cache.ts";
 import { CommittedState } from "./committed/committed-state.ts";
 import { decodeBatch } from "./format/batch.ts";
@@ -152,6 +152,11 @@ export class CallLayer {
     const answer = session.answers.get(numbered.sequence);
     if (answer?.outcome === undefined) return undefined;
     return { index: answer.index, term: answer.term, outcome: answer.outcome, replayed: true };
+  }
+
+  /** Notes that a call with an idempotency key begins now. */
+  noteStart(): CallStart {
+    return new CallStart(this.#clock, this.#committed.elapsedMs);
   }
 
   /** Returns the context for a query. On a follower, `elapsedMs` is an estimate. */

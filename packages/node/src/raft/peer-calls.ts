@@ -8,6 +8,7 @@ import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
 import { busy, outcomeUnknown, stopped } from "../errors.ts";
 import { decodeJson, encodeJson } from "./json.ts";
+import { ReceivedCalls } from "./received-calls.ts";
 import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
@@ -40,15 +41,12 @@ export const callTypes = {
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */
 const MAX_CALLS = 10_000;
-/** The number of recent calls of each member that are recognised if they arrive twice. */
-const REMEMBERED_CALLS = 1024;
 
 /** The calls between one node and the other members of its cluster. */
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
-  /** For each member, the ids of its recent calls. An id is stored at `id % REMEMBERED_CALLS`. */
-  readonly #received = new Map<NodeId, Float64Array>();
+  readonly #received = new ReceivedCalls();
   #nextId: number;
   #serving = 0;
 
@@ -56,7 +54,7 @@ export class PeerCalls {
     this.#parts = parts;
     // The ids begin at a random number. Otherwise a restarted member could mistake a late response
     // to its previous run for the response to a new call.
-    this.#nextId = Math.floor(parts.random() * 2 ** 40);
+    this.#nextId = Math.floor(parts.random() * 2 ** 52);
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
@@ -99,25 +97,12 @@ export class PeerCalls {
     const { nodeId, send, onCall } = this.#parts;
     // The call is dropped like a message in a full queue. The caller repeats it.
     if (this.#serving >= MAX_CALLS) return;
-    if (this.#isDuplicate(from, requestId)) return;
+    if (!this.#received.add(from, requestId)) return;
     this.#serving += 1;
     const data = await onCall(request);
     this.#serving -= 1;
     if (data === undefined) return;
     send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
-  }
-
-  /**
-   * A duplicate must not be answered. If one copy of a call were refused and the other copy ran,
-   * the caller could receive only the refusal, and assume that the call had no effect.
-   */
-  #isDuplicate(from: NodeId, requestId: number): boolean {
-    const ids = this.#received.get(from) ?? new Float64Array(REMEMBERED_CALLS).fill(Number.NaN);
-    this.#received.set(from, ids);
-    const place = requestId % REMEMBERED_CALLS;
-    const isKnown = ids[place] === requestId;
-    ids[place] = requestId;
-    return isKnown;
   }
 }
 

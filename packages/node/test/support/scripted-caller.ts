@@ -7,6 +7,7 @@ import {
   type CallOutcome,
   type CallRequest,
   type CallResult,
+  CallStart,
   encodeOutcome,
   type OpenedSession,
   rejection,
@@ -63,6 +64,7 @@ export class ScriptedCaller {
           throw new Error("a follower must forward its calls");
         },
         withdraw: () => false,
+        noteStart: () => new CallStart(this.clock, 0),
         committedResult: ({ numbered }) => this.logged.get(numbered?.sequence),
       },
       forwarder: {

@@ -3,6 +3,7 @@
 import type { HttpBindings } from "@hono/node-server";
 import type { Consistency, LogPosition } from "@quorate/node";
 import { QuorateError } from "@quorate/contracts";
+import type { CallStart } from "@quorate/state/internal";
 import type { Context } from "hono";
 import type { Caller, Remote } from "../access/access-control.ts";
 import type { Action } from "../access/authorization.ts";
@@ -49,6 +50,8 @@ export type RequestScope = {
   facts: AnswerFacts | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
+  /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
+  readonly start: CallStart | undefined;
   readonly writes: RequestWrites;
   /** The latest error, if its response reports that the request has had no effect. */
   errorWithoutEffect: QuorateError | undefined;
@@ -58,12 +61,14 @@ const SCOPE_KEY = "quorate";
 
 export function openScope(c: Context, service: Service, caller: Caller): void {
   const { outgoing }: ServiceEnv["Bindings"] = c.env;
+  const hasKey = c.req.header("idempotency-key") !== undefined;
   const scope: RequestScope = {
     service,
     caller,
     streamedActions: [],
     facts: undefined,
     isAdminRoute: false,
+    start: hasKey ? service.node.machine.layer.noteStart() : undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
     errorWithoutEffect: undefined,
   };

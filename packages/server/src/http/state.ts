@@ -209,17 +209,22 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
       if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
     stage = "permitted";
-    checkRequestCluster(c);
-    const request = encodeCall(call, name);
-    const proposal = await scope.writes.track(() => node.runRequest(request));
-    result = proposal.result;
+    // A middleware may have added the key.
+    const start =
+      name.key === undefined ? undefined : (scope.start ?? node.machine.layer.noteStart());
+    do {
+      checkRequestCluster(c);
+      const request = encodeCall(call, { ...name, beganMs: start?.beganMs });
+      const proposal = await scope.writes.track(() => node.runRequest(request));
+      result = proposal.result;
+      if (result.type === "refused") scope.writes.onRefused();
+    } while (start?.correctBy(result) === true);
   } catch (error) {
     audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
     throw error;
   }
   audit?.(result.type === "refused" ? result.code : "ok", stage);
   scope.facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
-  if (result.type === "refused") scope.writes.onRefused();
   if (result.replayed) c.header("idempotency-replayed", "true");
   return result;
 }

@@ -58,6 +58,8 @@ export class Driver {
     client: string = LOCAL_CLIENT,
   ): Promise<readonly Result[]> {
     const position = this.strayWrites.positionOf(client);
+    // The attempt to read may wait, and the key may expire before the write has begun.
+    if (options.idempotencyKey !== undefined) return this.#write(work, options, position);
     const mayOnlyRead = work.place !== "migration" && !work.statements.some(beginsLikeWrite);
     if (mayOnlyRead) return this.#readOrWrite(work, options, position);
     return this.#write(work, options, position);

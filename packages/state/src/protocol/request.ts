@@ -1,7 +1,7 @@
 // The requests that callers send to the leader, and their bytes. Requests are not written to the
 // log. The parts in brackets are optional.
 //
-//   call      kind and flags · [survivals] · engine · [limit] · [number] · [key] · body
+//   call      kind and flags · [survivals] · engine · [limit] · [number] · [key · began] · body
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
@@ -27,6 +27,8 @@ export type CallName = {
   readonly numbered?: NumberedCall | undefined;
   /** An idempotency key of 1 to 128 bytes. Its answer is kept for the time `keyWindowMs`. */
   readonly key?: string | undefined;
+  /** For a call with a key: the `elapsedMs` at which it began, or an earlier one. Default 0. */
+  readonly beganMs?: number | undefined;
   /**
    * True if an earlier attempt may have reached a leader that did not respond. The call itself may
    * have stopped that leader, so the next leader runs it with a time limit.
@@ -193,7 +195,7 @@ function writeCallHeader(
   if (numbered !== undefined) {
     writer.values(numbered.session, numbered.secret, numbered.sequence, numbered.acknowledgedBelow);
   }
-  if (key !== undefined) writer.value(key);
+  if (key !== undefined) writer.values(key, name.beganMs ?? 0);
 }
 
 /** Writes the first byte of a call, with what its earlier attempts have shown. */
@@ -218,6 +220,7 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
   if (key !== undefined && !isKey(key)) {
     reader.fail(`expected a key of 1 to ${MAX_KEY_BYTES} bytes`);
   }
+  const beganMs = key === undefined ? undefined : reader.wholeNumber(0);
   const isRetry = (first & flags.retry) !== 0;
   const isBundle = (first & flags.bundle) !== 0;
   const wasLostTwice = (first & flags.lostTwice) !== 0;
@@ -227,6 +230,7 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
     engine,
     numbered,
     key,
+    beganMs,
     isRetry,
     wasLostTwice,
     survivals,

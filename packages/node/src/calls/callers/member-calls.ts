@@ -29,7 +29,10 @@ import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 type MemberCallsDependencies = {
-  readonly layer: Pick<CallLayer, "leadingTerm" | "submit" | "withdraw" | "committedResult">;
+  readonly layer: Pick<
+    CallLayer,
+    "leadingTerm" | "submit" | "withdraw" | "committedResult" | "noteStart"
+  >;
   readonly forwarder: Pick<Forwarder, "submit" | "withdraw" | "cancel">;
   readonly clock: Clock;
   readonly operation: Operation;
@@ -82,6 +85,8 @@ export class MemberCalls implements CallOwner {
     }
     this.#usedAtMs = startMs;
     const call = this.#add(new OutgoingCall(task, this, { startMs, timeoutMs, signal }));
+    const hasKey = task.type === "call" && task.key !== undefined;
+    if (hasKey) call.start = this.#dependencies.layer.noteStart();
     this.send(call);
     return call.promise;
   }
@@ -124,6 +129,8 @@ export class MemberCalls implements CallOwner {
     this.#unacknowledgedBytes += OVERHEAD_BYTES + encoded.outcome.length;
     if (result.type === "answered" || result.message === undefined) {
       call.resolve(result);
+    } else if (call.start?.correctBy(result) === true) {
+      this.send(call);
     } else if (dependsOnRelease(result)) {
       // The next leader may run a release that accepts the call. The refusal is cached under the
       // current number, so the next attempt needs a new number.
@@ -205,6 +212,7 @@ export class MemberCalls implements CallOwner {
       engine,
       body,
       key,
+      beganMs: call.start?.beganMs,
       numbered,
       isRetry,
       wasLostTwice,

@@ -7,6 +7,7 @@ import {
   type CallerSession,
   type CallRequest,
   type CallResult,
+  type CallStart,
   type NumberedCall,
   type Request,
 } from "@quorate/state/internal";
@@ -44,6 +45,8 @@ export class OutgoingCall implements Wakeable {
   isOver = false;
   session: CallerSession | undefined;
   numbered: NumberedCall | undefined;
+  /** Only a call with an idempotency key has it. */
+  start: CallStart | undefined;
   /** The number of failed attempts. */
   failures = 0;
   lastError: QuorateError | undefined;

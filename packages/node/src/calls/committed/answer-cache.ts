@@ -67,7 +67,7 @@ export class AnswerCache {
     // report the index of that batch.
     for (const { session, sequence, key } of changes.repetitions) {
       const answer = changes.used.get(session)?.answers.get(sequence);
-      const first = this.keys.get(key, 0);
+      const first = this.keys.get(key);
       if (answer !== undefined && first !== undefined) setPlace(answer, first);
     }
     for (const id of changes.ended) this.end(id);

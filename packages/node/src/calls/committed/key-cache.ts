@@ -1,6 +1,9 @@
 // The part of the answer cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
 // every member deletes a key at the same batch, and neither a wrong clock nor an outage shortens
 // its window.
+//
+// A key is deleted half a window after its window has ended, because a retry that began in time may
+// still be on its way.
 
 import { type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
 
@@ -8,9 +11,9 @@ export type CachedKey = {
   readonly key: string;
   readonly answer: CachedAnswer;
   readonly windowMs: number;
-  /** The last `elapsedMs` at which the key is valid. */
+  /** The end of its window: the last `elapsedMs` at which a retry may begin. */
   readonly keptUntilMs: number;
-  /** True if the key has expired and was used again. This old record is still in its queue. */
+  /** True if the key has a later record. This old record is still in its queue. */
   isReplaced: boolean;
 };
 
@@ -22,6 +25,8 @@ const MAX_EXPIRIES = 10_000;
 
 export class KeyCache {
   sizeBytes = 0;
+  /** The cache has every key whose window ends at this `elapsedMs` or later. */
+  completeSinceMs = 0;
   readonly #byKey = new Map<string, CachedKey>();
   /** One queue for each length of window, so that long-lived keys do not delay the others. */
   #queues: Queue[] = [];
@@ -32,13 +37,12 @@ export class KeyCache {
 
   /** The earliest `elapsedMs` at which a key expires; Infinity without keys. */
   get nextExpiryMs(): number {
-    const times = this.#queues.map(({ keys, oldest }) => keys[oldest]?.keptUntilMs ?? Infinity);
+    const times = this.#queues.map(({ keys, oldest }) => storedUntilMs(keys[oldest]));
     return Math.min(...times) + 1;
   }
 
-  get(key: string, elapsedMs: number): CachedAnswer | undefined {
-    const kept = this.#byKey.get(key);
-    return kept !== undefined && elapsedMs <= kept.keptUntilMs ? kept.answer : undefined;
+  get(key: string): CachedAnswer | undefined {
+    return this.#byKey.get(key)?.answer;
   }
 
   add(kept: CachedKey): void {
@@ -68,7 +72,7 @@ export class KeyCache {
   #expireIn(queue: Queue, elapsedMs: number): void {
     for (let expiries = 0; expiries < MAX_EXPIRIES; ) {
       const kept = queue.keys[queue.oldest];
-      if (kept === undefined || elapsedMs <= kept.keptUntilMs) break;
+      if (kept === undefined || elapsedMs <= storedUntilMs(kept)) break;
       queue.keys[queue.oldest] = undefined;
       queue.oldest += 1;
       // A replaced key must not count towards the limit. Snapshots omit such keys, so a member that
@@ -76,6 +80,7 @@ export class KeyCache {
       if (kept.isReplaced) continue;
       this.#byKey.delete(kept.key);
       this.sizeBytes -= sizeOfKey(kept);
+      this.completeSinceMs = Math.max(this.completeSinceMs, kept.keptUntilMs + 1);
       expiries += 1;
     }
     // Compact the queue when more than half of it is empty.
@@ -91,6 +96,10 @@ export class KeyCache {
     this.#queues = [...this.#queues, queue].toSorted((a, b) => a.windowMs - b.windowMs);
     return queue;
   }
+}
+
+function storedUntilMs(kept: CachedKey | undefined): number {
+  return kept === undefined ? Infinity : kept.keptUntilMs + Math.floor(kept.windowMs / 2);
 }
 
 function sizeOfKey({ key, answer }: CachedKey): number {

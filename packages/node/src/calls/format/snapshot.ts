@@ -116,7 +116,7 @@ function encodePosition(state: CommittedState): Uint8Array {
   const { lastBatch, revision, elapsedMs, restoredAt, answers } = state;
   const writer = new DataWriter();
   writer.values(FORMAT, lastBatch.term, lastBatch.counter, revision, elapsedMs);
-  writer.values(answers.lastSession, restoredAt);
+  writer.values(answers.lastSession, answers.keys.completeSinceMs, restoredAt);
   return writer.take();
 }
 
@@ -128,6 +128,7 @@ function loadPosition(state: CommittedState, piece: Uint8Array): void {
   state.revision = reader.wholeNumber(0);
   state.elapsedMs = reader.wholeNumber(0);
   state.answers.lastSession = reader.wholeNumber(0);
+  state.answers.keys.completeSinceMs = reader.wholeNumber(0);
   const restoredAt = reader.value();
   state.restoredAt = typeof restoredAt === "number" ? restoredAt : undefined;
 }

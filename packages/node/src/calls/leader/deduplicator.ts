@@ -12,6 +12,7 @@ import {
   type NumberedCall,
   rejection,
   type SessionName,
+  tooLateForKey,
 } from "@quorate/state/internal";
 import { randomId } from "../../members/identity/random-id.ts";
 import type { AnswerCache, Session } from "../committed/answer-cache.ts";
@@ -74,13 +75,19 @@ export class Deduplicator {
   }
 
   /** Looks a call up by its number, and then by its key. */
-  lookUp({ numbered, key }: CallRequest, requestHash: number, elapsedMs: number): Lookup {
+  lookUp(request: CallRequest, requestHash: number, elapsedMs: number): Lookup {
+    const { numbered, key, beganMs = 0 } = request;
     const byNumber =
       numbered === undefined ? unknownCall : this.#lookUpNumber(numbered, requestHash);
     if (byNumber.type !== "new") return byNumber;
-    const keyed = key === undefined ? undefined : this.#findKey(key, elapsedMs);
+    const keyed = key === undefined ? undefined : this.#findKey(key);
     const byKey = compare(keyed, requestHash, true);
     if (byKey.type !== "new") return byKey;
+    // The key may have been deleted while this call was on its way, or waited in a queue.
+    const { completeSinceMs } = this.#committed.keys;
+    if (key !== undefined && beganMs < completeSinceMs) {
+      return { type: "refused", outcome: tooLateForKey({ elapsedMs, completeSinceMs }) };
+    }
     // Evicting an answer would let its call run twice. So a full cache refuses new calls.
     const { maxAnswerBytes } = this.#limits;
     if (this.#sizeBytes >= maxAnswerBytes && !this.#unblocksAcknowledgement(numbered)) {
@@ -218,12 +225,12 @@ export class Deduplicator {
     return session;
   }
 
-  #findKey(key: string, elapsedMs: number): CachedAnswer | undefined {
+  #findKey(key: string): CachedAnswer | undefined {
     for (const { keys } of this.#changes) {
       const answer = keys.get(key);
       if (answer !== undefined) return answer;
     }
-    return this.#committed.keys.get(key, elapsedMs);
+    return this.#committed.keys.get(key);
   }
 }
 

@@ -30,7 +30,7 @@ test("a first attempt carries the fields of its call, and no history", async () 
   await member.open();
   const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
   const history = { isRetry: false, wasLostTwice: false, survivals: 0 };
-  expect(member.requests).toEqual([{ ...task, ...fields, numbered, ...history }]);
+  expect(member.requests).toEqual([{ ...task, ...fields, numbered, beganMs: 0, ...history }]);
   expect(member.attempts).toMatchObject([{ isOfMember: true, isAbandoned: false }]);
   await member.answer();
   expect(end).toEqual({ result: { ...done, index: 7, term: 2, replayed: false } });

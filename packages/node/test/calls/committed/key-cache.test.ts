@@ -20,11 +20,18 @@ function keysOf(cache: KeyCache): readonly string[] {
   return cache.view().map(({ key }) => key);
 }
 
-test("a key has its answer up to the last millisecond of its window", () => {
+test("a key is stored for half a window more, and its deletion is recorded", () => {
   const cache = cacheOf(kept("a", 10));
-  expect(cache.get("a", 10)).toBe(answer);
-  expect(cache.get("a", 11)).toBeUndefined();
-  expect(cache.get("b", 10)).toBeUndefined();
+  cache.expire(15);
+  expect([cache.get("a"), cache.completeSinceMs]).toEqual([answer, 0]);
+  cache.expire(16);
+  expect([cache.get("a"), cache.completeSinceMs]).toEqual([undefined, 11]);
+});
+
+test("the deletion of an older key with a longer window does not hide a later one", () => {
+  const cache = cacheOf(kept("long", 100, 100), kept("short", 120));
+  cache.expire(151);
+  expect(cache.completeSinceMs).toBe(121);
 });
 
 test("a key counts two bytes for each character, and its answer", () => {
@@ -32,10 +39,10 @@ test("a key counts two bytes for each character, and its answer", () => {
 });
 
 test.each([
-  [10, ["a", "b", "c"], 11],
-  [11, ["b", "c"], 12],
-  [12, ["c"], 13],
-  [13, [], Infinity],
+  [15, ["a", "b", "c"], 16],
+  [16, ["b", "c"], 17],
+  [17, ["c"], 18],
+  [18, [], Infinity],
 ])("at %i ms the keys %j remain, and the next expires at %d", (elapsedMs, keys, nextExpiryMs) => {
   const cache = cacheOf(kept("a", 10), kept("b", 11), kept("c", 12));
   cache.expire(elapsedMs);
@@ -45,10 +52,10 @@ test.each([
 
 test("a key with a long window does not delay later keys with a short window", () => {
   const cache = cacheOf(kept("long", 100, 100), kept("short", 11));
-  expect(cache.nextExpiryMs).toBe(12);
-  cache.expire(12);
+  expect(cache.nextExpiryMs).toBe(17);
+  cache.expire(17);
   expect(keysOf(cache)).toEqual(["long"]);
-  expect(cache.nextExpiryMs).toBe(101);
+  expect(cache.nextExpiryMs).toBe(151);
 });
 
 test("keys are listed by the length of their window, and then by age", () => {
@@ -60,16 +67,16 @@ test("a key that is used again counts once, and outlives its old record", () => 
   const cache = cacheOf(kept("a", 10), kept("a", 21));
   expect(cache.view()).toEqual([kept("a", 21)]);
   expect(cache).toMatchObject({ size: 1, sizeBytes: 407 });
-  cache.expire(11);
-  expect(cache.get("a", 11)).toBe(answer);
+  cache.expire(16);
+  expect(cache.get("a")).toBe(answer);
   expect(cache).toMatchObject({ size: 1, sizeBytes: 407 });
 });
 
 test("one batch deletes a limited number of keys, and replaced keys do not count", () => {
   const cache = cacheOf(kept("0", 5));
   for (let number = 0; number <= MAX_EXPIRIES; number += 1) cache.add(kept(String(number), 10));
-  cache.expire(11);
+  cache.expire(16);
   expect(cache.size).toBe(1);
-  cache.expire(11);
+  cache.expire(16);
   expect(cache.size).toBe(0);
 });
