@@ -16,6 +16,8 @@ const kinds = {
   stalledProposal: { usual: 0.02, max: 1 },
   /** Probability that a command exceeds its time limit when it runs again after a leader change. */
   timedOutCommand: { usual: 0.05, max: 1 },
+  /** Probability that a command blocks its process for up to 20 ms. */
+  slowCommand: { usual: 0.05, max: 1 },
 };
 
 export type ApplicationFaultKind = keyof typeof kinds;

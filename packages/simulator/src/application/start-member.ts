@@ -22,6 +22,7 @@ import { ProposalChannel } from "./proposal-channel.ts";
 import { withSeededGlobals } from "./seeded-globals.ts";
 
 const TIMER_STEP_MS = 40;
+const MAX_COMMAND_MS = 20;
 
 export type MemberParts = {
   readonly options: AnyApplication;
@@ -96,10 +97,22 @@ async function startRaft({ machine: state, ...setup }: RaftSetup, parts: MemberP
     durableStateMachine: withSnapshots(checked, { store: snapshots?.store, clock }),
     onEvent: (event) => setup.onEvent?.(event),
   });
+  slowDownCommands(state, parts);
   const channel = new ProposalChannel({ ...parts, process });
   const propose = raft.propose.bind(raft);
   raft.propose = (data, bounds) => channel.send(() => propose(data, bounds));
   return raft;
+}
+
+/** If commands took no time, no deadline, abort or close could fall between two of them. */
+function slowDownCommands({ tables }: RaftSetup["machine"], parts: MemberParts): void {
+  const { faults, random, host } = parts;
+  const run = tables.run.bind(tables);
+  tables.run = (body, context) => {
+    const isSlow = faults.strikes("slowCommand", random);
+    if (isSlow) host.process.compute(random.between(0, MAX_COMMAND_MS));
+    return run(body, context);
+  };
 }
 
 function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {

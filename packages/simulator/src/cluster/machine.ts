@@ -166,9 +166,9 @@ export class Machine implements ObservedNode {
   get hasStopped(): boolean {
     if (this.running === undefined) return false;
     const { hasStartFailed, node } = this.running;
-    return (
-      hasStartFailed || this.disk.failure !== undefined || node?.currentStatus().state === "failed"
-    );
+    const state = node?.currentStatus().state;
+    const hasEnded = state === "failed" || state === "closed";
+    return hasStartFailed || this.disk.failure !== undefined || hasEnded;
   }
 
   /**

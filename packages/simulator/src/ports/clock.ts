@@ -52,19 +52,19 @@ export class ProcessClock implements Clock {
   }
 
   #reading(): number {
-    const worldMs = this.#suspendedMs ?? this.#process.world.nowMs;
+    const worldMs = this.#suspendedMs ?? this.#process.nowMs;
     return this.#originMs + (worldMs - this.#startedMs) * this.#rate;
   }
 
   /** Stops the monotonic clock. */
   suspend(): void {
-    this.#suspendedMs ??= this.#process.world.nowMs;
+    this.#suspendedMs ??= this.#process.nowMs;
   }
 
   /** Continues the monotonic clock from the reading at which it stopped. */
   wake(): void {
     if (this.#suspendedMs === undefined) return;
-    const missedMs = this.#process.world.nowMs - this.#suspendedMs;
+    const missedMs = this.#process.nowMs - this.#suspendedMs;
     this.#startedMs += missedMs;
     this.#missedMs += missedMs * this.#rate;
     this.#suspendedMs = undefined;
@@ -94,7 +94,7 @@ export class ProcessClock implements Clock {
   healRate(): void {
     this.wake();
     this.#originMs = this.now();
-    this.#startedMs = this.#process.world.nowMs;
+    this.#startedMs = this.#process.nowMs;
     this.#rate = 1;
   }
 

@@ -20,6 +20,8 @@ export class Process {
    * The number of messages and disk operations that the process may still start before it crashes.
    */
   effectsLeft: number = Infinity;
+  /** The virtual time at which the latest synchronous work ends. */
+  #busyUntilMs = 0;
   readonly #loop: Loop;
   /** Work that has arrived during a pause. */
   readonly #held: (() => void)[] = [];
@@ -31,11 +33,23 @@ export class Process {
     this.#loop = loop;
   }
 
+  /** The virtual time as this process sees it. It is ahead of the world during `compute`. */
+  get nowMs(): number {
+    return Math.max(this.world.nowMs, this.#busyUntilMs);
+  }
+
+  /** Lets time pass within synchronous code. All other work of the process waits until its end. */
+  compute(ms: number): void {
+    this.#busyUntilMs = this.nowMs + ms;
+  }
+
   /** Runs `work` after `delayMs`. A pause delays the work, and a crash drops it. */
   post(delayMs: number, work: () => void): ScheduledEvent {
-    return this.world.after(delayMs, () => {
+    const busyMs = this.nowMs - this.world.nowMs;
+    return this.world.after(busyMs + delayMs, () => {
       if (!this.isAlive) return;
       if (this.isPaused) this.#held.push(work);
+      else if (this.#busyUntilMs > this.world.nowMs) this.post(0, work);
       else work();
     });
   }

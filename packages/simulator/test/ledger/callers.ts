@@ -22,21 +22,22 @@ type Answer = { readonly entry: JournalEntry };
 type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; place?: string };
 
 const WORKERS = 2;
+/** A closed node is started again only until the faults end. */
+const CLOSES_UNTIL_MS = 4000;
 /** These refusals are recorded under the name of their request. */
 const finalCodes = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_COMMAND_ABANDONED"];
 
 export class Callers {
   readonly #records: Records;
-  /** False if keys expire during the run. A repetition by key may then take effect again. */
-  readonly #keysLast: boolean;
+  readonly #keyWindowMs: number;
   readonly #keyed: WriteRecord[] = [];
   readonly #named: NamedRequest[] = [];
   #session: CallerSession | undefined;
   #leader: { readonly member: Member; readonly term: number } | undefined;
 
-  constructor(records: Records, { keysLast }: { readonly keysLast: boolean }) {
+  constructor(records: Records, { keyWindowMs }: { readonly keyWindowMs: number }) {
     this.#records = records;
-    this.#keysLast = keysLast;
+    this.#keyWindowMs = keyWindowMs;
   }
 
   /** Begins operations without waiting for earlier ones, so that a fault hits many of them. */
@@ -57,6 +58,7 @@ export class Callers {
   async #operate(member: Member): Promise<void> {
     const term = member.node.machine.layer.leadingTerm;
     if (term !== undefined) this.#noteLeader(member, term);
+    if (member.random() < (term === undefined ? 0.01 : 0.06)) return this.#burst(member);
     if (term !== undefined && member.random() < 0.6) return this.#serveClient(member);
     const choice = member.random();
     if (choice < 0.3) return this.#read(member);
@@ -131,10 +133,29 @@ export class Callers {
     await Promise.all(attempts);
   }
 
+  /** Makes calls that share a bundle, and gives up or closes while the leader may be running it. */
+  async #burst(member: Member): Promise<void> {
+    const { node, random, sleep, trueMs } = member;
+    const timeoutMs = Math.ceil(40 * random());
+    const records = Array.from({ length: 6 }, () => this.#newWrite(member));
+    const attempts = records.map((record) =>
+      this.#attempt(member, record, node.call.ledger.write(record.write, { timeoutMs })),
+    );
+    await sleep(timeoutMs * random());
+    if (random() < 0.15 && trueMs() < CLOSES_UNTIL_MS) {
+      this.#records.count("closed");
+      node.close({ timeoutMs: 0 }).catch(() => this.#records.count("closed with a failed disk"));
+    }
+    await Promise.all(attempts);
+  }
+
   /** Often repeats a recent call of any member, which may still be in flight. */
   #callWithKey(member: Member): Promise<void> {
-    const isRepeated = this.#keysLast && this.#keyed.length > 0 && member.random() < 0.5;
-    const record = isRepeated ? pickRecent(member.random, this.#keyed) : this.#newWrite(member);
+    // The margin allows for clocks that run fast.
+    const sinceMs = member.trueMs() - 0.8 * this.#keyWindowMs;
+    const inWindow = this.#keyed.filter(({ began }) => began.trueMs >= sinceMs);
+    const isRepeated = inWindow.length > 0 && member.random() < 0.5;
+    const record = isRepeated ? pickRecent(member.random, inWindow) : this.#newWrite(member);
     if (!isRepeated) this.#keyed.push(record);
     const options = { ...optionsOf(member), idempotencyKey: `key ${record.write.id}` };
     return this.#attempt(member, record, member.node.call.ledger.write(record.write, options));
@@ -150,8 +171,10 @@ export class Callers {
     const record = this.#newWrite(member);
     const path = `ledger.${pick(random, ["write", "write", "added", "removed"])}`;
     const numbered = random() < 0.7 ? session.next() : undefined;
-    const hasKey = random() < 0.4 && (this.#keysLast || numbered !== undefined);
-    const name: CallName = { numbered, key: hasKey ? `key ${record.write.id}` : undefined };
+    const hasKey = random() < 0.4;
+    const key = hasKey ? `key ${record.write.id}` : undefined;
+    const { beganMs } = member.node.machine.layer.noteStart();
+    const name: CallName = { numbered, key, beganMs };
     const request = { record, bytes: encodeCall({ path, input: record.write }, name) };
     const attempts = [this.#send(member, request, request.bytes)];
     if (numbered !== undefined || hasKey) {
@@ -224,7 +247,7 @@ function optionsOf({ random, clock }: Member): StateCallOptions {
   const timeoutMs = pick(random, [20, 300, 1500, 4000]);
   if (random() < 0.9) return { timeoutMs };
   const caller = new AbortController();
-  clock.schedule(clock.now() + 10 * random() ** 3, () => caller.abort());
+  clock.schedule(clock.now() + 40 * random() ** 3, () => caller.abort());
   return { timeoutMs, signal: caller.signal };
 }
 

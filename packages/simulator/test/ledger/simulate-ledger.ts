@@ -14,6 +14,7 @@ const aroundTheLayer: ApplicationFaultChoice = {
   timedOutProposal: 0.02,
   stalledProposal: 0.04,
   timedOutCommand: 0.1,
+  slowCommand: 0.3,
   clockJump: 30,
   clockDrift: 0.05,
   duplicate: 0.1,
@@ -33,10 +34,11 @@ export async function simulateLedger(seed: number) {
   const records = new Records();
   // The divisors have no common factor, so all combinations occur.
   const keysLast = seed % 5 < 3;
+  const keyWindowMs = keysLast ? 600_000 : 300;
   const result = await simulateApplication({
     seed,
     releases,
-    main: new Callers(records, { keysLast }).main,
+    main: new Callers(records, { keyWindowMs }).main,
     nodes: [3, 3, 2, 3, 5, 3, 1][seed % 7] ?? 3,
     durationMs: 5000,
     faults: (["swarm", aroundTheLayer, "all", aroundTheLayer] as const)[seed % 4] ?? "all",
@@ -44,7 +46,8 @@ export async function simulateLedger(seed: number) {
     limits: { maxCommandBytes: 2000, ...(seed % 3 === 0 && { maxUncommittedBytes: 10_000 }) },
     stateLimits: {
       feedBytes: 2000,
-      ...(keysLast ? { keyWindowMs: 600_000 } : { keyWindowMs: 300, sessionTimeoutMs: 1000 }),
+      keyWindowMs,
+      ...(!keysLast && { sessionTimeoutMs: 1000 }),
       ...(seed % 11 === 0 && { maxInFlight: 8 }),
       ...(seed % 13 === 0 && !keysLast && { maxAnswerBytes: 20_000 }),
     },

@@ -8,6 +8,8 @@ function inLayer(file: string, find: string, replace: string): Edit {
 const PREDECESSOR_CHECK = "return isSameName(predecessor, this.lastBatch);";
 const KEEP_ANSWER =
   "this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);";
+const WITHDRAW = "withdraw(submission: Submission): boolean {";
+const ABORT = "handleEvent(): void {";
 const HOLD = "    this.#callers.push({ submission, outcome, first });\n";
 
 /** Answers at once if the condition holds, instead of holding the answer for its batch. */
@@ -98,6 +100,48 @@ const mistakes: readonly Mutant[] = [
         "this.#callers.reject(name, dropped);",
       ),
     ],
+  },
+  {
+    name: "reports no effect for a bundle that is still running",
+    isFast: true,
+    edits: [
+      inLayer(
+        "leader/leader.ts",
+        WITHDRAW,
+        `${WITHDRAW} const { pipeline } = this.#phase;
+        if (pipeline?.isInBundle && pipeline.unsealed.at(-1) === submission) return true;`,
+      ),
+    ],
+  },
+  {
+    name: "reports no effect for an aborted call in the open batch",
+    edits: [
+      inLayer(
+        "callers/outgoing-call.ts",
+        ABORT,
+        `${ABORT} if (this.#current) this.#current.isAborted = true;`,
+      ),
+      inLayer(
+        "leader/leader.ts",
+        WITHDRAW,
+        `${WITHDRAW}
+        if (submission.isAborted && this.#phase.pipeline?.unsealed.includes(submission)) return true;`,
+      ),
+    ],
+  },
+  {
+    name: "reports no effect for the calls that its close interrupts",
+    edits: [
+      inLayer(
+        "callers/member-calls.ts",
+        "call.reject(errorOfClose(call.withdraw()));",
+        '{ call.attempts.reset(); call.reject(errorOfClose("none")); }',
+      ),
+    ],
+  },
+  {
+    name: "runs a call whose key has expired on its way",
+    edits: [inLayer("leader/deduplicator.ts", "beganMs < completeSinceMs", "false")],
   },
   {
     name: "lets queries see pending writes",
