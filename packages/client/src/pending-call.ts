@@ -231,10 +231,15 @@ export class PendingCall {
     let result: CallResult;
     try {
       result = decodeResult(answer);
+    } catch (error) {
+      this.onFailure(attempt, asFailure(error, attempt));
+      return;
+    }
+    try {
       this.#checkCluster(clusterId, attempt.endpoint);
     } catch (error) {
-      const failure = isQuorateError(error) ? error : unreadableAnswer(attempt.endpoint, error);
-      this.onFailure(attempt, failure);
+      // The attempt stays in doubt, because some cluster has run it.
+      this.#continueAfter(attempt, asFailure(error, attempt));
       return;
     }
     // Only Quorate's own refusals have a message. A refusal by the user's command is final, even if
@@ -519,6 +524,10 @@ class Attempt implements Receiver {
   onLost(error: QuorateError): void {
     this.#call.onLost(this, error);
   }
+}
+
+function asFailure(error: unknown, { endpoint }: Attempt): QuorateError {
+  return isQuorateError(error) ? error : unreadableAnswer(endpoint, error);
 }
 
 /**

@@ -201,5 +201,5 @@ function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): Quor
     `the last error: ${cause.message}`;
   const hint =
     "check that the nodes are running and that the endpoints are correct, then watch again";
-  return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause });
+  return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause, outcome: "none" });
 }

@@ -14,46 +14,56 @@ export type ErrorDescription = {
   readonly hint: string;
   /** True if the same call may succeed later without any change. Default false. */
   readonly retryable?: boolean;
-  /** Default `none`. */
+  /** Default `unknown`. */
   readonly outcome?: Outcome;
 };
 
+// The outcome `none` is a promise, so a code has it only as a refusal. Any other error may interrupt
+// an operation, and has the outcome `unknown` unless the code that throws it proves more.
+
 /** Describes an error after which the same call may succeed later. */
-function retryable(title: string, hint: string, outcome: Outcome = "none"): ErrorDescription {
-  return { title, hint, retryable: true, outcome };
+function retryable(title: string, hint: string): ErrorDescription {
+  return { title, hint, retryable: true, outcome: "unknown" };
 }
 
 /** Describes an error that repeats until its cause is removed. */
-function permanent(title: string, hint: string, outcome: Outcome = "none"): ErrorDescription {
-  return { title, hint, outcome };
+function permanent(title: string, hint: string): ErrorDescription {
+  return { title, hint, outcome: "unknown" };
+}
+
+/** Like `permanent`, for an operation that was not begun, was undone, or only reads. */
+function refusal(title: string, hint: string): ErrorDescription {
+  return { title, hint, outcome: "none" };
+}
+
+/** Like `refusal`, but the same call may succeed later. */
+function refusalForNow(title: string, hint: string): ErrorDescription {
+  return { title, hint, retryable: true, outcome: "none" };
 }
 
 const descriptions = {
   // Arguments and options
-  QUORATE_OPTIONS_INVALID: permanent("The options are not valid", "Use the values in the message."),
-  QUORATE_ARGUMENT_INVALID: permanent(
+  QUORATE_OPTIONS_INVALID: refusal("The options are not valid", "Use the values in the message."),
+  QUORATE_ARGUMENT_INVALID: refusal(
     "An argument of a call has the wrong type",
     "Correct the argument in the message. The call had no effect.",
   ),
-  QUORATE_RUNTIME_UNSUPPORTED: permanent("The runtime is too old", "Use Node 22.12 or later."),
+  QUORATE_RUNTIME_UNSUPPORTED: refusal("The runtime is too old", "Use Node 22.12 or later."),
   QUORATE_RUNS_ALONE: permanent(
     "An instance with a secret runs alone",
     "In a cluster, set peers, and move the data directories of all instances but one aside. " +
       "On a laptop, unset the secret.",
   ),
-  QUORATE_TIMEOUTS_UNSAFE: permanent(
-    "The timeouts are not valid",
-    "Use the values in the message.",
-  ),
+  QUORATE_TIMEOUTS_UNSAFE: refusal("The timeouts are not valid", "Use the values in the message."),
   QUORATE_CLOSED: permanent(
     "The node, client, store or transport is closed",
     "Create a new instance. A closed instance cannot be used again.",
   ),
-  QUORATE_BUSY: retryable(
+  QUORATE_BUSY: refusalForNow(
     "Too many operations are waiting",
     "Retry after a moment, with fewer concurrent calls.",
   ),
-  QUORATE_TOO_LARGE: permanent(
+  QUORATE_TOO_LARGE: refusal(
     "The data is too large",
     "Split the data, or raise the limit in the message on every server.",
   ),
@@ -64,19 +74,19 @@ const descriptions = {
   ),
 
   // Access
-  QUORATE_UNAUTHENTICATED: permanent(
+  QUORATE_UNAUTHENTICATED: refusal(
     "The client is not identified",
     "Use a token or certificate that is listed in the nodes' option access.",
   ),
-  QUORATE_FORBIDDEN: permanent(
+  QUORATE_FORBIDDEN: refusal(
     "The role does not allow this request",
     "Use a token or certificate with the required role.",
   ),
-  QUORATE_AUTHORIZATION_FAILED: retryable(
+  QUORATE_AUTHORIZATION_FAILED: refusalForNow(
     "The service could not decide whether the request is allowed",
     "Retry. If the error persists, read the node's log to see why its function authorize fails.",
   ),
-  QUORATE_RATE_LIMITED: retryable(
+  QUORATE_RATE_LIMITED: refusalForNow(
     "The client has reached its limit",
     "Retry after a moment, or raise the client's limits in the option access.",
   ),
@@ -87,19 +97,19 @@ const descriptions = {
     "Check that all servers and clients use compatible versions and the same codec, " +
       "and that no other program connects to their ports.",
   ),
-  QUORATE_ENCODE_FAILED: permanent(
+  QUORATE_ENCODE_FAILED: refusal(
     "A message cannot be encoded",
     "Choose short names for clusters and servers, and send only messages that the core created.",
   ),
-  QUORATE_VERSION_MISMATCH: permanent(
+  QUORATE_VERSION_MISMATCH: refusal(
     "The versions are not compatible",
     "Install compatible versions on both sides.",
   ),
-  QUORATE_ADDRESS_IN_USE: retryable(
+  QUORATE_ADDRESS_IN_USE: refusalForNow(
     "An address is in use",
     "Stop the other process, or choose another port.",
   ),
-  QUORATE_ADDRESS_UNUSABLE: permanent(
+  QUORATE_ADDRESS_UNUSABLE: refusal(
     "An address cannot be used",
     "Listen on an address of this machine.",
   ),
@@ -107,7 +117,7 @@ const descriptions = {
     "A peer does not respond",
     "Check that the peer is running and that its address is correct.",
   ),
-  QUORATE_LOOKUP_FAILED: retryable(
+  QUORATE_LOOKUP_FAILED: refusalForNow(
     "A DNS lookup has failed",
     "Check the name, and that the DNS servers of this machine respond.",
   ),
@@ -132,11 +142,11 @@ const descriptions = {
     "The response is not from a Quorate node",
     "Check the endpoint and any proxy in front of it.",
   ),
-  QUORATE_TLS_UNUSABLE: permanent(
+  QUORATE_TLS_UNUSABLE: refusal(
     "The certificates are unusable",
     "Use a PEM certificate and the key that belongs to it.",
   ),
-  QUORATE_TLS_REQUIRED: permanent(
+  QUORATE_TLS_REQUIRED: refusal(
     "The connection would not be encrypted",
     "Configure a secret or certificates for all nodes.",
   ),
@@ -144,19 +154,19 @@ const descriptions = {
     "Connections are not encrypted",
     "Configure certificates, unless the network is trusted.",
   ),
-  QUORATE_SECRET_MISMATCH: permanent(
+  QUORATE_SECRET_MISMATCH: refusal(
     "Two nodes have different secrets",
     "Give all nodes the same secret. Rotate it in three deploys: [old, new], [new, old], [new].",
   ),
-  QUORATE_CERTIFICATE_MISMATCH: permanent(
+  QUORATE_CERTIFICATE_MISMATCH: refusal(
     "The certificate belongs to another node",
     "Use a separate certificate for each node.",
   ),
-  QUORATE_CERTIFICATE_REFUSED: permanent(
+  QUORATE_CERTIFICATE_REFUSED: refusal(
     "A certificate was rejected",
     "Use certificates of the cluster's own authority.",
   ),
-  QUORATE_CERTIFICATE_EXPIRED: permanent(
+  QUORATE_CERTIFICATE_EXPIRED: refusal(
     "The certificate has expired",
     "Replace the certificate. Running nodes load the new file.",
   ),
@@ -182,16 +192,12 @@ const descriptions = {
   ),
 
   // Storage
-  QUORATE_STORAGE_FAILED: permanent(
-    "The storage failed",
-    "Check the disk, then restart the node.",
-    "unknown",
-  ),
-  QUORATE_STORAGE_FULL: retryable(
+  QUORATE_STORAGE_FAILED: permanent("The storage failed", "Check the disk, then restart the node."),
+  QUORATE_STORAGE_FULL: refusalForNow(
     "The disk is almost full",
     "Free space on the disk; a restart is not necessary.",
   ),
-  QUORATE_STORAGE_MISMATCH: permanent(
+  QUORATE_STORAGE_MISMATCH: refusal(
     "The data belongs to another storage",
     "Use the storage that wrote the directory, or move the directory aside.",
   ),
@@ -200,28 +206,28 @@ const descriptions = {
     "Start this member with openDatabase of @quorate/sqlite, and keep its data directory. " +
       "Pass tables and locks in the option state.",
   ),
-  QUORATE_DATA_LOCKED: retryable(
+  QUORATE_DATA_LOCKED: refusalForNow(
     "The data directory is in use",
     "Stop the other process, or give each server a directory of its own.",
   ),
-  QUORATE_ALREADY_INITIALISED: permanent(
+  QUORATE_ALREADY_INITIALISED: refusal(
     "The store already belongs to a server",
     "Use the store only for that server. Give each other server its own store.",
   ),
-  QUORATE_NOT_LOADED: permanent(
+  QUORATE_NOT_LOADED: refusal(
     "The store is not loaded",
     "Call load once, and wait for it before calling other methods.",
   ),
-  QUORATE_WRITE_REFUSED: permanent(
+  QUORATE_WRITE_REFUSED: refusal(
     "The write does not match the stored data",
     "Nothing was changed. This is a bug in the caller: " +
       "open and load the store again, and report the bug.",
   ),
-  QUORATE_OUT_OF_RANGE: permanent(
+  QUORATE_OUT_OF_RANGE: refusal(
     "The requested data is not stored",
     "Read only stored data. A log has entries from `base.index + 1` to `lastIndex`.",
   ),
-  QUORATE_FORMAT_UNSUPPORTED: permanent(
+  QUORATE_FORMAT_UNSUPPORTED: refusal(
     "The files were written by another version",
     "Use the version that wrote them, or a later one.",
   ),
@@ -237,7 +243,7 @@ const descriptions = {
       "If the server needs it to start, move its data directory aside: " +
       "the other servers send it their data.",
   ),
-  QUORATE_SNAPSHOT_STALE: permanent(
+  QUORATE_SNAPSHOT_STALE: refusal(
     "A later snapshot exists",
     "Use the latest snapshot. No action is necessary.",
   ),
@@ -247,8 +253,11 @@ const descriptions = {
   ),
 
   // The cluster
-  QUORATE_NOT_LEADER: retryable("This node is not the leader", "Send the request to the leader."),
-  QUORATE_NO_LEADER: retryable(
+  QUORATE_NOT_LEADER: refusalForNow(
+    "This node is not the leader",
+    "Send the request to the leader.",
+  ),
+  QUORATE_NO_LEADER: refusalForNow(
     "No leader is known",
     "Retry after a moment. " +
       "If this lasts, check that a majority of the nodes is running and connected.",
@@ -256,30 +265,28 @@ const descriptions = {
   QUORATE_PROPOSAL_TIMEOUT: retryable(
     "The outcome of the write is unknown",
     "Retry with the same idempotency key, or read back before assuming failure.",
-    "unknown",
   ),
-  QUORATE_PROPOSAL_DROPPED: retryable(
+  QUORATE_PROPOSAL_DROPPED: refusalForNow(
     "The write was discarded after a change of leader",
     "Retry: the write did not take effect.",
   ),
-  QUORATE_READ_TIMEOUT: retryable(
+  QUORATE_READ_TIMEOUT: refusalForNow(
     "The read was not confirmed in time",
     "Retry, or request a stale read.",
   ),
-  QUORATE_INDEX_NOT_REACHED: retryable(
+  QUORATE_INDEX_NOT_REACHED: refusalForNow(
     "The node has not applied the requested index",
     "Use another node, or wait longer. If no node reaches the index, it is from another cluster.",
   ),
-  QUORATE_STALE_TOO_OLD: retryable(
+  QUORATE_STALE_TOO_OLD: refusalForNow(
     "The node's state may be too old",
     "Read from the leader, or accept an older state.",
   ),
   QUORATE_ABORTED: permanent(
     "The call was aborted",
     "An aborted write may still take effect: retry it only with the same idempotency key.",
-    "unknown",
   ),
-  QUORATE_TRANSFER_REFUSED: permanent(
+  QUORATE_TRANSFER_REFUSED: refusal(
     "The leadership transfer is not possible",
     "Choose another voter, or wait until the current transfer ends.",
   ),
@@ -287,15 +294,15 @@ const descriptions = {
     "The chosen node did not take over in time",
     "Check which node leads now. Check that the chosen node is running, or choose another one.",
   ),
-  QUORATE_CHANGE_IN_PROGRESS: retryable(
+  QUORATE_CHANGE_IN_PROGRESS: refusalForNow(
     "Another change of the members is in progress",
     "Wait until the other change is committed.",
   ),
-  QUORATE_CHANGE_REFUSED: permanent(
+  QUORATE_CHANGE_REFUSED: refusal(
     "This change of the members is not possible",
     "Compare the change with the list of members.",
   ),
-  QUORATE_WOULD_LOSE_QUORUM: permanent(
+  QUORATE_WOULD_LOSE_QUORUM: refusal(
     "The remaining voters that respond would not be a majority",
     "Start the other nodes first, or force the change if they are lost for good.",
   ),
@@ -311,7 +318,7 @@ const descriptions = {
     "A round trip to a member takes longer than the election timeout",
     "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
   ),
-  QUORATE_WORKER_MISSING: permanent(
+  QUORATE_WORKER_MISSING: refusal(
     "The worker thread cannot be started",
     "Keep @quorate/node and the packages of the adapters external in your bundler, for example " +
       "with --external:@quorate/* of esbuild, and install them beside the bundle.",
@@ -328,7 +335,7 @@ const descriptions = {
     "Votes take longer than the election timeout",
     "Wait: the timeouts grow until a leader is elected. Check disks, network and CPU load.",
   ),
-  QUORATE_MEMBER_BEHIND: retryable(
+  QUORATE_MEMBER_BEHIND: refusalForNow(
     "A member has not caught up",
     "Wait. If this lasts, check the member's disk and network.",
   ),
@@ -341,7 +348,7 @@ const descriptions = {
     "Start the members that have the data. After a restore, run quorate members add. " +
       "For a new cluster, give all founders the same members.",
   ),
-  QUORATE_CLUSTER_MISMATCH: permanent(
+  QUORATE_CLUSTER_MISMATCH: refusal(
     "The data belongs to another cluster",
     "Use each directory and address only with its own cluster.",
   ),
@@ -349,11 +356,11 @@ const descriptions = {
     "Ephemeral nodes and nodes with disks are mixed",
     "Set the option ephemeral on all instances or on none.",
   ),
-  QUORATE_NODE_MISMATCH: permanent(
+  QUORATE_NODE_MISMATCH: refusal(
     "The data belongs to another node",
     "Give each node its own data directory and transport.",
   ),
-  QUORATE_MEMBERS_OUTDATED: permanent(
+  QUORATE_MEMBERS_OUTDATED: refusal(
     "A member lists too few of the voters",
     "Restart that member with all members in its list, or with a formUntil that has passed.",
   ),
@@ -387,59 +394,59 @@ const descriptions = {
   ),
 
   // Replicated state
-  QUORATE_COMMAND_FAILED: permanent(
+  QUORATE_COMMAND_FAILED: refusal(
     "The command threw an error, and its changes were undone",
     "The node that was the leader reports the error. Correct the command or its input.",
   ),
-  QUORATE_COMMAND_UNKNOWN: permanent(
+  QUORATE_COMMAND_UNKNOWN: refusal(
     "The release of the leader has no such command",
     "Use a command of the state's definition. During a rolling update, retry when it is complete.",
   ),
-  QUORATE_COMMAND_ABANDONED: permanent(
+  QUORATE_COMMAND_ABANDONED: refusal(
     "The command did not finish on a leader, and is not run again",
     "The call had no effect. If this repeats, look for an endless loop or a large allocation.",
   ),
-  QUORATE_RELEASE_OUTDATED: retryable(
+  QUORATE_RELEASE_OUTDATED: refusalForNow(
     "The release of this member lacks a breaking migration that the cluster has begun",
     "Call another member, and deploy the release with that migration to this member.",
   ),
-  QUORATE_MIGRATION_BLOCKED: permanent(
+  QUORATE_MIGRATION_BLOCKED: refusal(
     "A migration cannot begin",
     "Deploy a release that keeps all earlier steps to every member, and migrate again.",
   ),
-  QUORATE_RESTORE_FAILED: permanent(
+  QUORATE_RESTORE_FAILED: refusal(
     "The restored cluster refuses writes, because onRestore threw an error",
     "Correct onRestore and deploy the correction. The next leader runs it again.",
   ),
-  QUORATE_CURSOR_EXPIRED: permanent(
+  QUORATE_CURSOR_EXPIRED: refusal(
     "The change feed no longer has the changes after this cursor",
     "Follow the feed without a cursor: it begins with a copy of the table.",
   ),
-  QUORATE_QUERY_UNKNOWN: permanent(
+  QUORATE_QUERY_UNKNOWN: refusal(
     "There is no such query",
     "Use a query of the state's definition. Start the latest release on all servers.",
   ),
-  QUORATE_INPUT_INVALID: permanent(
+  QUORATE_INPUT_INVALID: refusal(
     "The input is not valid",
     "Correct the input. Nothing was changed.",
   ),
-  QUORATE_DATA_INVALID: permanent(
+  QUORATE_DATA_INVALID: refusal(
     "A value is not plain data",
     "Use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes.",
   ),
-  QUORATE_BYTES_MALFORMED: permanent(
+  QUORATE_BYTES_MALFORMED: refusal(
     "The bytes were not written by this package",
     "Propose and decode only bytes that this package returned.",
   ),
-  QUORATE_STATE_INVALID: permanent(
+  QUORATE_STATE_INVALID: refusal(
     "The definition of the state is not valid",
     "Correct the definition as described in the message.",
   ),
-  QUORATE_BATCH_FULL: permanent(
+  QUORATE_BATCH_FULL: refusal(
     "The results of the batch are too large",
     "Send this call again in another batch.",
   ),
-  QUORATE_STATE_FULL: permanent(
+  QUORATE_STATE_FULL: refusal(
     "The state has reached its maximum size",
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",
   ),
@@ -455,7 +462,7 @@ const descriptions = {
     "A record or a database page of this member does not match its checksum",
     "Check the memory and the disk of the machine, and start the member again.",
   ),
-  QUORATE_PAGE_DAMAGED: retryable(
+  QUORATE_PAGE_DAMAGED: refusalForNow(
     "A page of the database is damaged, and is being repaired",
     "Check the disk of this member.",
   ),
@@ -463,14 +470,13 @@ const descriptions = {
     "Damaged pages of the database were repaired",
     "Check the disk of this member, and replace it if the damage returns.",
   ),
-  QUORATE_WRITE_OUTSIDE_COMMAND: permanent(
+  QUORATE_WRITE_OUTSIDE_COMMAND: refusal(
     "A table was written outside of a command",
     "Write tables in commands only, and before the command returns.",
   ),
   QUORATE_CALL_FAILED: permanent(
     "The call failed on another server",
     "Read the log of that server for the cause.",
-    "unknown",
   ),
   QUORATE_LOCK_LOST: permanent(
     "The lock is no longer held",
@@ -480,24 +486,23 @@ const descriptions = {
     "The lock was not granted in time",
     "Try again later, or raise waitMs. inspect(name) shows the holder.",
   ),
-  QUORATE_CLOCK_AHEAD: permanent(
+  QUORATE_CLOCK_AHEAD: refusal(
     "The due time of a job is in the future",
     "Synchronise the clocks of this machine and of the members.",
   ),
-  QUORATE_JOB_BLOCKED: permanent(
+  QUORATE_JOB_BLOCKED: refusal(
     "A wrong clock has started a run of the job that is due in the future",
     "Correct the clocks. Then call resetJob(name), or run `quorate jobs reset NAME`.",
   ),
-  QUORATE_KEY_REUSED: permanent(
+  QUORATE_KEY_REUSED: refusal(
     "The idempotency key belongs to another request",
     "Use a new key for each request, and the same key only to repeat it.",
   ),
   QUORATE_SESSION_UNKNOWN: permanent(
     "The session was closed, or was not used for too long",
     "Open a new session. Read the state to see whether the call took effect.",
-    "unknown",
   ),
-  QUORATE_SESSION_WINDOW: retryable(
+  QUORATE_SESSION_WINDOW: refusalForNow(
     "Too many calls of the session are waiting for its oldest call",
     "Repeat the call when older calls of the session have ended.",
   ),
@@ -505,15 +510,14 @@ const descriptions = {
     "The answer to an earlier attempt is no longer kept",
     "Read the state to see whether the call took effect. " +
       "If calls with an idempotency key wait for long, raise keyWindowMs.",
-    "unknown",
   ),
 
   // SQLite
-  QUORATE_SQL_REFUSED: permanent(
+  QUORATE_SQL_REFUSED: refusal(
     "The statement cannot run in a replicated database",
     "Change the statement as the message says. It had no effect.",
   ),
-  QUORATE_TRANSACTION_LOST: retryable(
+  QUORATE_TRANSACTION_LOST: refusalForNow(
     "The transaction was rolled back",
     "Run the whole transaction again.",
   ),

@@ -19,7 +19,7 @@ export type ErrorFacts<Code extends string = string> = {
   readonly hint?: string;
   /** True if the same call may succeed later. Default: the value in `errorCatalogue`, or false. */
   readonly retryable?: boolean;
-  /** Default: the value in `errorCatalogue`, or `none`. */
+  /** Default: the value in `errorCatalogue`, or `unknown`. Pass `none` only with a proof. */
   readonly outcome?: Outcome;
   /** Further facts for programs, for example `{ leaderId: "n2" }`. */
   readonly details?: Readonly<Record<string, unknown>>;
@@ -55,7 +55,7 @@ export class QuorateError<Code extends string = string> extends Error {
       : undefined;
     this.hint = facts.hint ?? description?.hint ?? "";
     this.retryable = facts.retryable ?? description?.retryable ?? false;
-    this.outcome = facts.outcome ?? description?.outcome ?? "none";
+    this.outcome = facts.outcome ?? description?.outcome ?? "unknown";
     this.details = facts.details ?? {};
     const docs = errorPage(facts.code, siteAddress);
     if (docs !== undefined) this.docs = docs;

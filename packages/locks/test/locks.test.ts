@@ -327,6 +327,17 @@ test("a call that was abandoned after two lost leaders is repeated", async () =>
   expect((await settle(locks(caller).acquire("x"))).signal.aborted).toBe(false);
 });
 
+test("the refusal of a second call does not hide that the first may have taken the lock", async () => {
+  const { node } = (await startCluster()).a;
+  const acquire = vi
+    .fn<typeof node.call.locks.acquire>()
+    .mockRejectedValueOnce(new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "" }))
+    .mockRejectedValueOnce(new QuorateError({ code: "QUORATE_FORBIDDEN", message: "" }));
+  const call = { locks: { ...node.call.locks, acquire } };
+  const caller = { call, read: node.read, watch: node.watch, signal: node.signal };
+  await expect(settle(locks(caller).acquire("x"))).rejects.toMatchObject({ outcome: "unknown" });
+});
+
 test.each([0, 300, 5000])("a waiter gives up after a waitMs of %i and leaves", async (waitMs) => {
   const { a, b } = await startCluster();
   await settle(a.locks.acquire("x", { waitMs }));
@@ -334,6 +345,7 @@ test.each([0, 300, 5000])("a waiter gives up after a waitMs of %i and leaves", a
   await expect(settle(b.locks.acquire("x", { waitMs }))).rejects.toMatchObject({
     code: "QUORATE_WAIT_TIMEOUT",
     message: `lock "x": not granted within ${waitMs} ms`,
+    outcome: "none",
   });
   expect(Date.now() - askedAt).toSatisfy((ms: number) => ms >= waitMs && ms < waitMs + 50);
   await pass(2000);
@@ -345,7 +357,10 @@ test("waitMs also ends the wait for an unreachable cluster", async () => {
   b.isolate();
   const askedAt = Date.now();
   const waiting = b.locks.acquire("x", { waitMs: 2000 });
-  await expect(settle(waiting)).rejects.toMatchObject({ code: "QUORATE_WAIT_TIMEOUT" });
+  await expect(settle(waiting)).rejects.toMatchObject({
+    code: "QUORATE_WAIT_TIMEOUT",
+    outcome: "unknown",
+  });
   expect(Date.now() - askedAt).toBeLessThan(2050);
 });
 

@@ -47,6 +47,7 @@ export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
       throw new QuorateError({
         code: "QUORATE_CLOSED",
         message: "The log storage has been closed.",
+        outcome: "none",
       });
     }
     return disk;

@@ -191,6 +191,8 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
     code: codeOf(error) ?? fallback,
     message: messageOf(error),
     hint,
+    // A familiar code proves nothing about an error that is not ours.
+    outcome: isQuorateError(error) && error.outcome === "none" ? "none" : "unknown",
     cause: error,
   });
 }

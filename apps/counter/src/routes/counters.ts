@@ -55,6 +55,7 @@ counterRoutes.get(
       code: "QUORATE_NOT_FOUND",
       message: "There is no such counter.",
       hint: "Check the name; a counter exists after its first increment.",
+      outcome: "none",
     });
   },
 );

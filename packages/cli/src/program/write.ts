@@ -93,6 +93,7 @@ function explainRefusal(
     hint: isQuorateError(error) ? describeCode(code).hint : "The refused call has changed nothing.",
     details: typeof facts === "object" ? { ...facts } : { facts },
     cause: error,
+    outcome: "none",
   });
 }
 

@@ -55,6 +55,7 @@ export function denied(
     message: `${endpoint}: ${String(detail)}`,
     hint,
     details: { endpoint },
+    outcome: "none",
   });
 }
 

@@ -11,5 +11,5 @@ export function clusterChanged(
   const message =
     `${node} belongs to the cluster ${details.clusterId}, ` +
     `but the caller began with the cluster ${details.expectedClusterId}`;
-  return new QuorateError({ code: "QUORATE_CLUSTER_CHANGED", message, details });
+  return new QuorateError({ code: "QUORATE_CLUSTER_CHANGED", message, details, outcome: "none" });
 }

@@ -152,6 +152,7 @@ export function notUnderstood(problem: string): QuorateError {
     message: `the bytes violate the client protocol: ${problem}`,
     hint: "use clients and servers of compatible versions, and check the proxies between them",
     details: { problem },
+    outcome: "none",
   });
 }
 

@@ -187,7 +187,7 @@ export function outOfRange(range: string): QuorateError {
 /** Creates `QUORATE_CLOSED`: a store, writer or reader was used after it had ended. */
 export function storeClosed(path: string): QuorateError {
   const message = `The store on ${path}, or this writer or reader of it, has been closed.`;
-  return new QuorateError({ code: "QUORATE_CLOSED", message });
+  return new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
 }
 
 function describeDamage({ file, offset, expected, found }: DamageFacts): string {

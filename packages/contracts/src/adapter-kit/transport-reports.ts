@@ -77,5 +77,6 @@ export function alreadyStarted(factory: string): QuorateError {
     code: "QUORATE_CLOSED",
     message: "This transport was started or closed before.",
     hint,
+    outcome: "none",
   });
 }

@@ -28,3 +28,6 @@ export { serialQueue } from "./serial-queue.ts";
 
 // Starting beside a process that is about to stop
 export { afterPredecessor, isInUse, type PredecessorOptions } from "./predecessor.ts";
+
+// Operations with several steps
+export { afterPossibleEffect } from "./possible-effect.ts";

@@ -47,7 +47,7 @@ export class Runner {
     const { activity } = this.#parts;
     if (options.isManual === true && !activity.startsRuns) {
       const message = `job "${name}" does not start, because its node, client or locks are closing`;
-      throw new QuorateError({ code: "QUORATE_CLOSED", message });
+      throw new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
     }
     if (!activity.startsRuns) return false;
     // Any instance may get this run, so the work must not depend on the context of this caller.

@@ -81,7 +81,7 @@ export class Activity {
   checkOpen(): void {
     if (!this.isClosed) return;
     const message = "the locks, or their node or client, were closed";
-    throw new QuorateError({ code: "QUORATE_CLOSED", message });
+    throw new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
   }
 
   addLease(lease: TrackedLease): void {

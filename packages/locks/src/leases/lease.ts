@@ -5,7 +5,7 @@
 //   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
 
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { inEmptyContext } from "@quorate/contracts/internal";
+import { afterPossibleEffect, inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions, InternalCaller } from "../caller.ts";
 import { waitingTtlMs } from "../state/claims.ts";
 import type { ClaimInput } from "../state/inputs.ts";
@@ -57,6 +57,8 @@ export class Lease {
   #watching: { readonly key: string; readonly stop: AbortController } | undefined;
   /** The temporary failure of the latest call. It becomes the cause of the signal's reason. */
   #lastError: unknown;
+  /** The calls that may have changed the claim since the cluster last reported its state. */
+  #callsInDoubt = 0;
   /** The option `waitMs`, and the time of the monotonic clock at which that wait ends. */
   #waitLimit: { readonly waitMs: number; readonly untilMs: number } | undefined;
   #released: Promise<void> | undefined;
@@ -106,7 +108,9 @@ export class Lease {
     this.#wake();
     const { name } = this.claim;
     const message = `lock "${name}": ${reason}`;
-    const error = new QuorateError({ code, message, details: { name }, cause });
+    const wasNeverGranted = this.#leftMs === undefined && this.#callsInDoubt === 0;
+    const outcome = wasNeverGranted ? "none" : "unknown";
+    const error = new QuorateError({ code, message, outcome, details: { name }, cause });
     // The call of another holder may have noticed the end, and the listeners would get its context.
     inEmptyContext(() => this.#ending.abort(error));
   }
@@ -168,14 +172,19 @@ export class Lease {
       signal.throwIfAborted();
       this.#isCallDue = false;
       const leftMs = countdown(clock, claim.ttlMs * (1 - maxClockDrift));
+      this.#callsInDoubt += 1;
       try {
         const answer = await request({ signal });
+        this.#callsInDoubt = 0;
         this.#lastError = undefined;
         signal.throwIfAborted();
         return { answer, leftMs };
       } catch (error) {
         signal.throwIfAborted();
-        if (!isTemporary(error) || clock.now() >= giveUpMs) throw error;
+        if (isQuorateError(error) && error.outcome === "none") this.#callsInDoubt -= 1;
+        if (!isTemporary(error) || clock.now() >= giveUpMs) {
+          throw this.#callsInDoubt === 0 ? error : afterPossibleEffect(error);
+        }
         this.#lastError = error;
       }
       await this.#pause(pauseMs);

@@ -8,6 +8,7 @@
 //   outdated-member.ts   keeps a member that lacks a breaking step from leading
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { afterPossibleEffect } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { type Call, emptyQuery, migratePath, type MigrationStatus } from "@quorate/state/internal";
 import type { CallOptions } from "../api.ts";
@@ -40,16 +41,14 @@ export async function migrate(migrator: Migrator, options: CallOptions): Promise
       mayHaveEffect = true;
       return answer;
     } catch (error) {
-      if (isQuorateError(error) && error.outcome === "unknown") mayHaveEffect = true;
+      if (!isQuorateError(error) || error.outcome !== "none") mayHaveEffect = true;
       throw error;
     }
   };
   try {
     await runSteps({ ...migrator, call }, options);
   } catch (error) {
-    if (!mayHaveEffect || !isQuorateError(error)) throw error;
-    const { code, message, hint, retryable, details, cause } = error;
-    throw new QuorateError({ code, message, hint, retryable, outcome: "unknown", details, cause });
+    throw mayHaveEffect ? afterPossibleEffect(error) : error;
   }
 }
 

@@ -50,7 +50,7 @@ export async function repeat<T>(
       return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
     } catch (error) {
       if (!isQuorateError(error)) throw error;
-      mayHaveEffect ||= error.outcome === "unknown";
+      mayHaveEffect ||= error.outcome !== "none";
       if (clock.now() >= startMs + attemptMs) {
         attemptMs = Math.min(2 * attemptMs, MAX_ATTEMPT_MS);
       }

@@ -59,7 +59,7 @@ export class Channel<Remote extends Methods> {
   call<Name extends keyof Remote & string>(
     method: Name,
     argument: Parameters<Remote[Name]>[0],
-    { signal, outcome = "none" }: Bounds = {},
+    { signal, outcome = "unknown" }: Bounds = {},
   ): Promise<Awaited<ReturnType<Remote[Name]>>> {
     if (this.#closedError !== undefined) return Promise.reject(this.#closedError("none"));
     const id = this.#nextId++;

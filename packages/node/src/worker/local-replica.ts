@@ -86,7 +86,8 @@ export class LocalReplica<Query> {
     this.#reads.set(readId, { query });
     try {
       const request = { readId, options: scalarsOf(given) };
-      const { contactAtMs, ...confirmed } = await channel.call("query", request, { signal });
+      const bounds = { signal, outcome: "none" } as const;
+      const { contactAtMs, ...confirmed } = await channel.call("query", request, bounds);
       this.#advanceTo(confirmed);
       // This thread may have been blocked since the worker checked the age.
       const ageMs = contactAtMs === undefined ? 0 : clock.now() - contactAtMs;

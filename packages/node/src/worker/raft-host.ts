@@ -64,7 +64,11 @@ export class RaftHost {
 
   get #raft(): Running["raft"] {
     if (this.#running !== undefined) return this.#running.raft;
-    throw new QuorateError({ code: "QUORATE_CLOSED", message: "the node has not started" });
+    throw new QuorateError({
+      code: "QUORATE_CLOSED",
+      message: "the node has not started",
+      outcome: "none",
+    });
   }
 
   #methods(): protocol.WorkerMethods {

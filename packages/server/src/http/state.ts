@@ -253,7 +253,7 @@ function explainRefusal(service: Service, error: QuorateError): QuorateError {
   const details = typeof facts === "object" ? { ...facts } : {};
   const described = service.describeRefusal(code, facts);
   if (described !== undefined) {
-    return new QuorateError({ code, message: described, hint: "", details });
+    return new QuorateError({ code, message: described, hint: "", outcome, details });
   }
   // The original hint names a function, which a caller over HTTP does not have.
   const hint = "Nothing was changed.";

@@ -181,10 +181,12 @@ export class NodeAnswers {
     const { state, id } = this.#node.raft.currentStatus();
     if (state !== "running") return encodeFailure(stopped(id, error));
     if (!isQuorateError(error) || error.code !== "QUORATE_NOT_LEADER") return encodeFailure(error);
-    const { code, message, hint, retryable, details } = error;
+    const { code, message, hint, retryable, outcome, details } = error;
     const address = this.#addressOf(String(details["leaderId"]));
     const known = address === undefined ? details : { ...details, address };
-    return encodeFailure(new QuorateError({ code, message, hint, retryable, details: known }));
+    return encodeFailure(
+      new QuorateError({ code, message, hint, retryable, outcome, details: known }),
+    );
   }
 
   async #resultOf(

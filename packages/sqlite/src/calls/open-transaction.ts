@@ -85,6 +85,7 @@ export class OpenTransaction {
       code: "QUORATE_CLOSED",
       message: "the transaction has already ended",
       hint: "await every statement before the transaction ends",
+      outcome: "none",
     });
   }
 }

@@ -43,5 +43,6 @@ function checkTable(connection: Connection, child: string): void {
       "update or delete such rows in the same step. They may be older than this migration: " +
       "PRAGMA foreign_key_check lists them",
     details: { errcode: SQLITE_CONSTRAINT_FOREIGNKEY },
+    outcome: "none",
   });
 }

@@ -405,7 +405,11 @@ export class SqlEngine implements Engine {
 
   #checkNotClosed(): void {
     if (!this.#isClosed) return;
-    throw new QuorateError({ code: "QUORATE_CLOSED", message: "the database is closed" });
+    throw new QuorateError({
+      code: "QUORATE_CLOSED",
+      message: "the database is closed",
+      outcome: "none",
+    });
   }
 }
 

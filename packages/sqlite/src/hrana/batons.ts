@@ -64,12 +64,18 @@ export class Batons {
     const code = "BATON_INVALID";
     if (issuer === undefined) {
       const hint = "send the baton of the previous response, or null for a new stream";
-      return new QuorateError({ code, message: "no member has issued this baton", hint });
+      return new QuorateError({
+        code,
+        message: "no member has issued this baton",
+        hint,
+        outcome: "none",
+      });
     }
     return new QuorateError({
       code,
       message: `the stream is at the member ${issuer}, but the request reached ${this.#memberId}`,
       hint: "send all requests of a transaction to one member: make the load balancer sticky",
+      outcome: "none",
     });
   }
 }
@@ -85,5 +91,6 @@ function streamExpired(): QuorateError {
     code: "STREAM_EXPIRED",
     message: "the stream has expired, or its baton was already used or belongs to another caller",
     hint: `begin a new stream, and send its requests within ${IDLE_LIMIT_MS} ms of each other`,
+    outcome: "none",
   });
 }

@@ -44,13 +44,17 @@ export function rethrowOfBatch(error: unknown): never {
 export function clientClosed(): LibsqlError {
   const hint = "call reconnect, or create another client";
   const message = "The client is closed";
-  return new LibsqlError(new QuorateError({ code: "CLIENT_CLOSED", message, hint }));
+  return new LibsqlError(
+    new QuorateError({ code: "CLIENT_CLOSED", message, hint, outcome: "none" }),
+  );
 }
 
 export function transactionClosed(): LibsqlError {
   const hint = "await every statement before the transaction ends";
   const message = "The transaction is closed";
-  return new LibsqlError(new QuorateError({ code: "TRANSACTION_CLOSED", message, hint }));
+  return new LibsqlError(
+    new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),
+  );
 }
 
 function isCoded(error: unknown): error is QuorateError {

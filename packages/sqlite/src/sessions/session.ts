@@ -185,10 +185,20 @@ function only(results: readonly Result[]): Result {
 }
 
 function closed(): QuorateError {
-  return new QuorateError({ code: "QUORATE_CLOSED", message: "the session was closed" });
+  return new QuorateError({
+    code: "QUORATE_CLOSED",
+    message: "the session was closed",
+    outcome: "none",
+  });
 }
 
 function misplaced(message: string): QuorateError {
   const hint = "pair each BEGIN with one COMMIT or ROLLBACK";
-  return new QuorateError({ code: "SQLITE_ERROR", message, hint, details: { errcode: 1 } });
+  return new QuorateError({
+    code: "SQLITE_ERROR",
+    message,
+    hint,
+    details: { errcode: 1 },
+    outcome: "none",
+  });
 }

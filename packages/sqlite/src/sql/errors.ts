@@ -61,14 +61,21 @@ export function sqlErrorOf(cause: unknown): QuorateError {
   if (isDiskFull(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
   const code = nameOf(isOfSqlite ? errcode : 1);
   const hint = hints[code] ?? "correct the statement or its values";
-  return new QuorateError({ code, message: messageOf(cause), hint, details: { errcode }, cause });
+  return new QuorateError({
+    code,
+    message: messageOf(cause),
+    hint,
+    details: { errcode },
+    cause,
+    outcome: "none",
+  });
 }
 
 /** Adds the position of the failed statement in its batch to an error. */
 export function inBatch(error: QuorateError, statementIndex: number): QuorateError {
-  const { code, message, hint, cause } = error;
+  const { code, message, hint, outcome, cause } = error;
   const details = { ...error.details, statementIndex };
-  return new QuorateError({ code, message, hint, details, cause });
+  return new QuorateError({ code, message, hint, outcome, details, cause });
 }
 
 /** Returns `SQLITE_CONSTRAINT` for `SQLITE_CONSTRAINT_UNIQUE`. Other codes stay as they are. */
@@ -90,7 +97,14 @@ export function mayBeForLackOfSpace(code: string): boolean {
 function diskFull(cause: unknown): QuorateError {
   const code = "SQLITE_FULL";
   const message = "database or disk is full";
-  return new QuorateError({ code, message, hint: fullHint, details: { errcode: 13 }, cause });
+  return new QuorateError({
+    code,
+    message,
+    hint: fullHint,
+    details: { errcode: 13 },
+    cause,
+    outcome: "none",
+  });
 }
 
 function nameOf(errcode: number): string {

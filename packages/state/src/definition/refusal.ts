@@ -109,6 +109,7 @@ export function refusalError(code: string, facts: unknown): QuorateError {
     message: `the command refused the call: ${reason}`,
     hint: "nothing was changed; refusalOf(error) returns the facts with their types",
     details: { refusal: facts },
+    outcome: "none",
   });
 }
 

@@ -4,7 +4,7 @@
 //   result    0, 1 if replayed, or 2 if a lease was missing · index · term · outcome
 //   failure   4 · the properties of the error
 
-import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyData } from "../data/plain-data.ts";
 import { DataReader } from "../data/reader.ts";
 import { bytesOf } from "../data/writer.ts";
@@ -66,14 +66,28 @@ export function encodeFailure(error: unknown): Uint8Array {
 
 /**
  * Reads the bytes of `encodeResult`. For the bytes of `encodeFailure`, it throws the encoded error.
- * For any other bytes, it throws `QUORATE_BYTES_MALFORMED`.
+ * For any other bytes, it throws `QUORATE_BYTES_MALFORMED` with an unknown outcome.
  */
 export function decodeResult(bytes: Uint8Array): CallResult {
-  const reader = new DataReader(bytes);
+  let response: CallResult | QuorateError;
+  try {
+    response = readResponse(new DataReader(bytes));
+  } catch (cause) {
+    // Unlike a malformed request, a malformed response may belong to a call that took effect.
+    const message = `the response cannot be read: ${messageOf(cause)}`;
+    const hint = "read back before you repeat the call, and check the versions and any proxy";
+    const code = "QUORATE_BYTES_MALFORMED";
+    throw new QuorateError({ code, message, hint, outcome: "unknown", cause });
+  }
+  if (response instanceof QuorateError) throw response;
+  return response;
+}
+
+function readResponse(reader: DataReader): CallResult | QuorateError {
   const flag = reader.byte();
   if (flag === FAILURE) {
     // `encodeFailure` has written the argument of the constructor.
-    throw new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
+    return new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
   }
   if (flag > LEASE_MISSING) reader.fail(`unknown kind of result ${flag}`);
   const place = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };

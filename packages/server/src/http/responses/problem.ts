@@ -110,7 +110,13 @@ export function requestError(
   message: string,
   details: QuorateError["details"] = {},
 ): QuorateError {
-  return new QuorateError({ code, message, hint: describeProblem(code).hint, details });
+  return new QuorateError({
+    code,
+    message,
+    hint: describeProblem(code).hint,
+    details,
+    outcome: "none",
+  });
 }
 
 /**

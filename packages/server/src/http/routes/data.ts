@@ -99,5 +99,6 @@ function noDatabase(): QuorateError {
     code: "QUORATE_NOT_FOUND",
     message: "this node has no SQLite database",
     hint: "send SQL only to a node that openDatabase of @quorate/sqlite has started",
+    outcome: "none",
   });
 }

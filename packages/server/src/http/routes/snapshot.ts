@@ -148,5 +148,6 @@ function noSnapshot(nodeId: string): Error {
     hint:
       "A node has no snapshot until it has applied an entry, " +
       "or if it was started without a snapshot store.",
+    outcome: "none",
   });
 }
