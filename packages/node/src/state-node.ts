@@ -171,9 +171,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
         this.#calls.call({ type: "call", engine: TABLES, body, isBundle, isRetry }, { timeoutMs }),
       parts.clock,
     );
-    this.call = commandCallers(state, (call, options) => this.#callCommand(call, options ?? {}));
+    this.call = commandCallers(state, (call, options) =>
+      parts.monitor.observeWrite(this.#callCommand(call, options ?? {})),
+    );
     this.batch = batchCaller(commandPlanners(state), (calls, options) =>
-      this.#call(calls, options ?? {}),
+      parts.monitor.observeWrite(this.#call(calls, options ?? {})),
     );
     this.read = queryCallers(state, (call, options) => this.#read(call, options ?? {}));
     const watch = queryWatcher({

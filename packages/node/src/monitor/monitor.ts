@@ -89,6 +89,13 @@ export class NodeMonitor {
    * @internal
    */
   dataDirectory: string | undefined;
+  /**
+   * Receives each write that the program makes through this member, in the context of its caller.
+   * Returns a promise with the same result. A server replaces it.
+   *
+   * @internal
+   */
+  observeWrite = <Result>(writing: Promise<Result>): Promise<Result> => writing;
   /** The monotonic time at which the transport last dropped a message to each peer for its size. */
   readonly #tooLargeAtMs = new Map<NodeId, number>();
   /** @internal */

@@ -9,24 +9,31 @@ import { isQuorateError, QuorateError } from "@quorate/contracts";
 
 /** The writes of one request: commands, and administrative changes of the cluster. */
 export class RequestWrites {
+  /** Writes that may belong to this request, or to any other. See direct-writes.ts. */
+  unattributed: { readonly hasSeenAny: boolean } | undefined;
   /** The writes that have begun, without those that are known to have had no effect. */
   #count = 0;
   #isClosed = false;
 
   /** True if a write has taken effect, is in flight, or has failed with an unknown outcome. */
   get mayHaveEffect(): boolean {
-    return this.#count > 0;
+    return this.#count > 0 || this.unattributed?.hasSeenAny === true;
   }
 
   /** Begins a write, and returns its promise. Throws `QUORATE_ABORTED` after `close`. */
   track<Result>(write: () => Promise<Result>): Promise<Result> {
     if (this.#isClosed) throw tooLate();
     const writing = write();
+    this.add(writing);
+    return writing;
+  }
+
+  /** Counts a write that has begun, unless it fails with the outcome `none`. */
+  add(writing: Promise<unknown>): void {
     this.#count += 1;
     writing.catch((error: unknown) => {
       if (isQuorateError(error) && error.outcome === "none") this.#count -= 1;
     });
-    return writing;
   }
 
   /** Records that a tracked write has resolved with a refusal, which has no effect. */

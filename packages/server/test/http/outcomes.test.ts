@@ -104,6 +104,32 @@ test.each([
   expect((await post()).status).toBe(status);
 });
 
+test("a write without the context counts for its own request, and for no other", async () => {
+  const routes = new Hono()
+    .post(
+      "/write",
+      failingAfter(() => node.call.counters.add(hit)),
+    )
+    .post(
+      "/batch",
+      failingAfter(() => node.batch((plan) => [plan.counters.add(hit)])),
+    )
+    .post(
+      "/refused",
+      failingAfter(() => node.call.counters.add({ ...hit, by: -9 }).catch(ignore)),
+    )
+    .post(
+      "/beside",
+      failingAfter(() => post("/write")),
+    );
+  const { node, post }: Awaited<ReturnType<typeof start>> = await start({ routes });
+  const problems = [];
+  for (const path of ["/write", "/write", "/batch", "/refused", "/beside"]) {
+    problems.push(await (await post(path)).json());
+  }
+  expect(problems).toMatchObject([unknown, unknown, unknown, none, none]);
+});
+
 test("a node that does not lead refuses parallel calls with the outcome none", async () => {
   const node = await startNode({
     cluster: "counting",

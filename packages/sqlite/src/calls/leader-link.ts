@@ -18,6 +18,7 @@ type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number }
 
 /** A larger message would delay the messages of Raft behind it. */
 const MAX_SLICE_BYTES = 512 * 1024;
+const neverCommit = new Set<SqlRequest["type"]>(["upload", "execute", "download", "rollback"]);
 
 export class LeaderLink {
   readonly node: DatabaseNode;
@@ -47,7 +48,12 @@ export class LeaderLink {
   }
 
   /** Resolves with the answer, or rejects with the error of the request. */
-  async send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
+  send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
+    const sending = this.#send(request, options);
+    return neverCommit.has(request.type) ? sending : this.node.monitor.observeWrite(sending);
+  }
+
+  async #send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
     const bounds = this.boundsOf(options);
     const { ticket } = request;
     // Other requests may wait for the write lock, so they must not share a message with its holder.

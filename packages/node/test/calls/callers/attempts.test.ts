@@ -15,7 +15,7 @@ import {
 } from "../../support/scripted-caller.ts";
 
 const facts = { code: "FATAL", message: "fatal", hint: "give up", details: { reason: 1 } };
-const fatal = new QuorateError(facts);
+const fatal = new QuorateError({ ...facts, outcome: "none" });
 
 /** Returns a member whose only call has made its first attempt. */
 async function calling(options: Parameters<ScriptedCaller["firstCall"]>[0] = {}) {

@@ -9,7 +9,7 @@ import { answerOf, encoded, fragmentOf, sessionOf, streamOf } from "../../suppor
 import { Tape } from "../../support/tape.ts";
 
 const PIECE_BYTES = 16 * 1024;
-const emptySnapshot = frame(0, encoded("quorate-calls-1", 0, 0, 0, 0, 0, undefined));
+const emptySnapshot = frame(0, encoded("quorate-calls-1", 0, 0, 0, 0, 0, 0, undefined));
 
 function frame(section: number, piece: Uint8Array): Uint8Array[] {
   return [...framed(section, [piece])];
@@ -39,6 +39,7 @@ function fullState(): CommittedState {
   session.acknowledgedBelow = 14;
   for (const sequence of [16, 15, 17]) state.answers.save(session, sequence, placed(1));
   state.answers.lastSession = 9;
+  state.answers.keys.completeSinceMs = 8;
   addKey(state, "k", placed(2));
   return state;
 }
@@ -48,7 +49,7 @@ function fullSnapshot(): Uint8Array[] {
   const numbered = [15, 16, 17].flatMap((number) => [1, 8, number, 7, new Uint8Array(1), 20, 2]);
   const keyed = [2, "k", 100, 105, 7, new Uint8Array(2), 20, 2];
   return [
-    ...frame(0, encoded("quorate-calls-1", 2, 3, 4, 5, 9, 6)),
+    ...frame(0, encoded("quorate-calls-1", 2, 3, 4, 5, 9, 8, 6)),
     ...frame(1, encodeEntry(fragmentOf(0))),
     ...frame(1, encodeEntry(fragmentOf(1))),
     ...frame(2, encoded(...session, ...numbered, ...keyed)),
@@ -163,7 +164,7 @@ describe("loading a snapshot", () => {
 
   test("takes only a number as the time of a restore", async () => {
     const state = fullState();
-    const position = encoded("quorate-calls-1", 0, 0, 0, 0, 0, null);
+    const position = encoded("quorate-calls-1", 0, 0, 0, 0, 0, 0, null);
     await loadSnapshot(state, streamOf(frame(0, position)));
     expect(state.restoredAt).toBeUndefined();
   });

@@ -104,7 +104,8 @@ describe("a barrier", () => {
     const { errors } = queue(callOf(1));
     log.take().reject(new Error("oops"));
     await log.clock.run(0);
-    expect(errors).toMatchObject([{ code: "QUORATE_INVARIANT_VIOLATED", message: "oops" }]);
+    const cause = { code: "QUORATE_INVARIANT_VIOLATED", message: "oops" };
+    expect(errors).toMatchObject([{ code: "QUORATE_NO_LEADER", outcome: "none", cause }]);
   });
 });
 

@@ -6,7 +6,8 @@
 import { clientPath } from "@quorate/client/internal";
 import type { Hono, MiddlewareHandler } from "hono";
 import type { AccessControl } from "../../access/access-control.ts";
-import { checkRequestCluster, openScope, type ServiceEnv } from "../context.ts";
+import { checkRequestCluster, openScope, scopeOf, type ServiceEnv } from "../context.ts";
+import { DirectWrites } from "../direct-writes.ts";
 import type { ListedRoute } from "../route-list.ts";
 import type { Service } from "../service.ts";
 import { answerUnauthenticated, tokenOf } from "./authentication.ts";
@@ -24,6 +25,7 @@ type AdmissionParts = {
 
 export function admission(service: Service, parts: AdmissionParts): MiddlewareHandler<ServiceEnv> {
   const { access, siteRules, routes, publicApp } = parts;
+  const directWrites = new DirectWrites(service.node);
   return async (c, next) => {
     const request = c.req.raw;
     const caller = access.identify(tokenOf(request), c.env.remote, request.headers);
@@ -37,7 +39,7 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
     checkDefaultRole(c, routes);
 
     countRequestBytes(c);
-    await next();
+    await directWrites.during(scopeOf(c).writes, next);
     countResponse(c);
     return undefined;
   };

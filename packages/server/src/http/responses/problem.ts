@@ -1,7 +1,7 @@
 // Turns errors into problem details (RFC 9457), with the members that every Quorate error has.
 
 import { clientPath } from "@quorate/client/internal";
-import { QuorateError } from "@quorate/contracts";
+import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
@@ -159,7 +159,9 @@ function asQuorateError(error: unknown): QuorateError | undefined {
 
 /** The outcome `none` promises that the whole request has had no effect. */
 function afterWrite(error: QuorateError): QuorateError {
-  if (error.outcome === "unknown") return error;
+  // An application's error is unknown by default, so its `retryable` does not allow for the write.
+  const invitesRetry = error.retryable && !Object.hasOwn(errorCatalogue, error.code);
+  if (error.outcome === "unknown" && !invitesRetry) return error;
   const { code, message, details } = error;
   const hint = "A write of this request may have taken effect. Read back before you retry.";
   return new QuorateError({ code, message, hint, details, retryable: false, outcome: "unknown" });
