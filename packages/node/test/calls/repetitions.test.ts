@@ -120,9 +120,11 @@ test("a key lasts for the window of its leader, whatever the wall clock and late
   const second = await log.addLeader({ limits: { keyWindowMs: 1000 } });
   await log.pass(4900);
   expect(await second.call(add(1), { key: "k" })).toMatchObject({ answer: 1, replayed: true });
-  await log.pass(1200);
+  await log.pass(3200);
   expect(first.layer.size).toMatchObject({ idempotencyKeys: 0, answerBytes: 0 });
-  expect(await second.call(add(1), { key: "k" })).toMatchObject({ answer: 2 });
+  const late = await second.call(add(1), { key: "k", beganMs: 5000 });
+  expect(late).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
+  expect(await second.call(add(1), { key: "k", beganMs: 5001 })).toMatchObject({ answer: 2 });
 });
 
 test("a caller's own repetition of a keyed call does not depend on the window", async () => {

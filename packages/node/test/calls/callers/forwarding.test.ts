@@ -212,7 +212,7 @@ test.each([
   {
     name: "no facts",
     bytes: bytesOf((writer) => writer.values(4, undefined)),
-    failure: { code: "QUORATE_CALL_FAILED", hint: errorCatalogue["QUORATE_CALL_FAILED"]?.hint },
+    failure: { code: "QUORATE_BYTES_MALFORMED", outcome: "unknown" },
   },
 ])("a reply that has $name in place of its error fails the request", async ({ bytes, failure }) => {
   const link = new Link();

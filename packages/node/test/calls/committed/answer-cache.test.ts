@@ -105,14 +105,14 @@ test("a session that has ended is not brought back by its calls or by a second e
   expect(cache.size).toEqual({ sessions: 0, idempotencyKeys: 0, answerBytes: 0 });
 });
 
-test("a key is kept for the window of its batch, and the next batch after that deletes it", () => {
+test("a key is kept for 1.5 windows of its batch, and the next batch after that deletes it", () => {
   const cache = new AnswerCache();
   commitKey(cache, 50);
-  cache.commit(new CacheChanges(1), laterPlace, 150);
+  cache.commit(new CacheChanges(1), laterPlace, 200);
   expect(cache.keys.view()).toEqual([
     { key: "k", answer: answerOf(5, place), windowMs: 100, keptUntilMs: 150, isReplaced: false },
   ]);
-  cache.commit(new CacheChanges(1), laterPlace, 151);
+  cache.commit(new CacheChanges(1), laterPlace, 201);
   expect(cache.keys.size).toBe(0);
 });
 
