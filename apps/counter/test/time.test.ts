@@ -60,9 +60,10 @@ test("one write with a clock a year ahead neither expires nor prolongs any key",
   await add("during");
   aheadMs.n1 = 0;
   expect([await add("before"), await add("after")]).toEqual([1, 3]);
-  await cluster.clock.run(7000);
+  await cluster.clock.run(9000);
   const kept = ids.map((id) => cluster.service(id).node.machine.size().idempotencyKeys);
   expect(kept).toEqual([0, 0, 0]);
+  expect(await add("before")).toBe(4);
 });
 
 test("the command line works after a node has run with its clock a year ahead", async () => {

@@ -117,5 +117,6 @@ function heldError(name: string, waitMs: number): QuorateError {
     code: "QUORATE_PRECONDITION",
     message: `the lock "${name}" is ${waitMs === 0 ? "held" : `still held after ${waitMs} ms`}`,
     hint: "`quorate locks show NAME` prints its owner. Without -n and -w, the command waits.",
+    outcome: "none",
   });
 }

@@ -45,5 +45,6 @@ export const transferAborted = new QuorateError({
   message: "n2 did not take over within an election timeout",
   hint: "check that it is up and connected, or choose another server",
   retryable: true,
+  outcome: "none",
   details: { to: "n2" },
 });

@@ -13,7 +13,8 @@ describe.each(["leader", "follower"])("on a %s", (role) => {
   ])("the $by of a $phase call has the outcome $outcome", async ({ by, phase, outcome }) => {
     const hooks: (() => void)[] = [];
     const add: typeof counters.commands.add = (...given) => {
-      hooks.pop()?.();
+      // The caller gives up right after the leader's turn, before the batch is committed.
+      for (const hook of hooks.splice(0)) queueMicrotask(hook);
       return counters.commands.add(...given);
     };
     const { tables, queries } = counters;

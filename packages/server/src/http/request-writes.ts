@@ -32,7 +32,8 @@ export class RequestWrites {
   add(writing: Promise<unknown>): void {
     this.#count += 1;
     writing.catch((error: unknown) => {
-      if (isQuorateError(error) && error.outcome === "none") this.#count -= 1;
+      if ((error instanceof QuorateError || isQuorateError(error)) && error.outcome === "none")
+        this.#count -= 1;
     });
   }
 
