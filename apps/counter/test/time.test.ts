@@ -66,6 +66,25 @@ test("one write with a clock a year ahead neither expires nor prolongs any key",
   expect(await add("before")).toBe(4);
 });
 
+test("a repetition whose body arrives after its key was deleted does not run again", async () => {
+  await using cluster = await startWithClocks({});
+  await send(cluster, "POST n1/v1/counters/paid/increments", {}, "order-17");
+  await cluster.clock.run(4900);
+  const body = new ReadableStream({
+    start(controller) {
+      cluster.clock.schedule(cluster.clock.now() + 4000, () => {
+        controller.enqueue(new TextEncoder().encode("{}"));
+        controller.close();
+      });
+    },
+  });
+  const headers = { "content-type": "application/json", "idempotency-key": "order-17" };
+  const init = { method: "POST", headers, body, duplex: "half" } as const;
+  const response = await fetchIn(cluster, "http://n1.test/v1/counters/paid/increments", init);
+  const problem = { code: "QUORATE_ANSWER_DISCARDED", outcome: "unknown" };
+  expect(await response.json()).toMatchObject(problem);
+});
+
 test("the command line works after a node has run with its clock a year ahead", async () => {
   await using cluster = new VirtualCluster();
   const disk = memoryDisk();

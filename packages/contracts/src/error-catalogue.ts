@@ -18,8 +18,8 @@ export type ErrorDescription = {
   readonly outcome?: Outcome;
 };
 
-// The outcome `none` is a promise, so a code has it only as a refusal. Any other error may interrupt
-// an operation, and has the outcome `unknown` unless the code that throws it proves more.
+// The outcome `none` is a promise, so a code has it only as a refusal. Any other error may
+// interrupt an operation, and has the outcome `unknown` unless the code that throws it proves more.
 
 /** Describes an error after which the same call may succeed later. */
 function retryable(title: string, hint: string): ErrorDescription {

@@ -6,6 +6,7 @@
 
 import { crc32 } from "node:zlib";
 import { QuorateError } from "@quorate/contracts";
+import { afterPossibleEffect } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/node";
 import { checkUnchanged, inStep } from "../engine/migration.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -33,12 +34,15 @@ export async function runSteps(
 ): Promise<void> {
   const patient = { ...options, timeoutMs: options.timeoutMs ?? Infinity };
   const checksums = checksumsOf(steps);
+  let hasCommitted = false;
   const send = async (number: number, statements: readonly Statement[]): Promise<void> => {
     const work = { place: "migration", statements, steps: checksums.slice(0, number) } as const;
     try {
       await driver.run(work, patient);
+      hasCommitted = true;
     } catch (error) {
-      throw error instanceof QuorateError ? inStep(error, number) : error;
+      const failure = error instanceof QuorateError ? inStep(error, number) : error;
+      throw hasCommitted ? afterPossibleEffect(failure) : failure;
     }
   };
 

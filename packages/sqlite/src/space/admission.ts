@@ -51,6 +51,7 @@ function refused(shortage: Shortage): QuorateError {
     code: "SQLITE_FULL",
     message: describeShortage(shortage),
     hint: "change fewer rows in one transaction, or enlarge that disk. Nothing was written",
+    outcome: "none",
     details: { errcode: 13, member: shortage.place },
   });
 }

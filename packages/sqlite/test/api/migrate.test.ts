@@ -22,6 +22,14 @@ describe("migrate", () => {
     await expectEverywhere(cluster, "pragma user_version", [{ user_version: 2 }]);
   });
 
+  it("reports no effect only if no earlier step of the call has committed", async () => {
+    const cluster = await VirtualCluster.start();
+    const migrate = () => cluster.settle(cluster.follower.migrate([first, "drop table missing"]));
+
+    await expect(migrate()).rejects.toMatchObject({ outcome: "unknown", details: { step: 2 } });
+    await expect(migrate()).rejects.toMatchObject({ outcome: "none", details: { step: 2 } });
+  });
+
   it("of an older release changes nothing", async () => {
     const cluster = await VirtualCluster.start([first, second]);
 
@@ -67,7 +75,7 @@ describe("migrate", () => {
 
       const failed = cluster.settle(db.migrate([first, `delete from t; ${sql}`]));
 
-      await expect(failed).rejects.toMatchObject({ outcome: "none" });
+      await expect(failed).rejects.toMatchObject({ outcome: "unknown", details: { step: 2 } });
       await cluster.settle(db.migrate([first, second]));
       await expectEverywhere(cluster, "select * from t", bothRows);
     },

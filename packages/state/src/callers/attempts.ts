@@ -2,8 +2,8 @@
 // clients both derive the `outcome` of their errors from this record.
 //
 // An attempt may take effect from the moment at which it begins. Only a proof removes that doubt:
-// an error with the outcome `none`, or `ruleOut`. So if the end of an attempt is never reported, the
-// outcome is `unknown`, which is always true.
+// an error with the outcome `none`, or `ruleOut`. So if the end of an attempt is never reported,
+// the outcome is `unknown`, which is always true.
 
 import type { Outcome, QuorateError } from "@quorate/contracts";
 import type { CallName } from "../protocol/request.ts";

@@ -1,8 +1,8 @@
 // The time at which a call with an idempotency key began, in the `elapsedMs` of the cluster.
 //
-// A retry may begin within the window of its key, and reach the leader after the key was deleted. It
-// would look like a new call. So each request says when its call began, and the leader refuses it if
-// it has deleted any key that was valid then.
+// A retry may begin within the window of its key, and reach the leader after the key was deleted.
+// It would look like a new call. So each request says when its call began, and the leader refuses
+// it if it has deleted any key that was valid then.
 //
 // A caller does not have the clock of the cluster, so it names a time that is certainly not too
 // late: the latest that it has seen. If that time is too early, the refusal helps to correct it.
@@ -33,8 +33,8 @@ export class CallStart {
   }
 
   /**
-   * Returns true if the call was refused only because `beganMs` was too early. It is corrected then,
-   * and the caller sends the request again.
+   * Returns true if the call was refused only because `beganMs` was too early. It is corrected
+   * then, and the caller sends the request again.
    */
   correctBy(outcome: CallOutcome): boolean {
     const facts = lateFactsOf(outcome);

@@ -56,7 +56,7 @@ export class OutgoingCall implements Wakeable {
   readonly #resolve: (result: CallResult) => void;
   readonly #reject: (error: unknown) => void;
   readonly #signal: AbortSignal | undefined;
-  /** The latest attempt, until it is withdrawn. Only its failure decides how the call continues. */
+  /** The latest attempt, until it is withdrawn. Only its failure decides the next step. */
   #current: Attempt | undefined;
   #attemptMs = FIRST_ATTEMPT_MS;
 
@@ -79,7 +79,7 @@ export class OutgoingCall implements Wakeable {
     this.#signal?.addEventListener("abort", this);
   }
 
-  /** Takes the latest attempt back if it still waits in a queue. Returns the outcome of the call. */
+  /** Takes the latest attempt back if it still waits in a queue. Returns the call's outcome. */
   withdraw(): Outcome {
     const attempt = this.#current;
     this.#current = undefined;

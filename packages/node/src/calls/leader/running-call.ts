@@ -5,7 +5,8 @@
 // - The effects of a large call need several batches.
 //
 // One rule covers both: the outcome is logged in the batch that makes the effects visible. If an
-// earlier batch had it and the last one were lost, a retry would report a success without an effect.
+// earlier batch had it and the last one were lost, a retry would report a success without an
+// effect.
 
 import type { Engine, EngineRun } from "@quorate/contracts";
 import { type CallRequest, DataWriter, encodeOutcome } from "@quorate/state/internal";

@@ -1,9 +1,4 @@
 - reason: >-
-    Only the type checker needs it. A queue whose keys have all expired is compacted and removed by
-    the same call of `expire`, so every queue has a key at `oldest`.
-  mutants:
-    - "const times = this.#queues.map(({ keys, oldest }) => ⟦keys[oldest]?.keptUntilMs → keys[oldest].keptUntilMs⟧ ?? Infinity);"
-- reason: >-
     Removing an empty queue only frees memory. An empty queue adds nothing to the view, counts as
     Infinity for the next expiry, and takes later keys as a new queue would.
   mutants:
