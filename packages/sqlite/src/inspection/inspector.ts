@@ -41,7 +41,7 @@ export class Inspector {
       for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
         const report = await this.#attempt(sql, signal);
         if (report.type === "rows") return report.inspection;
-        if (report.type === "failed") throw new QuorateError(report.error);
+        if (report.type === "failed") throw new QuorateError({ ...report.error, outcome: "none" });
       }
       throw busy(`a checkpoint has changed the database in each of ${MAX_ATTEMPTS} attempts`);
     } finally {
