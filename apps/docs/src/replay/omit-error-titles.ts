@@ -2,7 +2,7 @@
 // reference show them, and a bundler does not drop the unused fields of an object.
 
 /** The first argument of each description in the catalogue. */
-const TITLE = /(?<=: (?:permanent|retryable)\(\s*)"[^"]*"/g;
+const TITLE = /(?<=: (?:permanent|retryable|refusal|refusalForNow)\(\s*)"[^"]*"/g;
 
 /** A plugin for Vite. */
 export const omitErrorTitles = {

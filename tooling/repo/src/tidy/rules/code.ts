@@ -173,7 +173,10 @@ export function* errorCodes({ sources }: Repository): Findings {
   );
   const others = products.filter((source) => !inCatalogues.includes(source));
   // An entry of the service that takes its title from the other catalogue is no declaration.
-  const declared = find(inCatalogues, /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|entry)\(/gm);
+  const declared = find(
+    inCatalogues,
+    /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|refusal|refusalForNow|entry)\(/gm,
+  );
   const named = find(others, /(?<!(?:env|variables)\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
   // The state of an application describes its own refusals.
   const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
