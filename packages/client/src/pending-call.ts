@@ -260,11 +260,8 @@ export class PendingCall {
       this.#onSessionEnded(attempt, rejection);
       return;
     }
-    if (
-      rejection?.code === "QUORATE_ANSWER_DISCARDED" &&
-      this.#retriesLateKey(attempt, result, rejection)
-    )
-      return;
+    const isDiscarded = rejection?.code === "QUORATE_ANSWER_DISCARDED";
+    if (isDiscarded && this.#retriesLateKey(attempt, result, rejection)) return;
     // This leader's release lacks the command, but a later leader may have it. The refusal is
     // recorded under the current identity, so the retry needs a new identity.
     if (rejection !== undefined && dependsOnRelease(result) && this.identity?.canRenew) {

@@ -31,6 +31,6 @@ export class DirectWrites {
     if (writes === undefined) return writing;
     writes.add(writing);
     // `add` handles a rejection. A new promise still reports one that the caller overlooks.
-    return writing.then();
+    return writing.then((result) => result);
   }
 }

@@ -32,8 +32,8 @@ export class RequestWrites {
   add(writing: Promise<unknown>): void {
     this.#count += 1;
     writing.catch((error: unknown) => {
-      if ((error instanceof QuorateError || isQuorateError(error)) && error.outcome === "none")
-        this.#count -= 1;
+      const isOurs = error instanceof QuorateError || isQuorateError(error);
+      if (isOurs && error.outcome === "none") this.#count -= 1;
     });
   }
 

@@ -1,5 +1,5 @@
 // The messages in which a follower forwards requests, and the responses of its leader.
-import { errorCatalogue, QuorateError } from "@quorate/contracts";
+import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { bytesOf, encodeResult, type Request } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
