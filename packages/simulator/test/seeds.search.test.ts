@@ -80,8 +80,9 @@ describe("every property holds, and the cluster recovers", () => {
     }
     // A snapshot contradicts a log mainly at a leader that was cut off with entries of its own.
     for (const seed of seedsOf(10, 12)) {
-      const options = { seed, nodes: 3, faults: { isolate: 60 }, thinkMs: 20 };
-      everything.push(await simulate({ ...options, ...registers() }));
+      const snapshots = { everyEntries: 2, retainEntries: 0, ballastBytes: 0 };
+      const options = { seed, nodes: 3, faults: { isolate: 120 }, clients: 12, thinkMs: 500 };
+      everything.push(await simulate({ ...options, snapshots, ...registers() }));
     }
     // Founders outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
