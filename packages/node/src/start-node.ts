@@ -53,7 +53,8 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  * @example
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
  * const transport = tcp({ codec: msgpackCodec() });
- * const place = { id: "a", members, formUntil: "2027-01-15T12:00Z", transport, ...files("./data") };
+ * const formUntil = "2027-01-15T12:00Z";
+ * const place = { id: "a", members, formUntil, transport, ...files("./data") };
  * await using node = await startNode({ cluster: "shop", state: { counters }, ...place });
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });

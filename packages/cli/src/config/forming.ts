@@ -45,8 +45,8 @@ export function describeForming(config: Partial<Config>): {
 }
 
 function isBeyondLoopback({ peers, members = {}, transport }: Partial<Config>): boolean {
-  if (peers !== undefined)
-    return typeof peers.names === "string" || peers.names.some(isRemoteAddress);
+  if (typeof peers?.names === "string") return true;
+  if (peers !== undefined) return peers.names.some(isRemoteAddress);
   if (transport?.type === "nats" && transport.servers.some(isRemoteAddress)) return true;
   return Object.values(members).some(({ peer, http }) => !isLoopback((peer ?? http).host));
 }

@@ -14,8 +14,9 @@ async function copyFollowers(members: readonly Instance[]) {
   await fleet.run(500);
   const leader = members.find(({ raft }) => raft.currentStatus().role === "leader");
   const [one, other] = members.filter((member) => member !== leader);
-  if (leader === undefined || one === undefined || other === undefined)
+  if (leader === undefined || one === undefined || other === undefined) {
     throw new Error("no leader");
+  }
   const disks = [structuredClone(one.disk), structuredClone(other.disk)] as const;
   await fleet.settle(leader.call.counters.add(hit));
   await fleet.run(100);

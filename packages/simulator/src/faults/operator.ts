@@ -137,7 +137,7 @@ export class Operator {
     }
   }
 
-  /** True for an empty node that has met data which no disk has now. Its hint asks for a restart. */
+  /** True for an empty node that has met data which is lost now. Its hint asks for a restart. */
   #waitsForLostData({ running }: Machine): boolean {
     if (this.#cluster.machines.some(({ log }) => log.hasData)) return false;
     return running?.node?.explain().includes("restart the empty nodes") === true;

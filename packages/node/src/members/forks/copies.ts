@@ -78,15 +78,14 @@ export class Copies {
 
   /** Returns true if this node must yield to another process. */
   review(nowMs: number): boolean {
-    const isAnswering = this.addresses.length > 0;
-    this.#foundSinceMs = isAnswering ? (this.#foundSinceMs ?? nowMs) : undefined;
-    if (isAnswering) this.#foundAtMs = nowMs;
+    if (this.addresses.length > 0) this.#foundAtMs = nowMs;
     // One failed handshake does not mean that the other process has stopped.
     const isFound = isRecent(this.#foundAtMs, nowMs);
+    this.#foundSinceMs = isFound ? (this.#foundSinceMs ?? nowMs) : undefined;
     this.#isMember ||= !isFound && !this.isSearching && this.#doAllVotersReply(nowMs);
     if (this.#isMember) {
       // The copy of a single voter needs no peer to serve, so a copy that stays may be serving.
-      const hasStayed = nowMs - (this.#foundSinceMs ?? nowMs) >= COPY_STOPS_MS;
+      const hasStayed = this.#foundAtMs - (this.#foundSinceMs ?? nowMs) >= COPY_STOPS_MS;
       return hasStayed && this.#dependencies.identity.voterCount === 1;
     }
     if (this.#home !== undefined && nowMs >= this.#probeAtMs) void this.#probe(this.#home);

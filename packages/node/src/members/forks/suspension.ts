@@ -20,7 +20,7 @@ type Dependencies = CopiesDependencies & {
 
 /** How long a starting node waits for addresses that neither answer nor refuse. */
 const FIRST_LOOK_MS = 2000;
-/** A longer time between two reviews is a pause of this process, in which no answer could arrive. */
+/** A longer time between two reviews is a pause of this process, in which no answer arrives. */
 const MAX_STEP_MS = 300;
 
 export class Suspension {

@@ -352,8 +352,8 @@ export class Identity {
   #founders(): readonly NodeId[] | undefined {
     const { loop, deployment } = this.#dependencies;
     const permission = this.#permission();
-    if (deployment.isAlone || permission === "expired" || permission === "missing")
-      return undefined;
+    const mayEverForm = permission === "granted" || permission === "later";
+    if (deployment.isAlone || !mayEverForm) return undefined;
     if (deployment.peerDiscovery !== undefined) return deployment.listedInstances;
     return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
   }
