@@ -27,7 +27,7 @@ function modelDisks(): Map<string, number> {
   const spy = vi.spyOn(fs, "statfsSync").mockImplementation((path) => {
     const [member = ""] = basename(String(path)).split("-");
     const bavail = free.get(String(path)) ?? free.get(member) ?? 1e9;
-    return { ...real, bsize: KiB, blocks: 1600, bavail };
+    return Object.assign(real, { bsize: KiB, blocks: 1600, bavail });
   });
   syncBuiltinESMExports();
   onTestFinished(() => {
