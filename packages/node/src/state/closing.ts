@@ -120,9 +120,20 @@ export class Closing {
       void raft.leave("duties");
       await this.#runHooks();
     }
-    await raft.leave("cluster");
-    await machine.extension?.beforeStop?.();
+    const leaving = raft.leave("cluster");
+    if (machine.extension?.beforeStop === undefined) {
+      await leaving;
+    } else {
+      // A voter that the majority needs is never released, and would leave no time for this step.
+      await Promise.race([leaving, this.#endOfHookTime()]);
+      await machine.extension.beforeStop();
+    }
     this.#stop();
+  }
+
+  /** Never resolves if the hooks have used up their time: the removal needs the rest. */
+  #endOfHookTime(): Promise<unknown> {
+    return new Promise((resolve) => this.#hookTime.signal.addEventListener("abort", resolve));
   }
 
   async #runHooks(): Promise<void> {

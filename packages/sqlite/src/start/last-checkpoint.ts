@@ -8,7 +8,7 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 /** The other members may have stopped already. */
 const CATCH_UP_MS = 500;
 
-/** The first step. Without a majority, the hand-over may leave no time for the second step. */
+/** The first step. Without a majority, the hand-over leaves little time for the second step. */
 export async function checkpointBeforeLeaving(
   node: DatabaseNode,
   engine: SqlEngine,

@@ -89,6 +89,18 @@ describe("after a clean close", () => {
     expect(queryFile(fileOf(db), orders)).toHaveLength(acknowledged + 1);
   });
 
+  it("the file has the writes from a hand-over that uses up its time", async () => {
+    const { cluster, db } = await startAlone();
+    db.node.raft.leave = () => new Promise(() => {});
+    const closed = db.close(orderly);
+    await cluster.clock.run(5000);
+    await cluster.settle(db.execute(order));
+
+    await cluster.settle(closed);
+
+    expect(queryFile(fileOf(db), orders)).toEqual(tea);
+  });
+
   it("a start does not read all pages of a file that was only read", async () => {
     const { cluster, db } = await startAlone();
     await cluster.settle(db.execute(order));
