@@ -76,7 +76,7 @@ export function withoutLeader<Status extends RaftStatus>(status: Status): Status
  * Returns the other voters that have responded to this leader recently: within `withinMs`, or
  * within the leader's own timeout if that is longer. An idle leader sends few heartbeats.
  */
-export function respondingVoters(
+function respondingVoters(
   { configuration, peers, contactTimeoutMs }: RaftStatus,
   withinMs: number,
 ): readonly NodeId[] {
