@@ -123,6 +123,9 @@ export class Closing {
     const leaving = raft.leave("cluster");
     if (machine.extension?.beforeStop === undefined) {
       await leaving;
+    } else if (this.#hookTime.signal.aborted) {
+      // The hooks have used up their time, so both steps share the rest.
+      await Promise.all([leaving, machine.extension.beforeStop()]);
     } else {
       // A voter that the majority needs is never released, and would leave no time for this step.
       await Promise.race([leaving, this.#endOfHookTime()]);
@@ -131,7 +134,6 @@ export class Closing {
     this.#stop();
   }
 
-  /** Never resolves if the hooks have used up their time: the removal needs the rest. */
   #endOfHookTime(): Promise<unknown> {
     return new Promise((resolve) => this.#hookTime.signal.addEventListener("abort", resolve));
   }

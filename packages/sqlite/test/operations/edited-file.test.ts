@@ -10,7 +10,7 @@ import { Damage } from "../../src/repair/damage.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { insertBlobs, queryFile } from "../support/plain-sqlite.ts";
-import { expectEverywhere } from "../support/steps.ts";
+import { expectEverywhere, sleep } from "../support/steps.ts";
 import { type MemberOptions, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const steps = ["create table users as select 'typo' as name; create table orders (item)"];
@@ -99,6 +99,34 @@ describe("after a clean close", () => {
     await cluster.settle(closed);
 
     expect(queryFile(fileOf(db), orders)).toEqual(tea);
+  });
+
+  it("the file has the writes of a hook that uses up its time", async () => {
+    const { cluster, db } = await startAlone();
+    db.node.raft.leave = () => new Promise(() => {});
+    db.node.beforeClose(() => new Promise(() => {}));
+    const closed = db.close({ timeoutMs: 2000 });
+    await cluster.clock.run(1000);
+    await cluster.settle(db.execute(order));
+
+    await cluster.settle(closed);
+
+    expect(queryFile(fileOf(db), orders)).toEqual(tea);
+  });
+
+  it.each([undefined, 3])("followers have their own last writes (voters: %s)", async (voters) => {
+    const cluster = await VirtualCluster.start(steps, { node: { voters } });
+    const followers = [...cluster.running.values()].filter((db) => db !== cluster.leader);
+
+    for (const db of followers) {
+      db.node.beforeClose(async () => {
+        await sleep(cluster, 600);
+        await db.execute(order);
+      });
+      await cluster.settle(db.close({ timeoutMs: 3000 }));
+    }
+
+    expect(followers.map((db) => queryFile(fileOf(db), orders).length)).toEqual([1, 2]);
   });
 
   it("a start does not read all pages of a file that was only read", async () => {
