@@ -107,3 +107,54 @@ test("copies of a laptop's directory serve nothing until one is left", async () 
   await fleet.run(5000);
   expect(await fleet.writing([one])).toEqual([1]);
 });
+
+/** Moves a cluster to the hosts from 4 on, and returns the instances of the old and new hosts. */
+async function moveCluster(voters: number) {
+  const numbers = [1, 2, 3].slice(0, voters);
+  fleet.publish(numbers);
+  const old = await fleet.startEach(numbers, { voters });
+  await fleet.ready(old);
+  await fleet.run(500);
+  await fleet.crash(old);
+  fleet.publish([1, 2, 3, 4, 5, 6]);
+  const moved = await Promise.all(
+    old.map(({ number, disk }) => fleet.start(number + 3, { voters, disk: structuredClone(disk) })),
+  );
+  await fleet.ready(moved);
+  return { old, moved };
+}
+
+test.each([
+  { returning: 1, voters: 1 },
+  { returning: 2, voters: 3 },
+])("$returning of $voters old hosts serve nothing beside their moved cluster", async (counts) => {
+  const { returning, voters } = counts;
+  const { old, moved } = await moveCluster(voters);
+  const returned = await Promise.all(
+    old.slice(0, returning).map(({ number, disk }) => fleet.start(number, { voters, disk })),
+  );
+  expect(await fleet.writing(returned)).toEqual([]);
+  await fleet.crash(returned);
+  await fleet.run(5000);
+  expect(await fleet.writing(moved)).toHaveLength(voters);
+});
+
+test("a cluster that meets a running clone of all its voters serves when one is left", async () => {
+  const members = await fleet.form();
+  await fleet.run(500);
+  fleet.publish([1, 2, 3, 4, 5, 6]);
+  fleet.partition([1, 2, 3], [4, 5, 6]);
+  const clones = await Promise.all(
+    members.map(({ number, disk }) => fleet.start(number + 3, { disk: structuredClone(disk) })),
+  );
+  await fleet.ready(clones);
+  fleet.network.heal();
+  await fleet.run(36_000);
+  expect(await fleet.writing([...members, ...clones])).toEqual([]);
+  await fleet.crash(clones.slice(0, 1));
+  await fleet.run(5000);
+  expect(await fleet.writing(clones)).toEqual([]);
+  await fleet.crash(clones);
+  await fleet.run(5000);
+  expect(await fleet.writing(members)).toEqual([1, 2, 3]);
+});

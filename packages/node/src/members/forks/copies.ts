@@ -6,6 +6,8 @@
 //
 // The process at home is the member. A process elsewhere is the member once all other voters reply
 // to it. Until then, it yields to any other process with its store.
+//
+// If a whole cluster is copied, two processes can be the member. See `#meetsCopiedCluster`.
 
 import type { FoundServer } from "@quorate/contracts";
 import { addressOf, votersOf } from "@quorate/core/internal";
@@ -35,6 +37,8 @@ export class Copies {
   #probeAtMs = Number.POSITIVE_INFINITY;
   #foundAtMs = Number.NEGATIVE_INFINITY;
   #foundSinceMs: number | undefined;
+  #hasProbedAll = false;
+  #yieldsAsMember = false;
 
   constructor(dependencies: CopiesDependencies) {
     const { loop, identity, deployment, peers } = dependencies;
@@ -83,13 +87,24 @@ export class Copies {
     const isFound = isRecent(this.#foundAtMs, nowMs);
     this.#foundSinceMs = isFound ? (this.#foundSinceMs ?? nowMs) : undefined;
     this.#isMember ||= !isFound && !this.isSearching && this.#doAllVotersReply(nowMs);
-    if (this.#isMember) {
-      // The copy of a single voter needs no peer to serve, so a copy that stays may be serving.
-      const hasStayed = this.#foundAtMs - (this.#foundSinceMs ?? nowMs) >= COPY_STOPS_MS;
-      return hasStayed && this.#dependencies.identity.voterCount === 1;
-    }
+    // Keep yielding, or the remaining copies would serve while an operator stops them one by one.
+    this.#yieldsAsMember = isFound && (this.#yieldsAsMember || this.#meetsCopiedCluster(nowMs));
+    this.#hasProbedAll ||= this.#dependencies.deployment.peerDiscovery?.hasProbedAll === true;
+    if (this.#isMember) return this.#yieldsAsMember;
     if (this.#home !== undefined && nowMs >= this.#probeAtMs) void this.#probe(this.#home);
     return isFound;
+  }
+
+  /** True if the other process may be serving, together with copies of the other voters. */
+  #meetsCopiedCluster(nowMs: number): boolean {
+    const { loop, deployment } = this.#dependencies;
+    const voters = votersOf(loop.raft.latestConfiguration.configuration);
+    const copied = voters.filter((id) => deployment.peerDiscovery?.isFoundTwice(id));
+    // A host that starts again after its cluster has moved is at home, but has old data.
+    if (!this.#hasProbedAll) return 2 * copied.length > voters.length;
+    // Copies of only some voters yield, so they must not stop a running cluster.
+    const hasStayed = this.#foundAtMs - (this.#foundSinceMs ?? nowMs) >= COPY_STOPS_MS;
+    return hasStayed && copied.length === voters.length;
   }
 
   #doAllVotersReply(nowMs: number): boolean {

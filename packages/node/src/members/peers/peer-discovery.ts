@@ -122,6 +122,13 @@ export class PeerDiscovery {
     return [...this.#probes.keys()].filter((address) => this.#serverAt(address)?.isCopy === true);
   }
 
+  /** True if two processes seem to run with this id. */
+  isFoundTwice(id: NodeId): boolean {
+    if (id === this.#dependencies.id) return this.addressesOfCopies.length > 0;
+    const addresses = [...this.#probes.keys()];
+    return !fitOneHost(addresses.filter((address) => this.#serverAt(address)?.nodeId === id));
+  }
+
   /** True once every address has answered or failed. */
   get hasProbedAll(): boolean {
     const hasEnded = ({ found, failure }: Probe) => found !== undefined || failure !== undefined;
