@@ -17,7 +17,9 @@ let mayBeInterrupted = false;
 /** Calls `run` in an empty context. Its promises, timers and sockets inherit that context. */
 export function inEmptyContext<Value>(run: () => Value): Value {
   if (emptyScope === undefined || mayBeInterrupted) return run();
-  return emptyScope.runInAsyncScope(run);
+  // Node 22 writes the stores of `run` and `enterWith` to the scope, so no two calls share one.
+  const scope: Scope = Object.create(emptyScope);
+  return scope.runInAsyncScope(run);
 }
 
 /**

@@ -12,13 +12,16 @@ const program = `
     const run = () => inEmptyContext(() => { for (;;); });
     const limited = () => require("node:vm").runInNewContext("run()", { run }, { timeout: 20 });
     try { inInterruptibleContext(limited); } catch {}
+    inEmptyContext(() => user.enterWith("ben"));
+    const nested = () => inEmptyContext(() => user.getStore());
+    console.log(String(inEmptyContext(() => user.run("cem", nested))));
     console.log(inEmptyContext(() => user.getStore()) + " " + user.getStore());
   }));`;
 
 test.each(["--async-context-frame", "--no-async-context-frame"])(
-  "the context is empty after loading during a request, and after an interruption: %s",
+  "the context is empty after loading during a request, an interruption, and enterWith: %s",
   (flag) => {
     const output = execFileSync(process.execPath, [flag, "--eval", program], { encoding: "utf8" });
-    expect(output).toBe("undefined ada\n");
+    expect(output).toBe("undefined\nundefined ada\n");
   },
 );
