@@ -10,7 +10,10 @@ export type CallOptions = { readonly timeoutMs?: number; readonly signal?: Abort
 export type LocksCaller = CallerOf<{ readonly locks: LocksState }>;
 
 /** The same node or client, with the commands and queries that only this package sends. */
-export type InternalCaller = CallerOf<{ readonly locks: typeof definition }>;
+export type InternalCaller = CallerOf<{ readonly locks: typeof definition }> & {
+  /** Only a node has it. */
+  readonly monitor?: { observeWrite(writing: Promise<unknown>): Promise<unknown> };
+};
 
 type CallerOf<State> = {
   readonly call: Calls<State, CallOptions>;

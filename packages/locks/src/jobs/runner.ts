@@ -53,6 +53,8 @@ export class Runner {
     // Any instance may get this run, so the work must not depend on the context of this caller.
     const run = inEmptyContext(() => this.#start({ name, options, work }));
     activity.addRun(run);
+    // Its writes must still count in the outcome of an HTTP request, even if the work fails later.
+    void this.#parts.caller.monitor?.observeWrite(Promise.allSettled([run]));
     return run;
   }
 

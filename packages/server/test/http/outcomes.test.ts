@@ -5,6 +5,7 @@ import { connect as connectSocket } from "node:net";
 import { connect } from "@quorate/client";
 import { contentType } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { locks } from "@quorate/locks";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
@@ -15,7 +16,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { callBatch, readJson, type ServiceEnv } from "../../src/http/index.ts";
 import { serve, type ServeOptions } from "../../src/index.ts";
 import { call, read } from "../support/callers.ts";
-import { hit, type Shop, shop } from "../support/cluster.ts";
+import { Cluster, hit, type Shop, shop } from "../support/cluster.ts";
 import { singleMember } from "../support/single-member.ts";
 
 const write = (c: Context) => call.counters.add(hit, c);
@@ -128,6 +129,23 @@ test("a write without the context counts for its own request, and for no other",
     problems.push(await (await post(path)).json());
   }
   expect(problems).toMatchObject([unknown, unknown, unknown, none, none]);
+});
+
+test("a job counts for the request that has started it", async () => {
+  const cluster = await Cluster.start();
+  onTestFinished(() => cluster.close());
+  const { node } = cluster.member(cluster.leader);
+  const work = () => node.call.counters.add(hit);
+  const job = () => locks(node, { clock: cluster.clock }).runOnce("job", { dueAt: 1 }, work);
+  const routes = new Hono().post("/own", failingAfter(job));
+  const service = await serve(node, { access: "open", routes });
+  // The first write after the start of a server counts for all requests.
+  await cluster.settle(work());
+
+  const request = new Request("http://localhost/own", { method: "POST" });
+  const response = await cluster.settle(Promise.resolve(service.handle(request)));
+
+  expect(await response.json()).toMatchObject(unknown);
 });
 
 test("a node that does not lead refuses parallel calls with the outcome none", async () => {
