@@ -80,7 +80,8 @@ export class ClusterSpace {
     this.#measure();
     const { role, configuration } = node.raft.currentStatus();
     this.#voters = configuration.voters;
-    if (role !== "leader") {
+    // After a long statement, the status names no leader until the next report of the worker.
+    if (role !== "leader" && node.machine.layer.leadingTerm === undefined) {
       this.#reports.clear();
       return;
     }
@@ -104,8 +105,10 @@ export class ClusterSpace {
 
   async #ask(node: DatabaseNode, peer: string): Promise<void> {
     this.#asked.add(peer);
-    this.#reports.set(peer, await askForSpace(node, peer));
+    const space = await askForSpace(node, peer);
     this.#asked.delete(peer);
+    // A peer whose application is busy still stores every entry, so its last response stays valid.
+    if (space !== undefined || isSilent(node, peer)) this.#reports.set(peer, space);
   }
 
   #measure(): Space {
@@ -121,6 +124,11 @@ export class ClusterSpace {
     const own = { freeBytes: freeBytes + sizeBytes, reserveBytes };
     return spaces.set(this.#node?.id ?? "the leader", own);
   }
+}
+
+function isSilent({ raft }: DatabaseNode, peer: string): boolean {
+  const { peers } = raft.currentStatus();
+  return peers.some(({ id, silentMs }) => id === peer && silentMs >= TIMEOUT_MS / 2);
 }
 
 /** Resolves with undefined if the peer does not respond, or has no database. */

@@ -104,6 +104,42 @@ describe("on disks that cannot finish it", () => {
   });
 });
 
+describe("the leader remembers the short disk of a follower", () => {
+  it("whose application is busy", async () => {
+    const free = modelDisks();
+    const cluster = await VirtualCluster.start(steps, { limits: smallLimits, hasWorker: true });
+    const { leader, follower } = cluster;
+    free.set(follower.node.id, 800);
+    await cluster.clock.run(1100);
+
+    cluster.threads.get(follower.node.id)?.application.block();
+    await cluster.clock.run(3500);
+
+    await expect(cluster.settle(leader.execute(backfill))).rejects.toMatchObject(full);
+  });
+
+  it("until that follower is down", async () => {
+    const { cluster, leader, follower } = await start(800, "follower");
+
+    await cluster.crash(follower.node.id);
+    await cluster.clock.run(3500);
+
+    expect(await cluster.settle(leader.execute(backfill))).toMatchObject({ changes: 100 });
+  });
+
+  it("after a long statement, when its own status is outdated", async () => {
+    const { cluster, leader } = await start(800, "follower");
+    const { raft } = leader.node;
+    const outdated = { ...raft.currentStatus(), role: "follower", peers: [] } as const;
+
+    const status = vi.spyOn(raft, "currentStatus").mockReturnValue(outdated);
+    await cluster.clock.run(1000);
+    status.mockRestore();
+
+    await expect(cluster.settle(leader.execute(backfill))).rejects.toMatchObject(full);
+  });
+});
+
 it("a rollback frees the WAL", async () => {
   const { cluster, leader } = await start(1e9, "all");
 
