@@ -32,6 +32,8 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import type { CallOptions, Proposed, QueryOptions } from "./api.ts";
+import type { ClientOptions } from "./calls/callers/client-requests.ts";
+import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
 import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./members/changes/blocked-leader.ts";
@@ -292,7 +294,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   callExtension(
     request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs">,
-    options: StateCallOptions,
+    options: StateCallOptions & MemberCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;
     return this.#calls.call({ type: "call", engine: EXTENSION, ...request, key }, options);
@@ -337,7 +339,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * @internal
    */
-  runRequest(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
+  runRequest(data: Uint8Array, options?: ClientOptions): Promise<Proposed<CallResult>> {
     // Not `async`: its frame would stay in memory until the call is committed.
     try {
       return this.#calls.runHere(decodeRequest(data), options);

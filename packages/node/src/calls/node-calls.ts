@@ -13,7 +13,7 @@ import type { Operation } from "../monitor/measurements.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
-import { ClientRequests } from "./callers/client-requests.ts";
+import { type ClientOptions, ClientRequests } from "./callers/client-requests.ts";
 import {
   answerForwarded,
   Forwarder,
@@ -21,7 +21,7 @@ import {
   messageLimits,
 } from "./callers/forwarding.ts";
 import { decodeKeepAlive } from "./callers/keep-alives.ts";
-import { MemberCalls } from "./callers/member-calls.ts";
+import { type MemberCallOptions, MemberCalls } from "./callers/member-calls.ts";
 import { RemoteCallers } from "./callers/remote-callers.ts";
 
 type NodeCallsDependencies = {
@@ -82,7 +82,7 @@ export class NodeCalls {
   }
 
   /** Sends a call to the current leader, and repeats it until it is answered or times out. */
-  call(call: Omit<CallRequest, "numbered">, options: CallOptions): Promise<CallResult> {
+  call(call: Omit<CallRequest, "numbered">, options: MemberCallOptions): Promise<CallResult> {
     const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
       // Check the size before forwarding, because a transport would silently drop the message.
@@ -102,7 +102,7 @@ export class NodeCalls {
   /**
    * Tries a request once, on this member. Throws if the node has stopped or the signal is aborted.
    */
-  runHere(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
+  runHere(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
     if (this.#dependencies.ending.aborted) this.#refuse(this.#stopped("none"));
     if (options?.signal?.aborted === true) this.#refuse(aborted(options.signal.reason, "none"));
     // Other engines trust their requests, because only members make them.

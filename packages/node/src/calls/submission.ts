@@ -17,6 +17,8 @@ export type Submission = {
   readonly isOfMember?: boolean;
   /** True if the caller has given up. The leader then drops the request if it is still queued. */
   readonly isAbandoned: boolean;
+  /** Called if the leader skips the abandoned request in its queue. */
+  onDropped?(): void;
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;
 };

@@ -80,6 +80,7 @@ export class ClientConnection {
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("answers");
   readonly #watches = new Map<number, Watch>();
+  readonly #hasLeft = (): boolean => this.#state === "ended";
   /** Frames with requests that are not processed yet. */
   #unprocessed: MessageReader[] = [];
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
@@ -139,8 +140,8 @@ export class ClientConnection {
   }
 
   /**
-   * Called when the channel has closed. Requests in flight continue, but their answers are
-   * discarded.
+   * Called when the channel has closed. Queued commands are dropped. Other requests continue, but
+   * their answers are discarded.
    */
   onClose(): void {
     this.#stop();
@@ -326,7 +327,7 @@ export class ClientConnection {
       this.#inFlight += 1;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
-      const answering = answers.answer(asked, { audit, expectedClusterId });
+      const answering = answers.answer(asked, { audit, expectedClusterId, hasLeft: this.#hasLeft });
       void answering.then((answer) => this.#onAnswer(id, answer));
     } catch (error) {
       this.#send(id, encodeFailure(error));

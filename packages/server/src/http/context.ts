@@ -50,6 +50,11 @@ export type RequestScope = {
   facts: AnswerFacts | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
+  /**
+   * If a route sets it, the queued calls are dropped when it returns true. The routes of an
+   * application do not: a handler continues without its client, and may have to record its work.
+   */
+  hasLeft: (() => boolean) | undefined;
   /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
   readonly start: CallStart | undefined;
   readonly writes: RequestWrites;
@@ -68,6 +73,7 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     streamedActions: [],
     facts: undefined,
     isAdminRoute: false,
+    hasLeft: undefined,
     start: hasKey ? service.node.machine.layer.noteStart() : undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
     errorWithoutEffect: undefined,
@@ -103,4 +109,11 @@ export function scopeOf(c: Context | undefined): RequestScope {
 export function checkRequestCluster(c: Context): void {
   const { service, facts } = scopeOf(c);
   checkCluster(service.node.raft, expectedClusterOf(c.req.raw) ?? facts?.clusterId);
+}
+
+/** Returns true if the client no longer waits for the response. */
+export function hasClientLeft(c: Context): boolean {
+  const { outgoing }: ServiceEnv["Bindings"] = c.env ?? {};
+  // The listener creates the signal of a request on demand, which is slow.
+  return outgoing?.destroyed ?? c.req.raw.signal.aborted;
 }

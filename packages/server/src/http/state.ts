@@ -196,6 +196,7 @@ function withContextLast(run: (c: Context, call: Call) => Promise<unknown>) {
 
 async function runRequest(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
   const scope = scopeOf(c);
+  const { hasLeft } = scope;
   const { node } = scope.service;
   const { permissions } = scope.caller;
   const calls = "path" in call ? [call] : call;
@@ -215,7 +216,7 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
     do {
       checkRequestCluster(c);
       const request = encodeCall(call, { ...name, beganMs: start?.beganMs });
-      const proposal = await scope.writes.track(() => node.runRequest(request));
+      const proposal = await scope.writes.track(() => node.runRequest(request, { hasLeft }));
       result = proposal.result;
       if (result.type === "refused") scope.writes.onRefused();
     } while (start?.correctBy(result) === true);

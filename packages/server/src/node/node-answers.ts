@@ -38,6 +38,8 @@ export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call
 
 type AnswerOptions = Pick<WatchRequest, "expectedClusterId"> & {
   readonly audit?: Audit | undefined;
+  /** Returns true once the client has disconnected. Its queued commands are dropped then. */
+  readonly hasLeft?: (() => boolean) | undefined;
 };
 
 /** The client's end of a watch, where answers and failures are bytes. */
@@ -123,7 +125,7 @@ export class NodeAnswers {
    */
   async answer(
     asked: SingleRequest | Promise<SingleRequest>,
-    { audit, expectedClusterId }: AnswerOptions = {},
+    { audit, expectedClusterId, hasLeft }: AnswerOptions = {},
   ): Promise<Uint8Array> {
     let stage: Stage = "denied";
     try {
@@ -144,7 +146,7 @@ export class NodeAnswers {
       }
       const result =
         request.type === "write"
-          ? (await this.#node.runRequest(request.request)).result
+          ? (await this.#node.runRequest(request.request, { hasLeft })).result
           : await this.#resultOf(request);
       audit?.(result.type === "refused" ? result.code : "ok", stage);
       return encodeResult(result);

@@ -4,11 +4,21 @@
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../../api.ts";
-import { busy, outcomeUnknown } from "../../errors.ts";
+import { aborted, busy, outcomeUnknown } from "../../errors.ts";
 import type { Operation } from "../../monitor/measurements.ts";
 import { Waiting } from "../../raft/waiting.ts";
 import { callsIn, type Destination, type EncodedResult, type Submission } from "../submission.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
+
+export type ClientOptions = CallOptions & {
+  /** Returns true once the client has disconnected. A signal for each request would cost more. */
+  readonly hasLeft?: (() => boolean) | undefined;
+};
+
+type RequestParts = Pick<ClientOptions, "hasLeft"> & {
+  readonly layer: Destination;
+  readonly timer: SharedTimer<ClientRequest>;
+};
 
 export class ClientRequests {
   readonly #layer: Destination;
@@ -23,13 +33,12 @@ export class ClientRequests {
     this.#waiting = new SharedTimer(clock);
   }
 
-  submit(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
+  submit(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
     const caller = new Waiting<Proposed<CallResult>>(this.#clock.now(), options, "unknown");
     caller.operation = this.#operation;
     if (request.type === "call") caller.calls = callsIn(request);
-    this.#layer.submit(
-      new ClientRequest(request, caller, { layer: this.#layer, timer: this.#waiting }),
-    );
+    const parts = { layer: this.#layer, timer: this.#waiting, hasLeft: options?.hasLeft };
+    this.#layer.submit(new ClientRequest(request, caller, parts));
     return caller.promise;
   }
 
@@ -49,23 +58,30 @@ class ClientRequest implements Submission, Wakeable {
   readonly #layer: Destination;
   readonly #caller: Waiting<Proposed<CallResult>>;
   readonly #timer: SharedTimer<ClientRequest>;
+  readonly #hasLeft: ClientOptions["hasLeft"];
   readonly #key: number;
 
   constructor(
     request: Request,
     caller: Waiting<Proposed<CallResult>>,
-    { layer, timer }: { layer: Destination; timer: SharedTimer<ClientRequest> },
+    { layer, timer, hasLeft }: RequestParts,
   ) {
     this.#layer = layer;
     this.request = request;
     this.wakeAtMs = caller.deadlineMs;
     this.#caller = caller;
     this.#timer = timer;
+    // A client closes its session just before it leaves.
+    this.#hasLeft = request.type === "call" ? hasLeft : undefined;
     this.#key = timer.add(this);
   }
 
   get isAbandoned(): boolean {
-    return this.#caller.isSettled;
+    return this.#caller.isSettled || this.#hasLeft?.() === true;
+  }
+
+  onDropped(): void {
+    this.onFailure(aborted(undefined, "none"));
   }
 
   onResult(encoded: EncodedResult): void {

@@ -10,6 +10,7 @@ import {
   answerOf,
   CallerSession,
   type CallResult,
+  type CallStart,
   decodeOutcome,
   dependsOnRelease,
   errorOf,
@@ -27,6 +28,11 @@ import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
 import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
 import { SharedTimer } from "./shared-timer.ts";
+
+export type MemberCallOptions = CallOptions & {
+  /** When a call with an idempotency key began, if it may have waited since. */
+  readonly start?: CallStart;
+};
 
 type MemberCallsDependencies = {
   readonly layer: Pick<
@@ -70,7 +76,8 @@ export class MemberCalls implements CallOwner {
    * Resolves with the committed result, which may be a refusal. Throws if the member is closed or
    * busy, or if the signal is already aborted.
    */
-  submit(task: Task, { timeoutMs = DEFAULT_TIMEOUT_MS, signal }: CallOptions): Promise<CallResult> {
+  submit(task: Task, options: MemberCallOptions): Promise<CallResult> {
+    const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, start } = options;
     if (this.#errorOfClose !== undefined) throw this.#errorOfClose("none");
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
     const { maxCalls, maxBytes } = this.#dependencies;
@@ -86,7 +93,7 @@ export class MemberCalls implements CallOwner {
     this.#usedAtMs = startMs;
     const call = this.#add(new OutgoingCall(task, this, { startMs, timeoutMs, signal }));
     const hasKey = task.type === "call" && task.key !== undefined;
-    if (hasKey) call.start = this.#dependencies.layer.noteStart();
+    if (hasKey) call.start = start ?? this.#dependencies.layer.noteStart();
     this.send(call);
     return call.promise;
   }

@@ -223,7 +223,10 @@ export class Leader {
       // A timeout is recorded even if the caller has given up. Otherwise each repetition of the
       // call would block the leader for another second.
       const hasTimedOut = submission === this.#timedOut;
-      if (submission.isAbandoned && !hasTimedOut) continue;
+      if (submission.isAbandoned && !hasTimedOut) {
+        submission.onDropped?.();
+        continue;
+      }
       const result = pipeline.run(submission, elapsedMs, hasTimedOut);
       if (result === "blocked") this.#block(submission);
       if (result === "needsStart") {

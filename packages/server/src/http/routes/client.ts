@@ -18,7 +18,7 @@ import { defaultClientLimits } from "../../client-port/limits.ts";
 import { checkRole, type NodeAnswers, type SingleRequest } from "../../node/node-answers.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
 import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";
-import { scopeOf } from "../context.ts";
+import { hasClientLeft, scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import type { RequestWrites } from "../request-writes.ts";
@@ -79,8 +79,9 @@ export async function answerClient(
       throw requestError("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
     case "write":
     case "transfer": {
+      const writer = { ...sender, hasLeft: () => hasClientLeft(c) };
       // A failure is part of the bytes, so even a failed write counts as a possible effect.
-      const bytes = await writes.track(() => answerSingle(answers, request, sender));
+      const bytes = await writes.track(() => answerSingle(answers, request, writer));
       return c.body(new Uint8Array(bytes), 200, headersOf(answers));
     }
     case "query":
@@ -94,7 +95,7 @@ export async function answerClient(
 async function answerSingle(
   answers: NodeAnswers,
   request: SingleRequest,
-  { caller, expectedClusterId }: Sender,
+  { caller, expectedClusterId, hasLeft }: Sender & { readonly hasLeft?: () => boolean },
 ): Promise<Uint8Array> {
   try {
     answers.checkCluster(request, expectedClusterId);
@@ -104,7 +105,7 @@ async function answerSingle(
   const audit = checkRole(caller, request);
   const { permissions } = caller;
   const allowed = permissions === undefined ? request : permitted(permissions, request);
-  return answers.answer(allowed, { audit, expectedClusterId });
+  return answers.answer(allowed, { audit, expectedClusterId, hasLeft });
 }
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
