@@ -58,8 +58,11 @@ export class Driver {
     client: string = LOCAL_CLIENT,
   ): Promise<readonly Result[]> {
     const position = this.strayWrites.positionOf(client);
-    // The attempt to read may wait, and the key may expire before the write has begun.
-    if (options.idempotencyKey !== undefined) return this.#write(work, options, position);
+    if (options.idempotencyKey !== undefined) {
+      // The key may expire while the write waits for a transaction of its client.
+      const keyed = { ...options, start: this.link.node.machine.layer.noteStart() };
+      return this.#write(work, keyed, position);
+    }
     const mayOnlyRead = work.place !== "migration" && !work.statements.some(beginsLikeWrite);
     if (mayOnlyRead) return this.#readOrWrite(work, options, position);
     return this.#write(work, options, position);
@@ -97,10 +100,14 @@ export class Driver {
 
   /** Returns a transaction. It sends nothing until its first statement. */
   begin(options: CallOptions = {}, client: string = LOCAL_CLIENT): OpenTransaction {
-    const position = this.strayWrites.positionOf(client);
-    return new OpenTransaction(this.newLockSession(), options, (send) =>
-      this.strayWrites.run(position, options, send),
-    );
+    const { strayWrites } = this;
+    const atBegin = strayWrites.positionOf(client);
+    let position: Position | undefined;
+    const open: OpenTransaction = new OpenTransaction(this.newLockSession(), options, (send) => {
+      position ??= strayWrites.positionOfOpen(open) ?? atBegin;
+      return strayWrites.run(position, options, send);
+    });
+    return open;
   }
 
   /** Returns a read-only transaction on this member's file. */
@@ -149,7 +156,8 @@ export class Driver {
     position: Position,
   ): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
-    return this.strayWrites.run(position, options, (remaining) => this.#send(work, remaining));
+    const send = (remaining: CallOptions) => this.#send(work, remaining);
+    return this.link.node.monitor.observeWrite(this.strayWrites.run(position, options, send));
   }
 
   async #send(work: Work, options: StateCallOptions): Promise<readonly Result[]> {

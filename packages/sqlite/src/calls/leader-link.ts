@@ -18,7 +18,6 @@ type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number }
 
 /** A larger message would delay the messages of Raft behind it. */
 const MAX_SLICE_BYTES = 512 * 1024;
-const neverCommit = new Set<SqlRequest["type"]>(["upload", "execute", "download", "rollback"]);
 
 export class LeaderLink {
   readonly node: DatabaseNode;
@@ -50,7 +49,8 @@ export class LeaderLink {
   /** Resolves with the answer, or rejects with the error of the request. */
   send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
     const sending = this.#send(request, options);
-    return neverCommit.has(request.type) ? sending : this.node.monitor.observeWrite(sending);
+    // The driver reports the other writes, which may wait before they are sent.
+    return request.type === "commit" ? this.node.monitor.observeWrite(sending) : sending;
   }
 
   async #send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {

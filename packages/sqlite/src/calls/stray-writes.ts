@@ -49,6 +49,15 @@ export class StrayWrites {
     return { client, number: this.#lastNumber };
   }
 
+  /**
+   * Returns the place behind all transactions that were active before this one. So one transaction
+   * of a client reaches the leader at a time, and a client that hangs costs only one idle limit.
+   */
+  positionOfOpen(transaction: object): Position | undefined {
+    const open = this.#open.get(transaction);
+    return open && { client: open.client, number: open.number - 1 };
+  }
+
   /** Calls `write` with the remaining time, when the transactions before `position` have ended. */
   run<Value>(
     position: Position,
