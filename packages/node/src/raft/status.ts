@@ -1,6 +1,6 @@
 // What a node reports about itself: the feed behind `status()`, and the text of `explain()`.
 
-import type { CompleteOptions, NodeId, RaftStatus, Ready } from "@quorate/core";
+import type { CompleteOptions, RaftStatus, Ready } from "@quorate/core";
 import type { MemberWarning, NodeStatus } from "../api.ts";
 import { storageFull } from "../errors.ts";
 import { Broadcast, toDo } from "./events.ts";
@@ -70,20 +70,6 @@ export function reportedStatus(
 export function withoutLeader<Status extends RaftStatus>(status: Status): Status {
   const noLeader = { leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
-}
-
-/**
- * Returns the other voters that have responded to this leader recently: within `withinMs`, or
- * within the leader's own timeout if that is longer. An idle leader sends few heartbeats.
- */
-function respondingVoters(
-  { configuration, peers, contactTimeoutMs }: RaftStatus,
-  withinMs: number,
-): readonly NodeId[] {
-  const responding = peers
-    .filter(({ lastContactMs }) => lastContactMs < Math.max(withinMs, contactTimeoutMs))
-    .map(({ id }) => id);
-  return responding.filter((id) => configuration.voters.includes(id));
 }
 
 /** The problems of the membership, as `Members` reports them. */
