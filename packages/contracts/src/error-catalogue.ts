@@ -412,7 +412,7 @@ const descriptions = {
   ),
   QUORATE_MIGRATION_BLOCKED: refusal(
     "A migration cannot begin",
-    "Deploy a release that keeps all earlier steps to every member, and migrate again.",
+    "Give every member all steps and tables under their first names, and migrate again.",
   ),
   QUORATE_RESTORE_FAILED: refusal(
     "The restored cluster refuses writes, because onRestore threw an error",

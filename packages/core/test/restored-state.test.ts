@@ -80,8 +80,8 @@ test.each([
       code: "QUORATE_LOG_CORRUPT",
       message: expect.stringContaining(reason),
       hint:
-        "pass the state exactly as it was stored; if the store is damaged, start with an empty " +
-        "store and a new incarnation",
+        "pass the state exactly as it was stored; if the store is damaged, move it aside, and " +
+        "start with a new incarnation",
     }),
   );
 });

@@ -57,7 +57,7 @@ test("P12 a node whose storage lost acknowledged entries stops with a clear erro
   const failed = await rejectionOf(cluster.node(victim).query("all", { consistency: "stale" }));
   expect(failed).toMatchObject({
     code: "QUORATE_LOG_CORRUPT",
-    hint: expect.stringContaining("replace the disk"),
+    hint: expect.stringContaining("check the disk, move the data directory aside"),
   });
   expect(cluster.node(victim).currentStatus().state).toBe("failed");
 });

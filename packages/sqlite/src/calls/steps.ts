@@ -79,8 +79,9 @@ function checksumsOf(steps: readonly string[]): number[] {
 function unknownVersion(version: number): QuorateError {
   return refused(
     `migrate cannot tell which steps have run: the database has user_version ${version}, ` +
-      "but that number was set by another program or by other steps",
-    `if the file has run your first ${version} steps, pass { trustUserVersion: ${version} } to ` +
+      "but that number was set by another program, by other steps or by a later release",
+    `if the file has run the first ${version} steps of this or a later release, ` +
+      `pass { trustUserVersion: ${version} } to ` +
       'migrate. If it has run none, call db.execute("pragma user_version = 0") once; migrate then ' +
       "keeps its own count there",
   );

@@ -10,7 +10,7 @@ export function damageFound(page: DamagedPage): QuorateError {
   return new QuorateError({
     code: "QUORATE_PAGE_DAMAGED",
     message: `${describe(page)}, so this member runs no SQL until the page is repaired`,
-    hint: "check the disk of this member. It fetches the page from another member by itself",
+    hint: "check the disk of this member. If there are other members, it fetches the page by itself",
   });
 }
 

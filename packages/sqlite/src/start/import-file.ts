@@ -91,7 +91,8 @@ function hintFor(cause: unknown, from: string): string {
   if (Object(cause).errcode !== SQLITE_READONLY_ROLLBACK) {
     return (
       "copy the file again, together with any -wal file, and check that the data directory has " +
-      "space for it. If the original is damaged, run .recover of sqlite3 on a copy, and import that"
+      "space for it. If the original is damaged, see " +
+      '"Export the intact data" in the guides'
     );
   }
   return (

@@ -53,7 +53,8 @@ export function checkMayBegin(step: Step, release: Release, records: Records): v
       throw cannotBegin(
         step,
         `${name} has run, and this release lacks it. If you have renamed that step, restore its ` +
-          `name. If you have removed it, list "${key}" again, with each: (value) => value`,
+          "name: under a new name, it would convert the records again. " +
+          `Only if you have removed it, list "${key}" again, with each: (value) => value`,
       );
     }
     if (table === step.table && order.indexOf(name) > order.indexOf(step.name)) {

@@ -53,7 +53,7 @@ test.each([
   await expect(piecesOf(readerOf(bytes), 3)).rejects.toMatchObject({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `the snapshot of the state cannot be read: ${problem}`,
-    hint: "remove the data directory and let the other servers bring this one up to date",
+    hint: "move the data directory aside, and let the other servers bring this one up to date",
   });
 });
 
