@@ -1,7 +1,7 @@
 // Tells an election as a list of steps, and why there is no leader.
 
 import { formatCount, formatDuration, formatList, formatSentences } from "./format.ts";
-import { quorumOf, troublesOf } from "./headline.ts";
+import { quorumOf, suspensionOf, troublesOf } from "./headline.ts";
 import { translated } from "./language.ts";
 import type { Election, Period, Picture } from "./picture.ts";
 
@@ -137,6 +137,8 @@ const texts = translated(english, {
 /** Returns the reasons why there is no leader now. */
 export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   const { members, viewer, outsider, tolerates = 0 } = picture;
+  const suspension = suspensionOf(picture);
+  if (suspension !== undefined) return [{ text: suspension, kind: "bad" }];
   const steps = troublesOf(picture).map((text): Step => ({ text: text.slice(0, -1), kind: "bad" }));
   const unknown = members.filter(({ role }) => role === "unknown").map(({ id }) => id);
   if (viewer !== undefined && unknown.length > 0) {

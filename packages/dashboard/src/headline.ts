@@ -34,6 +34,7 @@ const texts = translated(
     removed: (id: string) => `${id} was removed`,
     emptyDetail: "It waits for the leader of an existing cluster, or forms a new one.",
     outsideDetail: "Open the page of a member to see the cluster.",
+    suspended: "It is suspended, because it has found another cluster or a copy of itself.",
     checkVolumes: "Check the volumes: either side may have the wrong data.",
     needs: (needed: number, voters: number) =>
       `Writes need ${needed} of ${voters} nodes that reach each other.`,
@@ -65,6 +66,7 @@ const texts = translated(
     removed: (id) => `${id} 已被移除`,
     emptyDetail: "它在等待已有集群的领导者，或者组建新集群。",
     outsideDetail: "请打开某个成员的页面来查看集群。",
+    suspended: "它发现了另一个集群或自己的副本，因此已暂停服务。",
     checkVolumes: "请检查存储卷：任何一方都可能用错了数据。",
     needs: (needed, voters) => `写入需要 ${voters} 个节点中有 ${needed} 个互相连通。`,
     waitForElection: "写入将等待，直到有节点赢得选举。",
@@ -125,6 +127,12 @@ export function troublesOf({ members, links }: Picture): readonly string[] {
   return sentences.length === 0 && links.length > 0 ? [texts().networkFaults] : sentences;
 }
 
+/** Returns why the viewer takes part in no election, with the remedy. */
+export function suspensionOf({ problems }: Picture): string | undefined {
+  const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
+  return problems.find(({ code = "", refusesWrites }) => refusesWrites && codes.has(code))?.detail;
+}
+
 function proofHeadlineOf({ demo, members }: Picture): Headline | undefined {
   if (demo?.verdict?.holds === false) {
     return { title: texts().proofFailed, detail: demo.verdict.problems.join("; "), tone: "bad" };
@@ -141,6 +149,9 @@ function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headlin
   const detailWith = (last: string): string => formatSentences([...troublesOf(picture), last]);
   // The other nodes may have a leader that the viewer cannot reach.
   const noLeader = viewer === undefined ? texts().noLeader : texts().hasNoLeader(viewer);
+  if (suspensionOf(picture) !== undefined) {
+    return { title: noLeader, detail: texts().suspended, tone: "bad" };
+  }
   if (members.some(({ trouble }) => trouble === "in another cluster")) {
     return { title: noLeader, detail: detailWith(texts().checkVolumes), tone: "bad" };
   }

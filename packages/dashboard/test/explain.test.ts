@@ -1,6 +1,6 @@
 // The text of the page, and its history of the last minute.
 import { expect, test } from "vitest";
-import { stepsOf, describeElection } from "../src/explain.ts";
+import { stepsOf, stepsWithoutLeader, describeElection } from "../src/explain.ts";
 import { headlineOf } from "../src/headline.ts";
 import { History } from "../src/history.ts";
 import { pictureOf } from "../src/node-picture.ts";
@@ -126,4 +126,12 @@ test("a node without a leader shows no time of contact", () => {
 test("the title has the size of a database", () => {
   const status = { ...calm, database: { sizeBytes: 2048 * 2 ** 20 } };
   expect(pictureOf(status, new History()).title).toContain("database of 2,048 MiB");
+});
+
+test("the page of a suspended node shows the cause, and promises no election", () => {
+  const fork = { code: "QUORATE_CLUSTER_MISMATCH", detail: "a fork", refusesWrites: true };
+  const picture = pictureOf({ ...alone, problems: [fork] }, new History());
+  expect(picture.problems).toEqual([fork]);
+  expect(headlineOf(picture).detail).toContain("suspended");
+  expect(stepsWithoutLeader(picture)).toEqual([{ text: fork.detail, kind: "bad" }]);
 });

@@ -3,6 +3,7 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { brokerDown, ids, unreachable, VirtualCluster } from "./virtual-cluster.ts";
 
@@ -241,4 +242,27 @@ test("a state that differs from the leader's is reported as long as it does", as
   await cluster.write("damaged");
   await cluster.clock.run(200);
   expect((await cluster.status("n3")).problems).toEqual([]);
+});
+
+test("doctor and /readyz name the step that ends a fork", async () => {
+  await using cluster = new VirtualCluster();
+  for (const id of ids) {
+    const disk = memoryDisk();
+    const members = { [id]: { http: `http://${id}.test` } };
+    cluster.loses = () => true;
+    await cluster.startEmpty(id, { members, storage: memoryLogStorage(disk) });
+    await cluster.settle(cluster.service(id).node.ready());
+    await cluster.startEmpty(id, { storage: memoryLogStorage(disk) });
+  }
+  cluster.loses = () => false;
+  await cluster.clock.run(3000);
+
+  const step = "choose the cluster whose data you keep";
+  const probe = await cluster.get("n1", "/readyz?writes=optional");
+  expect.soft(probe).toMatchObject({ status: 503, text: expect.stringContaining(step) });
+  const { stdout } = await cluster.cli(["doctor"]);
+  expect(stdout.split("\n")[0]).toContain(step);
+  expect((await cluster.cli(["status"])).stderr).toContain(step);
+  const ofOne = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
+  expect(ofOne.stdout.split("\n")[0]).toContain(step);
 });

@@ -154,11 +154,21 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
     status?.clusterId ? `${status.id} has the id ${status.clusterId}` : [],
   );
   if (ids.length === 0) return undefined;
+  const suspension = suspensionIn(reports.flatMap(({ status }) => status ?? []));
+  if (suspension !== undefined) return suspension;
   return (
     `The nodes have the data of different clusters: ${ids.join(", ")}. No leader or majority ` +
     "decides, so this command cannot tell which cluster is the right one. Do not empty any " +
     "directory. Start the missing voters, or compare the ids with those in the names of backups."
   );
+}
+
+/** Returns why a node is suspended, with the remedy, or undefined if no node is. */
+export function suspensionIn(statuses: readonly NodeStatus[]): string | undefined {
+  const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
+  const problems = statuses.flatMap((status) => status.problems);
+  const cause = problems.find(({ code, refusesWrites }) => refusesWrites && codes.has(code));
+  return cause && `${cause.detail}.`;
 }
 
 /**

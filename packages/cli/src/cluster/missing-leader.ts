@@ -2,7 +2,7 @@
 // from the most certain to the most general, and the first that applies is reported.
 
 import type { NodeStatus } from "@quorate/server/http";
-import { ADDRESS_HINT, type ClusterHealth, foreignClusterOf } from "./health.ts";
+import { ADDRESS_HINT, type ClusterHealth, foreignClusterOf, suspensionIn } from "./health.ts";
 
 const slowCodes = new Set(["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"]);
 
@@ -16,6 +16,7 @@ export function explainMissingLeader(health: ClusterHealth): string | undefined 
   }
   const running = statuses.filter(({ id }) => voters.includes(id));
   return (
+    suspensionIn(running) ??
     explainAbsentVoters(health, running) ??
     explainImpairedVoters(health, running) ??
     explainSlowElection(running)

@@ -577,7 +577,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     });
     this.#log = new LogWork(loop);
     this.#proposals = new Proposals(this.#raft);
-    this.#reads = new PendingReads(loop, replica);
+    this.#reads = new PendingReads(loop, replica, () => this.#members.warnings);
     this.#changes = new PendingChanges(loop);
     this.#members = new Members(loop, {
       incarnation: identity.incarnation,

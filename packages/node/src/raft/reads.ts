@@ -7,7 +7,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { LeaseClock, RecentMap } from "@quorate/contracts/internal";
 import type { Ready } from "@quorate/core";
-import type { Consistency, Queried, QueryOptions } from "../api.ts";
+import type { Consistency, MemberWarning, Queried, QueryOptions } from "../api.ts";
 import { busy, notLeader, tooOld } from "../errors.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
@@ -32,13 +32,20 @@ const rejections = {
 export class PendingReads<Query, Answer> {
   readonly #loop: Loop;
   readonly #replica: Replica<Query, Answer, unknown>;
+  /** They tell a caller why a suspended node has no leader. */
+  readonly #warnings: () => readonly MemberWarning[];
   readonly #leaseClock: LeaseClock;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
   /** The reads that wait until the state machine has applied `index` and is not busy. */
   #confirmed: { readonly index: number; readonly read: PendingRead<Query, Answer> }[] = [];
 
-  constructor(loop: Loop, replica: Replica<Query, Answer, unknown>) {
+  constructor(
+    loop: Loop,
+    replica: Replica<Query, Answer, unknown>,
+    warnings: () => readonly MemberWarning[],
+  ) {
     this.#loop = loop;
+    this.#warnings = warnings;
     this.#replica = replica;
     this.#leaseClock = new LeaseClock(loop.clock, loop.raft.options);
   }
@@ -127,7 +134,8 @@ export class PendingReads<Query, Answer> {
     const { raft } = this.#loop;
     const result = raft.readIndex({ forward: forward === true });
     if (result.accepted) return result.readId;
-    throw result.reason === "busy" ? busy("reads") : notLeader(raft.status());
+    if (result.reason === "busy") throw busy("reads");
+    throw notLeader({ ...raft.status(), warnings: this.#warnings() });
   }
 
   /**
