@@ -1,5 +1,5 @@
-// Creates the database of a new cluster, once. Afterwards the option `from` has no effect, so it
-// can stay in the configuration.
+// Creates the database of a new cluster, once. After an import, the option `from` has no effect,
+// so it can stay in the configuration.
 //
 // If any member has that option, only a member that has the file creates the database. Otherwise
 // the fastest member would create an empty one, and the data would silently be missing.
@@ -44,7 +44,7 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
     await pause(clock);
   }
   if (parts.from !== undefined && extension.engine.summary.catalog.isImported !== true) {
-    driver.link.node.warn(notImported(parts.from));
+    throw notImported(parts.from);
   }
 }
 

@@ -13,7 +13,7 @@ import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { ExtensionSettings } from "./extension.ts";
-import { checkImport } from "./import-check.ts";
+import { checkImport, checkNoWalIsMissing } from "./import-check.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
 type Parts = ExtensionSettings & Sender;
@@ -60,6 +60,7 @@ async function copyDatabase(from: string, copying: Copying) {
     const before = statSync(from);
     // SQLite would take it for a new database, and delete its WAL.
     if (before.size === 0) throw new Error("it has 0 bytes");
+    checkNoWalIsMissing(from);
     const isImmutable = canOpenAsImmutable(from);
     const location = isImmutable ? new URL("?immutable=1", pathToFileURL(from)) : from;
     using source = new (nodeSqlite().DatabaseSync)(location, {

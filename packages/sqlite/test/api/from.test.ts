@@ -45,6 +45,13 @@ function withWal(change: (wal: Buffer) => Buffer, rolledBack = ""): (path: strin
   };
 }
 
+function loseWal(path: string): void {
+  const original = sqliteFile("pragma journal_mode = wal");
+  using running = new DatabaseSync(original);
+  running.exec(oneRow);
+  for (const suffix of ["", "-shm"]) copyFileSync(original + suffix, path + suffix);
+}
+
 describe("the file of from", () => {
   it.each([
     "pragma journal_mode = delete",
@@ -112,14 +119,14 @@ describe("the file of from", () => {
     await expectEverywhere(cluster, count, [{ n: 1 }]);
   });
 
-  it("is reported if the cluster has begun without it", async () => {
+  it("is refused if the cluster has begun without it", async () => {
     const cluster = await VirtualCluster.start();
     await cluster.crash("a");
 
-    await cluster.settle(cluster.start("a", { from: sqliteFile(oneRow) }));
+    const started = cluster.settle(cluster.start("a", { from: sqliteFile(oneRow) }));
 
-    const detail = expect.stringContaining("plain.db was not imported");
-    expect(cluster.problems).toContainEqual(expect.objectContaining({ detail }));
+    await expect(started.then(() => "started")).rejects.toThrow("plain.db was not imported");
+    await cluster.settle(cluster.start("a"));
   });
 
   it("is refused with the remedy if its program has crashed in a transaction", async () => {
@@ -176,6 +183,7 @@ describe("the file of from", () => {
       (path) => writeFileSync(path, readFileSync(path).fill(0, 8192, 12_288)),
     ],
     ["has an index that differs from its table", spoilIndex],
+    ["has lost its WAL, but not the index of that WAL", loseWal],
     ["has a WAL that is cut off", withWal((wal) => wal.subarray(0, -1000))],
     ["has a WAL with a damaged frame", withWal((wal) => wal.fill(7, 1000, 1010))],
     ["has a WAL with a damaged header", withWal((wal) => wal.fill(7, 16, 24))],
