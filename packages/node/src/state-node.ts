@@ -214,7 +214,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * Waits without limit, unless `timeoutMs` is given. After that time it rejects with
    * `QUORATE_NO_LEADER` or `QUORATE_MEMBER_BEHIND`. It rejects with `QUORATE_RELEASE_OUTDATED` if
-   * this release lacks a breaking migration that has begun.
+   * this release lacks a breaking migration that has begun. Rejects with `QUORATE_STATE_INVALID` if
+   * it has evidently changed the stored name of a table.
    *
    * With `timeoutMs`, a follower is also ready while it can read and the leader's application is
    * blocked. So one slow statement does not fail the probes of all members.
@@ -432,8 +433,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
     });
     if (this.machine.outdated !== undefined) throw this.machine.outdated;
     const suspicion = this.#wasReady ? undefined : this.machine.tables.suspectedRename;
+    if (suspicion?.isEvident === true) throw suspicion.error;
     this.#wasReady = true;
-    if (suspicion !== undefined) this.warn(suspicion);
+    if (suspicion !== undefined) this.warn(suspicion.error);
   }
 
   #callCommand(call: Call, options: StateCallOptions): Promise<unknown> {

@@ -220,20 +220,19 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * A warning if the stored name of a table seems to have changed. It cannot be a refusal, because
-   * a release that was rolled back meets unknown tables too.
+   * Present if the stored name of a table seems to have changed. A release that was rolled back
+   * meets unknown tables too. So it is only evident if the key in `tables` is still the old name.
    */
-  get suspectedRename(): QuorateError | undefined {
+  get suspectedRename(): { readonly error: QuorateError; readonly isEvident: boolean } | undefined {
     const { tables, knownTables } = this.#release;
     const filled = this.#committed.store.tables().map(({ name }) => name);
-    const unknown = filled.find((name) => name !== progressTable && !knownTables.has(name));
-    const empty = [...tables.values()].find((name) => !filled.includes(name));
-    if (unknown === undefined || empty === undefined) return undefined;
-    return new QuorateError({
-      code: "QUORATE_STATE_INVALID",
-      message: `the table "${empty}" is empty, and the undeclared table "${unknown}" has records`,
-      hint: `if you have renamed it, restore table("${unknown}"); its records are kept`,
-    });
+    const unknown = filled.filter((name) => name !== progressTable && !knownTables.has(name));
+    const empty = [...tables].filter(([, name]) => !filled.includes(name));
+    const pairs = empty.flatMap(([path, to]) =>
+      unknown.map((from) => ({ from, to, isEvident: `.${path}`.endsWith(`.${from}`) })),
+    );
+    const pair = pairs.find(({ isEvident }) => isEvident) ?? pairs[0];
+    return pair && { error: tableRenamed(pair), isEvident: pair.isEvident };
   }
 
   get #pending(): PendingState {
@@ -290,4 +289,14 @@ export class TableEngine implements Engine<Call> {
     this.#divergence = new QuorateError({ code: "QUORATE_STATE_DIVERGED", message, details });
     this.#options.onAlarm?.(this.#divergence);
   }
+}
+
+function tableRenamed({ from, to }: { from: string; to: string }): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STATE_INVALID",
+    message: `the table "${to}" is empty, and the undeclared table "${from}" has records`,
+    hint:
+      `if you have renamed it, restore table("${from}"); its records are kept. ` +
+      "To begin with an empty table, declare the old table too, under another key",
+  });
 }
