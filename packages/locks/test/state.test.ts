@@ -14,7 +14,8 @@ const guarded = defineState({
 });
 /** Acquires a lock whose claims have expired, before the leader has deleted them. */
 const overdue = defineState({
-  tables: { ...definition.tables },
+  ...definition,
+  adminCommands: [],
   commands: {
     acquire(tables, _input: undefined, context) {
       for (const [key, stored] of Array.from(tables.lockClaims.entries())) {
@@ -51,6 +52,27 @@ test("a command of another definition accepts only the token that holds the lock
   await expect(call.guarded.write(token - 1)).rejects.toMatchObject({ code: "QUORATE_LOCK_LOST" });
   time.now += 1100;
   await expect(call.guarded.write(token)).rejects.toMatchObject({ code: "QUORATE_LOCK_LOST" });
+});
+
+test("another definition changes locks only through their commands", async () => {
+  const shop = defineState({
+    tables: locks.state.tables,
+    commands: {
+      set: ({ lockCounters }) => lockCounters.set("token", 0),
+      delete: ({ lockCounters }) => lockCounters.delete("token"),
+      revoke: (tables, name: string, context) =>
+        locks.state.commands.revoke(tables, { name }, context),
+    },
+  });
+  const { call } = localState({ locks: definition, shop });
+  await call.locks.acquire(claim);
+  await expect(call.shop.set()).rejects.toThrow("is internal");
+  await expect(call.shop.delete()).rejects.toThrow("is internal");
+  expect(await call.shop.revoke("x")).toBe(true);
+
+  const migrations = { reset: { table: "lockCounters", each: () => 0 } } as const;
+  const resetting = defineState({ tables: locks.state.tables, migrations });
+  expect(() => localState({ resetting })).toThrow("is internal");
 });
 
 test("a queue has 256 places, and claims that expire give theirs up", async () => {

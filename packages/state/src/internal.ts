@@ -57,6 +57,7 @@ export {
 // The member's side: the engine, watches and the change feed.
 export { ChangePages } from "./changes/change-pages.ts";
 export { changesPath } from "./changes/page.ts";
+export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";
 export { privateTable } from "./definition/table.ts";
 export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";

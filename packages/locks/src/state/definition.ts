@@ -12,6 +12,7 @@ import {
   type Table,
   type WritableTables,
 } from "@quorate/state";
+import { asOwner, owningPrivateTables } from "@quorate/state/internal";
 import {
   claim,
   type ClaimName,
@@ -85,8 +86,7 @@ const runStart = schema<jobs.StartInput>({
   manualLock: shape.optional(text),
 });
 
-/** The whole definition, with the commands and queries that only this package sends. */
-export const definition = defineState({
+const rules = defineState({
   tables: jobs.jobTables,
   commands: {
     acquire: checked(schema<queue.AcquireInput>({ ...claim, waits: shape.flag }), queue.acquire),
@@ -95,7 +95,7 @@ export const definition = defineState({
       queue.renew,
     ),
     release: checked(schema<ClaimName>(claimName), queue.release),
-    check: checked(schema<queue.HeldLock>({ name: text, token: natural }), queue.check),
+    check: checked(schema<queue.HeldLock>({ name: text, token: natural }), asOwner(queue.check)),
     startRun: checked(runStart, jobs.startRun),
     repeatRun: checked(schema<jobs.RepeatInput>(run), jobs.repeatRun),
     finishRun: checked(
@@ -104,10 +104,10 @@ export const definition = defineState({
     ),
     revoke: checked(
       schema<queue.RevokeInput>({ name: text, immediately: shape.optional(shape.flag) }),
-      queue.revoke,
+      asOwner(queue.revoke),
     ),
-    raiseTokens: checked(tokenFloor, raiseTokens),
-    resetJob: checked(schema<{ name: string }>({ name: text }), jobs.resetJob),
+    raiseTokens: checked(tokenFloor, asOwner(raiseTokens)),
+    resetJob: checked(schema<{ name: string }>({ name: text }), asOwner(jobs.resetJob)),
   },
   adminCommands: ["revoke", "raiseTokens", "resetJob"],
   onRestore: queue.onRestore,
@@ -119,6 +119,9 @@ export const definition = defineState({
     listJobs: checked(schema<ListOptions>(listOptions), queries.listJobs),
   },
 });
+
+/** The whole definition, with the commands and queries that only this package sends. */
+export const definition = owningPrivateTables(rules);
 
 // The assignment lets the compiler compare the public signatures with the definition.
 const publicPart: PublicDefinition<typeof jobs.jobTables> = definition;

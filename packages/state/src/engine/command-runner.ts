@@ -22,7 +22,7 @@ import { checkInput } from "./input.ts";
 import { migratePath, runSlice } from "./migrations.ts";
 import type { PendingState } from "./pending-state.ts";
 import type { OpenTables, Release, UserFunction } from "./release.ts";
-import { CommandTable } from "./table-handle.ts";
+import { BorrowedTable, CommandTable } from "./table-handle.ts";
 import { Transaction, unlimited } from "./transaction.ts";
 
 export type RunnerOptions = {
@@ -232,8 +232,9 @@ function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context
 
 function openTables(tables: UserFunction["tables"], transaction: Transaction): OpenTables {
   const opened: OpenTables = {};
-  for (const { alias, name } of tables) {
-    opened[alias] = new CommandTable(transaction.pending.table(name), transaction);
+  for (const { alias, name, isBorrowed } of tables) {
+    const Handle = isBorrowed ? BorrowedTable : CommandTable;
+    opened[alias] = new Handle(transaction.pending.table(name), transaction);
   }
   return opened;
 }

@@ -12,6 +12,7 @@ import {
   type Migration,
   type State,
 } from "../definition/definition.ts";
+import { isBorrowed } from "../definition/private-tables.ts";
 import { isReservedName } from "../definition/reserved-names.ts";
 import type { Tables, WritableTable } from "../definition/table.ts";
 
@@ -21,7 +22,11 @@ export type OpenTables = Record<string, WritableTable<Data>>;
 /** A command, a query or an `onRestore`, with the tables that it gets. */
 export type UserFunction = {
   readonly run: (tables: OpenTables, input: unknown, context: Context) => unknown;
-  readonly tables: readonly { readonly alias: string; readonly name: string }[];
+  readonly tables: readonly {
+    readonly alias: string;
+    readonly name: string;
+    readonly isBorrowed: boolean;
+  }[];
 };
 
 /** A step of a migration. */
@@ -105,10 +110,14 @@ function restoreHookOf(definition: Definition): UserFunction[] {
   return [bind(definition.onRestore.bind(definition), definition)];
 }
 
-function bind(run: unknown, { tables }: Definition): UserFunction {
+function bind(run: unknown, definition: Definition): UserFunction {
   return {
     run: run as UserFunction["run"], // `defineState` has checked its type against these tables
-    tables: Object.entries(tables).map(([alias, { name }]) => ({ alias, name })),
+    tables: Object.entries(definition.tables).map(([alias, { name }]) => ({
+      alias,
+      name,
+      isBorrowed: isBorrowed(alias, definition),
+    })),
   };
 }
 
@@ -137,6 +146,9 @@ function stepOf(key: string, step: Migration, tables: Tables): Step {
   if (table === undefined) {
     const problem = `migration "${key}" names "${step.table}", which is not among its tables`;
     throw invalid(problem, "set `table` of the step to a key of `tables` in its definition");
+  }
+  if (table.isPrivate === true) {
+    throw invalid(`the table "${table.name}" is internal`, `remove the migration "${key}"`);
   }
   return { name: `${table.name}.${key}`, table: table.name, isBreaking, each: step.each };
 }

@@ -5,6 +5,7 @@ import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { copyData, type Data, isWellFormed } from "../data/plain-data.ts";
 import { DataReader, decodeValue } from "../data/reader.ts";
+import { WRITABLE } from "../definition/private-tables.ts";
 import { maxKeyLength, maxPageEntries } from "../definition/table.ts";
 import type { Page, PageRequest, SetOptions, WritableTable } from "../definition/table.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -143,6 +144,30 @@ export class CommandTable extends QueryTable {
     checkOpen(this.#transaction, this.#table);
     return isPossibleKey(key) && this.#transaction.delete(this.#table, key);
   }
+}
+
+/** A private table in a command of another definition than its owner. */
+export class BorrowedTable extends QueryTable {
+  readonly [WRITABLE]: CommandTable;
+  readonly #name: string;
+
+  constructor(table: PendingTable, transaction: Transaction) {
+    super(table, transaction);
+    this[WRITABLE] = new CommandTable(table, transaction);
+    this.#name = table.name;
+  }
+
+  override set(): never {
+    throw isInternal(this.#name);
+  }
+
+  override delete(): never {
+    throw isInternal(this.#name);
+  }
+}
+
+function isInternal(name: string): TypeError {
+  return new TypeError(`table ${name} is internal: change it through the commands of its owner`);
 }
 
 function checkOpen(scope: Scope, { name }: TableView): void {

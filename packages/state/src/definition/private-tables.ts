@@ -1,0 +1,30 @@
+// Only the definition that owns a private table may write it. Other definitions borrow the table to
+// call the owner's commands. A write of their own could grant a lock twice, or repeat its token.
+
+import type { Context, Definition } from "./definition.ts";
+
+// These symbols are registered, because the owner may use another installed copy of this package.
+const OWNER = Symbol.for("quorate.ownsPrivateTables");
+/** The property of a borrowed table that has the writable table. */
+export const WRITABLE: unique symbol = Symbol.for("quorate.writableTable");
+
+type Command<T, Input, Result> = (tables: T, input: Input, context: Context) => Result;
+
+/** Returns a definition that may write its private tables. */
+export function owningPrivateTables<D extends object>(definition: D): D {
+  return Object.freeze({ ...definition, [OWNER]: true });
+}
+
+export function isBorrowed(alias: string, definition: Definition): boolean {
+  return definition.tables[alias]?.isPrivate === true && !(OWNER in definition);
+}
+
+/** Lets a command of the owner write, even if another definition calls it with borrowed tables. */
+export function asOwner<T extends object, Input, Result>(
+  command: Command<T, Input, Result>,
+): Command<T, Input, Result> {
+  return (tables, input, context) => {
+    const own = Object.entries(tables).map(([alias, table]) => [alias, table[WRITABLE] ?? table]);
+    return command(Object.fromEntries(own), input, context);
+  };
+}
