@@ -3,10 +3,8 @@
 
 import type { Context, Definition } from "./definition.ts";
 
-// These symbols are registered, because the owner may use another installed copy of this package.
+// This symbol is registered, because the owner may use another installed copy of this package.
 const OWNER = Symbol.for("quorate.ownsPrivateTables");
-/** The property of a borrowed table that has the writable table. */
-export const WRITABLE: unique symbol = Symbol.for("quorate.writableTable");
 
 type Command<T, Input, Result> = (tables: T, input: Input, context: Context) => Result;
 
@@ -24,7 +22,7 @@ export function asOwner<T extends object, Input, Result>(
   command: Command<T, Input, Result>,
 ): Command<T, Input, Result> {
   return (tables, input, context) => {
-    const own = Object.entries(tables).map(([alias, table]) => [alias, table[WRITABLE] ?? table]);
+    const own = Object.entries(tables).map(([alias, table]) => [alias, table.ofOwner ?? table]);
     return command(Object.fromEntries(own), input, context);
   };
 }

@@ -5,7 +5,6 @@ import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { copyData, type Data, isWellFormed } from "../data/plain-data.ts";
 import { DataReader, decodeValue } from "../data/reader.ts";
-import { WRITABLE } from "../definition/private-tables.ts";
 import { maxKeyLength, maxPageEntries } from "../definition/table.ts";
 import type { Page, PageRequest, SetOptions, WritableTable } from "../definition/table.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -148,12 +147,13 @@ export class CommandTable extends QueryTable {
 
 /** A private table in a command of another definition than its owner. */
 export class BorrowedTable extends QueryTable {
-  readonly [WRITABLE]: CommandTable;
+  /** For `asOwner`. */
+  readonly ofOwner: CommandTable;
   readonly #name: string;
 
   constructor(table: PendingTable, transaction: Transaction) {
     super(table, transaction);
-    this[WRITABLE] = new CommandTable(table, transaction);
+    this.ofOwner = new CommandTable(table, transaction);
     this.#name = table.name;
   }
 
