@@ -78,6 +78,19 @@ test.each(jointSteps)("a leader of $from and $to counts itself only with its dis
   expect(sufficientSets(() => changing(change), withoutOwnDisk)).toEqual(expected);
 });
 
+// Two single steps at once can leave two majorities without a common server.
+describe.each([false, true])("while a single step is uncommitted (force: %s)", (force) => {
+  test.each<MembershipChange>([
+    { type: "promote", id: "n5" },
+    { type: "demote", id: "n2" },
+    { type: "remove", id: "n2" },
+  ])("a leader refuses to $type $id", (change) => {
+    const { raft } = changing({ from: "123", to: "1234" });
+    const result = raft.proposeConfiguration({ changes: [change], force });
+    expect(result).toMatchObject({ accepted: false, reason: "changeInProgress" });
+  });
+});
+
 const candidateRules: [string, Rule][] = [
   ["a pre-vote", winsPreVote],
   ["an election", winsElection],

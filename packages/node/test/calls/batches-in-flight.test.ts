@@ -9,6 +9,8 @@ type Naming = (session: CallerSession, amount: number) => CallName;
 /** Each digit of the sum counts the effects of one call. */
 const amounts = [1, 10, 100];
 const answers = [1, 11, 111];
+const limits = { keyWindowMs: 1000 };
+const KEYS_GONE_MS = 3000;
 
 describe.each<[string, Naming]>([
   ["number", (session) => ({ numbered: session.next() })],
@@ -116,6 +118,16 @@ describe.each([
     expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
   });
 
+  test("a key gives its answer to a number, which keeps it after the key has expired", async () => {
+    const { log, leader, session } = await started(before);
+    const name = { numbered: session.next(), key: "k" };
+    await leader.send(add(1), { key: "k" });
+    await sendOthers(leader, behind);
+    await leader.call(add(1), name);
+    await log.pass(KEYS_GONE_MS);
+    expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
+  });
+
   test("a refusal is repeated, although the call could succeed now", async () => {
     const { leader } = await started(before);
     await leader.send(add(-1), { key: "k" });
@@ -125,10 +137,21 @@ describe.each([
   });
 });
 
+test("a started retry does not run after another call has used its expired key", async () => {
+  const { log, leader, follower, session } = await started();
+  const name = { numbered: session.next(), key: "k", isRetry: true };
+  await leader.send(add(1), name);
+  await log.elect(follower);
+  await follower.call(add(1), { key: "k" });
+  await log.pass(KEYS_GONE_MS);
+  expect(await follower.call(add(1), name)).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
+  expect(follower.read()).toBe(1);
+});
+
 async function started(pendingCalls = 0) {
   const log = new ScriptedLog();
-  const follower = log.add();
-  const leader = await log.addLeader();
+  const follower = log.add({ limits });
+  const leader = await log.addLeader({ limits });
   const session = await leader.openSession();
   await sendOthers(leader, pendingCalls);
   return { log, leader, follower, session };
