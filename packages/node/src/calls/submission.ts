@@ -56,13 +56,19 @@ export class SubmissionQueue {
   #arrived: Submission[] = [];
   /** Earlier submissions, oldest last. */
   #next: Submission[] = [];
+  /**
+   * The submissions of the stacks that were not removed. Only `remove` creates it. A search of the
+   * stacks for each call of a burst that times out would block the leader for seconds.
+   */
+  #present: Set<Submission> | undefined;
 
   get size(): number {
-    return this.#arrived.length + this.#next.length;
+    return this.#present?.size ?? this.#arrived.length + this.#next.length;
   }
 
   add(submission: Submission): void {
     this.#arrived.push(submission);
+    this.#present?.add(submission);
     this.sizeBytes += sizeOf(submission);
   }
 
@@ -70,38 +76,49 @@ export class SubmissionQueue {
   putBack(submissions: readonly Submission[]): void {
     for (const submission of submissions.toReversed()) {
       this.#next.push(submission);
+      this.#present?.add(submission);
       this.sizeBytes += sizeOf(submission);
     }
   }
 
   take(): Submission | undefined {
+    for (let oldest = this.#pop(); oldest !== undefined; oldest = this.#pop()) {
+      const wasRemoved = this.#present?.delete(oldest) === false;
+      if (wasRemoved) continue;
+      this.sizeBytes -= sizeOf(oldest);
+      return oldest;
+    }
+    this.#present = undefined;
+    return undefined;
+  }
+
+  /** Returns false if the submission is not in this queue. It must not be added again. */
+  remove(submission: Submission): boolean {
+    this.#present ??= new Set(this.#next.concat(this.#arrived));
+    if (!this.#present.delete(submission)) return false;
+    this.sizeBytes -= sizeOf(submission);
+    // A leader that cannot commit takes nothing, and would keep the removed requests in memory.
+    const isMostlyRemoved = 2 * this.size < this.#arrived.length + this.#next.length;
+    if (isMostlyRemoved) this.putBack(this.takeAll());
+    return true;
+  }
+
+  takeAll(): Submission[] {
+    const stacked = this.#next.toReversed().concat(this.#arrived);
+    const all = stacked.filter((submission) => this.#present?.has(submission) ?? true);
+    this.#next = [];
+    this.#arrived = [];
+    this.#present = undefined;
+    this.sizeBytes = 0;
+    return all;
+  }
+
+  #pop(): Submission | undefined {
     if (this.#next.length === 0 && this.#arrived.length > 0) {
       this.#next = this.#arrived.toReversed();
       this.#arrived = [];
     }
-    const submission = this.#next.pop();
-    if (submission !== undefined) this.sizeBytes -= sizeOf(submission);
-    return submission;
-  }
-
-  /** Returns false if the submission is not in this queue. */
-  remove(submission: Submission): boolean {
-    for (const stack of [this.#next, this.#arrived]) {
-      const position = stack.indexOf(submission);
-      if (position === -1) continue;
-      stack.splice(position, 1);
-      this.sizeBytes -= sizeOf(submission);
-      return true;
-    }
-    return false;
-  }
-
-  takeAll(): Submission[] {
-    const all = this.#next.toReversed().concat(this.#arrived);
-    this.#next = [];
-    this.#arrived = [];
-    this.sizeBytes = 0;
-    return all;
+    return this.#next.pop();
   }
 }
 
