@@ -4,7 +4,7 @@ import { defineConfig, passthroughImageService } from "astro/config";
 import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
 import { learnSidebar } from "./src/learn/sidebar.ts";
 import { referenceSidebar } from "./src/reference/sidebar.ts";
-import { omitErrorTitles } from "./src/replay/omit-error-titles.ts";
+import { omitErrorTexts } from "./src/replay/omit-error-texts.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
@@ -64,7 +64,7 @@ export default defineConfig({
     // Astro builds a worker like a library, and would keep the comments for further bundlers.
     worker: {
       format: "es",
-      plugins: () => [omitErrorTitles],
+      plugins: () => [omitErrorTexts],
       rolldownOptions: {
         optimization: { inlineConst: { mode: "all" } },
         output: { minify: true, comments: false },

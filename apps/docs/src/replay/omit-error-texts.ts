@@ -1,0 +1,16 @@
+// Keeps the titles and hints of errors out of the worker of the replay. The replay shows only codes
+// and messages, and a bundler does not drop the unused fields of an object.
+
+/** The arguments of each description in the catalogue: strings, joined by commas and plus signs. */
+const DESCRIPTION = /(?<=: (?:permanent|retryable|refusal\w*)\()(?:"[^"]*"|'[^']*'|[\s,+])+(?=\))/g;
+/** A hint that consists of plain strings. */
+const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
+
+/** A plugin for Vite. */
+export const omitErrorTexts = {
+  name: "omit-error-texts",
+  transform(code: string, path: string): string | undefined {
+    if (path.endsWith("/error-catalogue.ts")) return code.replaceAll(DESCRIPTION, '"", ""');
+    return path.endsWith("errors.ts") ? code.replaceAll(HINT, '""') : undefined;
+  },
+};
