@@ -10,7 +10,7 @@ function runAll(size: number): ChaosReport {
   const reports: ChaosReport[] = [];
   for (let seed = 1; seed <= seedCount; seed++) {
     try {
-      reports.push(new Chaos(seed, size).run(8_000));
+      reports.push(new Chaos(seed, size).run(10_000));
     } catch (error) {
       throw new Error(`seed ${seed}, ${size} nodes`, { cause: error });
     }
@@ -34,7 +34,7 @@ function sum(one: ChaosReport, other: ChaosReport): ChaosReport {
 
 describe("P77 loss, repetition, reordering, partitions, slow disks, crashes, lost disks, membership changes and snapshots violate no invariant", () => {
   test.each([3, 5])(
-    `P77 %i nodes and two spare ones, ${seedCount} seeds of 8 s each, then convergence`,
+    `P77 %i nodes and two spare ones, ${seedCount} seeds of 10 s each, then convergence`,
     (size) => {
       const seen = runAll(size);
       const { committed, leaders, crashes, truncations, configurations, joint, installed } = seen;

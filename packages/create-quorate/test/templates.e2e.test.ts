@@ -11,7 +11,7 @@ test.each([
   ["sqlite", /^# pass 3$/, 0],
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 11\d$/, 11],
-  ["transport", /^# pass 2\d$/, 8],
+  ["transport", /^# pass 2\d$/, 9],
 ])(
   "the template %s passes every test of its suite that applies to it",
   (template, passed, inapplicable) => {

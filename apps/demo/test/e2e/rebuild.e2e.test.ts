@@ -123,7 +123,11 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
       await cluster.kill("n2");
       cpSync(data, `${data}-copy`, { recursive: true, filter: (path) => !path.endsWith(".sock") });
       await cluster.start("n2");
-      await observer.settled((await observer.leader()).commitIndex);
+      // Over a broker, n3 accepts the new process only after a second. A write without n1 proves
+      // that it has done so.
+      await cluster.kill("n1");
+      await client.call.counters.add({ name: "other", by: 1 });
+      await cluster.start("n1");
 
       // Only n1 and n2 store these writes, and n2 then loses them. Together, n2 and n3 would be a
       // majority without the writes.

@@ -75,7 +75,8 @@ export class MemoryCluster implements AsyncDisposable {
           },
         ]),
       ),
-      formUntil: this.formUntil,
+      // The HTTP addresses are not on loopback, so nodes on a real transport need the option.
+      formUntil: this.formUntil ?? new Date(Date.now() + 3_600_000).toISOString(),
       onNotice: (notice) => this.#notices.set(id, [...this.noticesOf(id), notice]),
       storage: decorate(memoryLogStorage(disk)),
       snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 },

@@ -408,7 +408,7 @@ describe("the transport suite", () => {
       }),
     );
     const ofDiscovery = inapplicable.filter((line) => line.includes("it has no discovery"));
-    expect(ofDiscovery).toHaveLength(7);
+    expect(ofDiscovery).toHaveLength(8);
     expect(inapplicable.filter((line) => !ofDiscovery.includes(line))).toEqual([
       "drops and reports a message that is too large, and delivers the next one " +
         "(reason: it measures nothing)",
