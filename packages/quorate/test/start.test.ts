@@ -160,7 +160,7 @@ test.each<[string, () => Options]>([
 test("a node warns if the stored name of a table seems to have changed", async () => {
   const data = newFolder();
   await countOnce({ data });
-  const renamed = { hits: defineState({ tables: { counts: table<number>("totals") } }) };
+  const renamed = { hits: defineState({ tables: { totals: table<number>("totals") } }) };
   const onEvent = vi.fn<(event: NodeEvent) => void>();
   await using node = await start({ state: renamed, data, onEvent, closeTimeoutMs: 0 });
   await node.ready();

@@ -12,13 +12,14 @@ type Runtime = { readonly process?: { getBuiltinModule?(name: string): AsyncHook
 const STORE_SYMBOL = /context|store/i;
 
 const emptyScope = newEmptyScope();
+const isInheritable = emptyScope !== undefined && canInherit(emptyScope);
 let mayBeInterrupted = false;
 
 /** Calls `run` in an empty context. Its promises, timers and sockets inherit that context. */
 export function inEmptyContext<Value>(run: () => Value): Value {
   if (emptyScope === undefined || mayBeInterrupted) return run();
   // Node 22 writes the stores of `run` and `enterWith` to the scope, so no two calls share one.
-  const scope: Scope = Object.create(emptyScope);
+  const scope: Scope = isInheritable ? Object.create(emptyScope) : emptyScope;
   return scope.runInAsyncScope(run);
 }
 
@@ -36,6 +37,16 @@ export function inInterruptibleContext<Value>(run: () => Value): Value {
       mayBeInterrupted = before;
     }
   });
+}
+
+/** False in Bun and Deno, whose scopes have private fields. They write no stores to a scope. */
+function canInherit(scope: Scope): boolean {
+  const heir: Scope = Object.create(scope);
+  try {
+    return heir.runInAsyncScope(() => true);
+  } catch {
+    return false;
+  }
 }
 
 /** Returns undefined in browsers, which have no contexts. */
