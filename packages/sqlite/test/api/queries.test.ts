@@ -238,6 +238,17 @@ describe("the options of a call", () => {
     await expectEverywhere(cluster, "select id from t", [{ id: 1 }]);
   });
 
+  it("idempotencyKey covers a write that begins like a read", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const sql = "with one as (select 1) insert into t (a) select * from one";
+
+    for (const db of [cluster.leader, cluster.follower]) {
+      await cluster.settle(db.execute(sql, [], { idempotencyKey: "order-1" }));
+    }
+
+    await expectEverywhere(cluster, "select id from t", [{ id: 1 }]);
+  });
+
   it("idempotencyKey is refused for a write that needs several messages", async () => {
     const cluster = await VirtualCluster.start(schema);
 

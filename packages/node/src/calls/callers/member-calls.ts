@@ -164,7 +164,9 @@ export class MemberCalls implements CallOwner {
     const timeoutMs = Math.round(call.deadlineMs - call.startMs);
     // A call without a session was never sent. It reports why the session could not be opened.
     const error = call.lastError ?? (call.session ? undefined : this.#opening?.lastError);
-    call.reject(error ?? outcomeUnknown(`the call was not committed within ${timeoutMs} ms`));
+    if (error !== undefined) call.reject(error);
+    else if (call.session && call.withdraw() === "none") call.reject(stillQueued(timeoutMs));
+    else call.reject(outcomeUnknown(`the call was not committed within ${timeoutMs} ms`));
   }
 
   onGivenUp({ numbered }: OutgoingCall): void {
@@ -333,4 +335,12 @@ function holdsLock(task: Task): boolean {
 
 function sizeOf(task: Task): number {
   return task.type === "call" ? task.body.length : 0;
+}
+
+function stillQueued(timeoutMs: number): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_BUSY",
+    message: `the call has waited behind other work for ${timeoutMs} ms, and has no effect`,
+    hint: "retry; if this lasts, look for a long transaction, a slow command or a slow disk",
+  });
 }

@@ -237,10 +237,9 @@ test("a call that has not run has no effect at its deadline", async () => {
   const { member, clock, end } = await calling({ timeoutMs: 100 });
   await clock.run(100);
   expect(end.error).toMatchObject({
-    code: "QUORATE_NO_LEADER",
-    message: "no leader answered in time; the call has no effect",
+    code: "QUORATE_BUSY",
+    message: "the call has waited behind other work for 100 ms, and has no effect",
     outcome: "none",
-    cause: { code: "QUORATE_PROPOSAL_TIMEOUT" },
   });
   expect(member.attempts).toMatchObject([{ isAbandoned: true }]);
 });
