@@ -31,3 +31,8 @@ test("a learner that was added again with a new store is promoted safely", async
   const { operations } = await simulate({ seed: 2_000_608, nodes: 5, ...long, ...registers() });
   expect(operations.ok).toBeGreaterThan(0);
 });
+
+test("a recovered node serves after a restart if the old cluster is gone for good", async () => {
+  const { operations } = await simulate({ seed: 1_000_975, nodes: 5, ...registers() });
+  expect(operations.ok).toBeGreaterThan(0);
+});

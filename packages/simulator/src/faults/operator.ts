@@ -133,8 +133,20 @@ export class Operator {
       const isForeign = lives.isForeign(machine);
       if (isForeign) machine.replaceDisk();
       const isOutvoted = machine.running?.isOutvoted === true;
-      if (isForeign || isOutvoted || this.#waitsForLostData(machine)) machine.start();
+      const waitsInVain = this.#waitsForLostData(machine) || this.#yieldsToRetired(machine);
+      if (isForeign || isOutvoted || waitsInVain) machine.start();
     }
+  }
+
+  /**
+   * True for a node that is suspended only because of machines that are gone for good. It cannot
+   * tell that from a partition, so its hint asks for a restart.
+   */
+  #yieldsToRetired({ running }: Machine): boolean {
+    const warnings = running?.node?.currentStatus().warnings ?? [];
+    const { detail = "" } = warnings.find(({ refusesWrites }) => refusesWrites) ?? {};
+    const rivals = this.#cluster.machines.filter(({ id }) => detail.includes(`${id} has the data`));
+    return rivals.length > 0 && rivals.every(({ isRetired }) => isRetired);
   }
 
   /** True for an empty node that has met data which is lost now. Its hint asks for a restart. */
