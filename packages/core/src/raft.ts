@@ -61,6 +61,7 @@ import { checkState, checkStep, observe } from "./rules/invariants.ts";
 import { areInLog, evictApplied, evictBacklog } from "./rules/log-reads.ts";
 import { concludeChange, maintainMembership, proposeChange } from "./rules/membership.ts";
 import {
+  commitReadIndex,
   forwardReads,
   leaseReadIndex,
   onReadIndexRequest,
@@ -491,6 +492,7 @@ function takeReady(server: Server): Ready {
   // A leader may step down here, so the role is checked again below.
   if (server.role.name === "leader") concludeChange(server, server.role);
   forwardReads(server);
+  commitReadIndex(server);
   if (server.role.name === "leader") lead(server, server.role);
   server.output.committed = takeCommitted(server);
   server.output.write = server.durability.takeWrite(server.log, server.now);

@@ -138,9 +138,15 @@ describe("at a follower", () => {
 describe("at the leader", () => {
   const question = { type: "readIndexRequest", from: "n3", term: 1, requestId: 77 } as const;
 
-  test("a request is answered when a majority has confirmed the leader after its arrival", () => {
+  test("among three voters, the response is the only message", () => {
+    expect(leader().tell(question)).toEqual([
+      { type: "readIndexResponse", from: "n1", to: "n3", term: 1, requestId: 77, index: 1 },
+    ]);
+  });
+
+  test.each([0, 2])("a request of term %i waits until a majority confirms term 1", (term) => {
     const server = leader();
-    const asked = server.tell(question);
+    const asked = server.tell({ ...question, term });
     expect(asked.filter(({ type }) => type === "readIndexResponse")).toEqual([]);
     const round = asked.findLast((message) => message.type === "heartbeatRequest")?.round ?? 0;
     const said = server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round });

@@ -462,3 +462,41 @@ describe("a violation is reported under the name of its property", () => {
     ]);
   });
 });
+
+describe("the request of n2 to n1", () => {
+  const usual = { term: 0, requestId: 1, arrivedMs: 0, reader: "n2", configuration: founders };
+
+  function findingAfter(changes: Partial<typeof usual>): string | undefined {
+    const { term, requestId, arrivedMs, reader, configuration } = { ...usual, ...changes };
+    return findingOf(({ notify, n1, n2, n3, pass }) => {
+      n1.store({ entries: [configurationEntry(1, 1, configuration)] });
+      const request = { type: "readIndexRequest", from: "n2", to: "n1", term, requestId } as const;
+      notify("onSend", n2, request);
+      pass(10);
+      notify("onSend", n2, request);
+      const response = { from: "n1", to: "n2", term: 0, requestId: 1, index: 1 };
+      notify("onSend", n1, { type: "readIndexResponse", ...response });
+      const read = { client: 1, isForwarded: true, arrivedMs, index: 1, seenBefore: 1 };
+      notify("onRead", reader === "n2" ? n2 : n3, { ...read, consistency: "linearizable" });
+    });
+  }
+
+  test("confirms an earlier read of n2 among three voters", () => {
+    expect(findingAfter({})).toBeUndefined();
+  });
+
+  test.each<[string, Partial<typeof usual>]>([
+    ["that arrived before only its repetition", { arrivedMs: 5 }],
+    ["of another node", { reader: "n3" }],
+    ["in another term", { term: 1 }],
+    ["if another request was answered", { requestId: 2 }],
+    ["of a learner", { configuration: { voters: ["n1", "n3"], learners: ["n2"] } }],
+    ["without the outgoing majority", { configuration: { ...founders, outgoing: ["n1", "n3"] } }],
+    [
+      "of a new store",
+      { configuration: { ...founders, records: [{ id: "n2", incarnation: "x" }] } },
+    ],
+  ])("confirms no read %s", (_, changes) => {
+    expect(findingAfter(changes)).toBe("fresh reads");
+  });
+});

@@ -1,10 +1,11 @@
 // When a leader announces a new commit index. Not in the thesis, where followers learn it from the
 // next entries or heartbeat.
 //
-// Waiting for a heartbeat would delay reads and watches on followers, so a leader sends a notice at
-// once. Within a stream of commits it holds the notice back, because the next entries carry the
-// commit index at no cost. A follower that waits for its own write sends no next entries, so
-// `Raft.hurryCommit` ends that wait.
+// Waiting for a heartbeat would delay stale reads and watches on followers, so a leader sends a
+// notice at once. Within a stream of commits it holds the notice back, because the next entries
+// carry the commit index at no cost. A follower that waits for its own write sends no next
+// entries, so `Raft.hurryCommit` ends that wait. A linearizable read needs no notice: its read
+// index is a commit index.
 
 import type { ServerView } from "./server-view.ts";
 

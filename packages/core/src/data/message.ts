@@ -200,7 +200,10 @@ export type ReadIndexRequest = Header & {
 export type ReadIndexResponse = Header & {
   readonly type: "readIndexResponse";
   readonly requestId: number;
-  /** The read index. Absent if the server is not the leader, or has too many pending reads. */
+  /**
+   * The read index: the sender has committed an entry of `term` there. Absent if the sender is not
+   * the leader, or has too many pending reads.
+   */
   readonly index?: number;
 };
 

@@ -20,11 +20,20 @@ import { commitUpTo } from "./commit.ts";
 import { confirmReads, readIndex, repeatReadRequest } from "./reads.ts";
 import { recognizeLeader, sendEmptyAppend } from "./replication.ts";
 
-/** Starts a round: sends a heartbeat to every peer. The peers echo the number of the round. */
+/**
+ * Starts the round of one heartbeat interval, which also repairs lost appends. Rounds for reads do
+ * not postpone it, or a stream of reads would prevent that repair.
+ */
 export function sendHeartbeats(server: Server, leader: Leader): void {
+  leader.heartbeatDue = server.now + server.options.timing.heartbeatMs;
+  for (const progress of leader.peers.values()) progress.allowProbe();
+  startRound(server, leader);
+}
+
+/** Sends a heartbeat to every peer. The peers echo the number of the round. */
+function startRound(server: Server, leader: Leader): void {
   const round = leader.reads.startRound(readIndex(server, leader));
   leader.lease.sent(round, server.now);
-  leader.heartbeatDue = server.now + server.options.timing.heartbeatMs;
   const nextWithinMs = leader.pace.announceNextHeartbeat(server);
   for (const [to, progress] of leader.peers) {
     progress.onHeartbeatSent(server, round);
@@ -93,10 +102,10 @@ export function onHeartbeatResponse(
   message: HeartbeatResponse,
 ): IgnoredReason | undefined {
   if (message.round > leader.reads.lastRound) return "malformed";
-  progress.onHeartbeatResponse(message, server.now);
+  const mayProbe = progress.onHeartbeatResponse(message, server.now);
   leader.lease.promised(message);
   // Earlier messages may have been lost, so probe again even if the window is full.
-  if (progress.matchIndex < server.log.lastIndex) {
+  if (mayProbe && progress.matchIndex < server.log.lastIndex) {
     leader.pace.wake(server, leader);
     sendEmptyAppend(server, message.from, progress);
   }
@@ -145,9 +154,9 @@ function sendDueHeartbeats(server: Server, leader: Leader): void {
 
 /** Starts one round for all reads that have arrived since the last round. Called once per turn. */
 export function serveWaitingReads(server: Server, leader: Leader): void {
-  if (leader.reads.needsRound && readIndex(server, leader) !== undefined) {
-    sendHeartbeats(server, leader);
-  }
+  if (!leader.reads.needsRound || readIndex(server, leader) === undefined) return;
+  if (server.now >= leader.heartbeatDue) sendHeartbeats(server, leader);
+  else startRound(server, leader);
 }
 
 // CheckQuorum. Thesis 6.2.

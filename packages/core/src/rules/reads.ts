@@ -7,14 +7,17 @@
 // 2. It sends heartbeats. Responses from a majority prove that it still led when the read arrived.
 // 3. It answers once the state machine has applied the read index.
 //
-// A follower requests the read index from its leader, and takes step 3 itself.
+// A follower requests the read index from its leader, and takes step 3 itself. If the two are a
+// majority, the request replaces step 2: see `isConfirmedByRequest`.
 
+import { isFromOtherStore } from "../additions/incarnations.ts";
 import type { ReadIndexRequest, ReadIndexResponse } from "../data/message.ts";
-import { reachedByMajority } from "../data/quorum.ts";
+import { reachedByMajority, tallyOfMajority } from "../data/quorum.ts";
 import type { IgnoredReason, ReadIndexResult, RejectedRead } from "../data/ready.ts";
 import type { NodeId } from "../data/types.ts";
 import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
+import { commitUpTo } from "./commit.ts";
 
 /** A follower doubles its wait for a read index after each slow request, up to this time. */
 const MAX_WAIT_MS = 10_000;
@@ -118,7 +121,7 @@ export function repeatReadRequest(server: Server): void {
   sendRequest(server, leaderId, request.requestId);
 }
 
-/** Queues a follower's request for a read index. */
+/** Answers a follower's request for a read index, or queues it for the next heartbeat round. */
 export function onReadIndexRequest(
   server: Server,
   message: ReadIndexRequest,
@@ -130,26 +133,71 @@ export function onReadIndexRequest(
     return leader.name === "leader" ? undefined : "staleResponse";
   }
   if (!leader.peers.has(from)) return "unknownSender";
-  leader.reads.add({ readId: requestId, from });
+  // The follower may ask because the heartbeats of an idle leader are too rare for its stale reads.
+  leader.pace.wake(server, leader);
+  const index = readIndex(server, leader);
+  if (index !== undefined && isConfirmedByRequest(server, message)) {
+    respond(server, from, { requestId, index });
+  } else {
+    leader.reads.add({ readId: requestId, from });
+  }
   return undefined;
 }
 
 /**
- * Confirms the reads of a request. The response is valid in any term, because the sender was the
- * leader after the request was sent.
+ * Returns true if a request proves all that a heartbeat round would. Not in the thesis.
+ *
+ * A round shows that a majority was still in the leader's term after the read began. A later leader
+ * needs a vote from that majority, so it had committed nothing by then. The follower has sent its
+ * request after its reads began, and the leader handles it later still. So if both were in this
+ * term, they are two such witnesses, and among three voters they are the majority.
+ *
+ * A late or repeated request proves the same, because no read joins a request that was sent. But it
+ * proves nothing about any other read, which may have begun after the request left.
+ */
+function isConfirmedByRequest(server: Server, request: ReadIndexRequest): boolean {
+  if (request.term !== server.term) return false;
+  // The lost store may have voted for a later leader, and the new store would not know.
+  if (isFromOtherStore(server, request)) return false;
+  const witnesses = new Map([
+    [server.id, true],
+    [request.from, true],
+  ]);
+  return tallyOfMajority(server.configuration, witnesses) === "won";
+}
+
+/**
+ * Confirms the reads of a request. The response is valid in any term, because no later leader had
+ * been elected when those reads began.
  */
 export function onReadIndexResponse(
   server: Server,
   message: ReadIndexResponse,
 ): IgnoredReason | undefined {
-  const { requestId, index } = message;
+  const { requestId, index, term } = message;
   const { request } = server.forwardedReads;
   if (request?.requestId !== requestId) return "staleResponse";
   server.forwardedReads.lastWaitMs = server.now - request.askedAt;
   const readIds = server.forwardedReads.closeRequest();
-  if (index === undefined) reject(server, readIds, "unanswered");
-  else for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
+  if (index === undefined) {
+    reject(server, readIds, "unanswered");
+    return undefined;
+  }
+  for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
+  server.forwardedReads.committed = { index, term };
   return undefined;
+}
+
+/**
+ * Commits up to the latest read index, which was the commit index of a leader. Otherwise the reads
+ * would wait for a notice that the leader may hold back. Called once per turn, because the entries
+ * may arrive after the response.
+ */
+export function commitReadIndex(server: Server): void {
+  const { committed } = server.forwardedReads;
+  // Only a log that ends in the term of that leader is certain to agree with its log.
+  if (committed === undefined || committed.term !== server.log.lastTerm) return;
+  commitUpTo(server, Math.min(committed.index, server.log.lastIndex));
 }
 
 function reject(server: Server, readIds: readonly number[], reason: RejectedRead["reason"]): void {

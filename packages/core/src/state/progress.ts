@@ -52,6 +52,8 @@ export class Progress {
   #inflightBytes = 0;
   /** True while a probe is unacknowledged. */
   #probeOutstanding = false;
+  /** True until the first response to a heartbeat in each heartbeat interval. */
+  #mayProbe = true;
 
   // Additions to the thesis.
   readonly silence: PeerSilence = new PeerSilence();
@@ -92,11 +94,22 @@ export class Progress {
     this.speed.onHeartbeatSent(round, server.now);
   }
 
-  onHeartbeatResponse(message: HeartbeatResponse, now: number): void {
+  /** Allows one more probe, because the last probe or the last entries may have been lost. */
+  allowProbe(): void {
+    this.#mayProbe = true;
+  }
+
+  /**
+   * Records a response, and returns true if a probe may follow. Reads start thousands of rounds in
+   * a second, and each would otherwise probe for entries that are merely on their way.
+   */
+  onHeartbeatResponse(message: HeartbeatResponse, now: number): boolean {
     this.confirmedRound = Math.max(this.confirmedRound, message.round);
-    // The last probe may have been lost, so another probe is allowed.
-    this.#probeOutstanding = false;
     this.speed.onHeartbeatResponse(message, now);
+    if (!this.#mayProbe) return false;
+    this.#mayProbe = false;
+    this.#probeOutstanding = false;
+    return true;
   }
 
   /**

@@ -43,7 +43,6 @@ type Options = ConstructorParameters<typeof LoneServer>[0];
 const leaderRules: [string, Rule, Options][] = [
   ["commits an entry", commits, {}],
   ["confirms a read", confirmsRead, {}],
-  ["confirms the read of a follower", confirmsForwardedRead, {}],
   ["holds a lease", holdsLease, { reads: { lease: true } }],
   ["passes CheckQuorum", staysLeader, {}],
   ["refuses a pre-vote", refusesPreVote, { protection: { checkQuorum: false } }],
@@ -63,6 +62,26 @@ describe.each(leaderRules)("a leader %s", (_name, rule, options) => {
   test.each(jointSteps)("with a majority of $to once it has dropped $from", (change) => {
     const start = () => acknowledgedByAll(changing(change, options));
     expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
+  });
+});
+
+describe.each(servers.slice(1))("a leader confirms a read of %s", (reader) => {
+  const rule: Rule = (server, responding) => confirmsForwardedRead(server, reader, responding);
+  /** No response is needed if the leader and the reader are a majority of each group. */
+  const expected = (...groups: string[]) =>
+    isMajority(["n1", reader], groups) ? setsOfPeers : majoritiesOf(...groups);
+
+  test.each(singleSteps)("with a majority of $to once it has proposed to leave $from", (change) => {
+    expect(sufficientSets(() => changing(change), rule)).toEqual(expected(change.to));
+  });
+
+  test.each(jointSteps)("with majorities of both $from and $to while they are joint", (change) => {
+    expect(sufficientSets(() => changing(change), rule)).toEqual(expected(change.from, change.to));
+  });
+
+  test.each(jointSteps)("with a majority of $to once it has dropped $from", (change) => {
+    const start = () => acknowledgedByAll(changing(change));
+    expect(sufficientSets(start, rule)).toEqual(expected(change.to));
   });
 });
 
@@ -219,8 +238,12 @@ function confirmsRead(server: LoneServer, responding: readonly NodeId[]): boolea
   return [...first.confirmedReads, ...server.ready().confirmedReads].length > 0;
 }
 
-function confirmsForwardedRead(server: LoneServer, responding: readonly NodeId[]): boolean {
-  const first = server.tell({ type: "readIndexRequest", from: "n2", term: 1, requestId: 1 });
+function confirmsForwardedRead(
+  server: LoneServer,
+  from: NodeId,
+  responding: readonly NodeId[],
+): boolean {
+  const first = server.tell({ type: "readIndexRequest", from, term: 1, requestId: 1 });
   respond(server, first, responding);
   return [...first, ...server.messages()].some(({ type }) => type === "readIndexResponse");
 }

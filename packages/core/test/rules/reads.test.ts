@@ -1,8 +1,19 @@
-// Requests for a read index, one input at a time: their numbers, repetitions and time limits.
+// Requests for a read index, one input at a time: their numbers, time limits and effects.
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
-import { type LoneServer } from "../support/lone-server.ts";
-import { following, heartbeat, leading, step } from "./situations.ts";
+import { bytes, type LoneServer, logOf } from "../support/lone-server.ts";
+import {
+  acknowledgement,
+  append,
+  appendsTo,
+  elected,
+  following,
+  heartbeat,
+  leading,
+  step,
+  threeVoters,
+  tickAfter,
+} from "./situations.ts";
 
 /** With this source of randomness, the first request has the number 1. */
 const random = () => 0;
@@ -71,6 +82,115 @@ describe("a follower", () => {
     expect(server.raft.ready(1_300).rejectedReads).toEqual([{ readId: 2, reason: "unanswered" }]);
   });
 });
+
+describe("the read index", () => {
+  test("commits the entries up to it without a notice", () => {
+    const server = following({ random });
+    server.tell({ ...append, entries: logOf(1, 1, 1) });
+    read(server, 0);
+    server.tell({ ...response, index: 2 });
+    expect(server.applied).toEqual(logOf(1, 1));
+  });
+
+  test("commits entries that arrive after it", () => {
+    const server = following({ random });
+    read(server, 0);
+    server.tell({ ...response, index: 2 });
+    server.tell({ ...append, entries: logOf(1) });
+    expect(server.applied).toEqual(logOf(1));
+    server.tell({ ...append, entries: logOf(1, 1, 1) });
+    expect(server.applied).toEqual(logOf(1, 1));
+  });
+
+  test("does not commit the entries of an earlier leader", () => {
+    const server = following({ random, log: logOf(1, 1), term: 1 });
+    server.tell({ ...heartbeat, term: 2 });
+    read(server, 0);
+    server.tell({ ...response, term: 2, index: 2 });
+    expect(server.raft.status().commitIndex).toBe(0);
+  });
+});
+
+describe("a leader", () => {
+  const fromPeer = { ...request, from: "n3" };
+  const round = [{ type: "heartbeatRequest" }, { type: "heartbeatRequest" }];
+
+  test("answers no request before it has committed in its term", () => {
+    expect(elected().tell(fromPeer)).toEqual([]);
+  });
+
+  test("takes only the recorded store of a voter as a witness", () => {
+    const records = [{ id: "n3", incarnation: "recorded" }];
+    const server = elected({ configuration: { ...threeVoters, records }, log: logOf(1), term: 1 });
+    server.tell(acknowledgement(server, "n2"));
+    expect(server.tell({ ...fromPeer, term: 2 }, "recorded")).toMatchObject([{ index: 2 }]);
+    expect(server.tell({ ...fromPeer, term: 2 }, "new")).toMatchObject(round);
+  });
+
+  test("does not confirm its own read by a request, which may be older than that read", () => {
+    const server = leading();
+    server.raft.readIndex();
+    server.messages();
+    step(server, fromPeer);
+    expect(server.ready().confirmedReads).toEqual([]);
+  });
+
+  test("that is idle wakes at a request", () => {
+    const server = idle();
+    server.tell(fromPeer);
+    expect(server.raft.nextDeadline()).toBe(server.now);
+  });
+
+  test("that is idle starts only one round for its own read", () => {
+    const server = idle();
+    server.raft.readIndex();
+    expect([...server.messages(), ...server.wait(49)]).toMatchObject(round);
+  });
+
+  test.each([
+    ["entries", leading],
+    ["probe", withUnansweredProbe],
+  ])(
+    "repairs its lost %s once in each heartbeat interval, however many reads it has",
+    (_, start) => {
+      const server = start();
+      readInEveryMs(server, 1);
+      server.raft.propose(bytes("x"));
+      server.messages();
+      expect(appendsTo("n2", readInEveryMs(server, 48))).toEqual([]);
+      expect(appendsTo("n2", readInEveryMs(server, 1))).toMatchObject([{ entries: [] }]);
+      expect(appendsTo("n2", readInEveryMs(server, 100))).toHaveLength(2);
+    },
+  );
+});
+
+function idle(): LoneServer {
+  const server = leading({ timing: { adaptive: true } });
+  tickAfter(server, 600);
+  server.messages();
+  return server;
+}
+
+function withUnansweredProbe(): LoneServer {
+  const server = elected();
+  server.tell(acknowledgement(server, "n3"));
+  return server;
+}
+
+/** Returns all messages of a leader whose heartbeats n2 answers at once. */
+function readInEveryMs(server: LoneServer, ms: number): readonly Message[] {
+  const sent: Message[] = [];
+  for (let passedMs = 0; passedMs < ms; passedMs += 1) {
+    server.raft.readIndex();
+    const requests = server.wait(1);
+    const round = requests.find((message) => message.type === "heartbeatRequest")?.round ?? 0;
+    sent.push(
+      ...requests,
+      ...server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round }),
+    );
+  }
+  return sent;
+}
 
 test("a request counts as handled at a busy leader, and as stale at a follower", () => {
   const busy = leading({ limits: { maxPendingReads: 1 } });

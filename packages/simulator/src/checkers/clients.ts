@@ -4,6 +4,7 @@ import type { Configuration, NodeId } from "@quorate/contracts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { Checkers, ClientCommand, ObservedNode } from "./checker.ts";
 import { isCurrent, isQuorum } from "./configurations.ts";
+import { ReadRequests } from "./read-requests.ts";
 
 const REMEMBERED_CONFIGURATIONS = 10;
 
@@ -89,7 +90,8 @@ export const clientCheckers: Checkers = {
 
   // A linearizable read sees every write that was acknowledged, and every state that was read,
   // before the read began. A majority must also respond to the leader after the read arrived,
-  // because only that proves that the leader was not deposed. Thesis 6.4.
+  // because only that proves that the leader was not deposed. Thesis 6.4. The only exception is in
+  // read-requests.ts.
   "fresh reads": ({ nodes, nowMs, report }) => {
     /** The latest response of each follower, by receiver and then by sender. */
     const responses = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Response>()]));
@@ -97,6 +99,7 @@ export const clientCheckers: Checkers = {
     const used = new Map<NodeId, { readonly configuration: Configuration; untilMs: number }[]>();
     /** The latest heartbeat round of each term. */
     const rounds = new Map<number, number>();
+    const requests = new ReadRequests();
     /** Returns true if a majority, counting the leader, has responded to it since `sinceMs`. */
     const isConfirmed = (leader: ObservedNode, sinceMs: number): boolean => {
       // Earlier configurations count too. The read may have been confirmed under one of them, and
@@ -115,8 +118,11 @@ export const clientCheckers: Checkers = {
       );
     };
     return {
-      onSend: ({ id, incarnation }, message) => {
+      onSend: (node, message) => {
+        const { id, incarnation } = node;
         const { type, to, term } = message;
+        if (type === "readIndexRequest") requests.onRequest(node, message, nowMs());
+        if (type === "readIndexResponse") requests.onResponse(node, message);
         if (type === "heartbeatRequest") {
           rounds.set(term, Math.max(message.round, rounds.get(term) ?? 0));
         }
@@ -147,6 +153,7 @@ export const clientCheckers: Checkers = {
         }
         // A lease read needs no messages; its freshness was checked above.
         if (consistency !== "linearizable") return;
+        if (requests.confirms(node, arrivedMs)) return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
         report(
           `${node.id} answered a read of client ${client}, ` +
