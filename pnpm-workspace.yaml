@@ -21,6 +21,7 @@ catalog:
   "@stryker-mutator/api": 10.1.1
   "@stryker-mutator/core": 10.1.1
   "@types/node": ^26.0.0
+  "@types/pg": 8.23.1
   "@seriousme/openapi-schema-validator": 2.11.0
   "@valibot/to-json-schema": ^1.8.1
   "@vitest/coverage-v8": 5.1.1
@@ -45,6 +46,7 @@ catalog:
   oxc-parser: 0.158.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
+  pg: 8.23.1
   pino: ^10.4.0
   playwright-core: 1.65.1
   preact: 11.2.0

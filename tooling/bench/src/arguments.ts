@@ -18,7 +18,7 @@ export interface Options {
   readonly databaseMiB: number;
   /** The path of the file for the results. */
   readonly json: string | undefined;
-  /** If true, the figures are written into the README and the documents. */
+  /** If true, the measured figures replace their rows in the documents. */
   readonly readme: boolean;
   /** The commit to compare the working tree with. */
   readonly against: string | undefined;
@@ -29,7 +29,7 @@ export interface Options {
 const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --sample-ms MS, --keys N (of large-state),
-         --database-mib N (of sqlite-large), --only-quorate (leaves out etcd, Redis and dqlite)`;
+         --database-mib N (of sqlite-large), --only-quorate (leaves out etcd, Redis, PostgreSQL)`;
 
 const flags = {
   json: { type: "string" },
@@ -59,10 +59,11 @@ export async function readArguments(): Promise<Options> {
     const pairs = parseCount("--pairs", values.pairs ?? "15");
     assert(values.pairs === undefined || against !== undefined, "--pairs needs --against COMMIT");
     if (readme) {
-      const includesService = names.length === 0 || names.includes("service");
-      assert(includesService, "--readme needs the benchmarks `service`");
+      const isPublished = (name: string) => /^(service|sqlite)/.test(name);
+      const hasFigures = names.length === 0 || names.some(isPublished);
+      assert(hasFigures, "--readme needs benchmarks of `service` or `sqlite`");
       assert(against === undefined, "--readme cannot be combined with --against");
-      assert(!onlyQuorate, "--readme needs the figures of etcd and Redis");
+      assert(!onlyQuorate, "--readme needs the figures of the other systems");
     }
 
     const selected = select(known, names);
@@ -83,5 +84,5 @@ function parseCount(flag: string, value: string): number {
 }
 
 function measuresQuorateAlone({ needs = [] }: Benchmark): boolean {
-  return !needs.some((name) => ["etcd", "redis-server", "dqlite-demo"].includes(name));
+  return !needs.some((name) => ["etcd", "redis-server", "postgres"].includes(name));
 }

@@ -1,10 +1,9 @@
-// A server that sends back all that it receives. It shows the cost of HTTP and TCP themselves.
+// A server that sends back all that it receives. It shows the cost of HTTP itself.
 //
-// Usage: `node echo-server.ts HTTP_PORT TCP_PORT`
+// Usage: `node echo-server.ts PORT`
 import http from "node:http";
-import net from "node:net";
 
-const [httpPort, tcpPort] = process.argv.slice(2).map(Number);
+const port = Number(process.argv[2]);
 const server = http.createServer((request, response) => {
   const chunks: Buffer[] = [];
   request.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -14,7 +13,4 @@ const server = http.createServer((request, response) => {
     response.end(body);
   });
 });
-server.listen(httpPort, "127.0.0.1");
-net
-  .createServer({ noDelay: true }, (socket) => socket.on("error", () => {}).pipe(socket))
-  .listen(tcpPort, "127.0.0.1");
+server.listen(port, "127.0.0.1");

@@ -7,7 +7,7 @@ import { defineState, table } from "@quorate/state";
 import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
 import { serveActions } from "./control-port.ts";
-import { closedLoop } from "./load.ts";
+import { closedLoop, oneByOne, type Sequence } from "./load.ts";
 import { StallMeter } from "./stall-meter.ts";
 
 export interface Settings {
@@ -76,6 +76,8 @@ const actions = {
   },
 
   put: (entry: Entry) => node.call.store.put(entry, patiently),
+
+  putOneByOne: (sequence: Sequence) => oneByOne(operations.put, sequence),
 
   load: (plan: { operation: OperationName; inFlight: number; forMs: number }) =>
     closedLoop(operations[plan.operation], plan.inFlight, plan.forMs),

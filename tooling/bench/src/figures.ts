@@ -1,12 +1,12 @@
-// The figures in the report on the service, and the measurements that each figure compares.
-import { median, type Series } from "./measure.ts";
+// The figures in the report, and the measurements that each figure compares.
+import { median, medianRatio, rounded, type Series } from "./measure.ts";
 
 interface Row {
   readonly title: string;
-  /** The name of Quorate's series, without the prefix `service-`. */
+  /** The name of Quorate's series, without the prefix `service-` or `sqlite-`. */
   readonly of: string;
   readonly against?: readonly [label: string, series: string];
-  /** Combines the samples. Default: the median. */
+  /** Combines the samples. Default: the median, and the median of the rounds' ratios. */
   readonly by?: (samples: readonly number[]) => number;
 }
 
@@ -14,7 +14,9 @@ export interface Figure {
   readonly title: string;
   readonly unit: string;
   readonly value: number;
-  readonly other: { readonly label: string; readonly value: number } | undefined;
+  readonly other?: { readonly label: string; readonly value: number };
+  /** Absent if the other value is absent or 0. */
+  readonly ratio?: number;
 }
 
 const sum = (samples: readonly number[]): number =>
@@ -22,7 +24,7 @@ const sum = (samples: readonly number[]): number =>
 const mean = (samples: readonly number[]): number => sum(samples) / samples.length;
 const max = (samples: readonly number[]): number => Math.max(...samples);
 
-const rows: readonly Row[] = [
+const keyRows: readonly Row[] = [
   {
     title: "Durable writes, 256 in flight on 4 connections",
     of: "write",
@@ -80,12 +82,9 @@ const rows: readonly Row[] = [
   { title: "Linearizable reads, 256 in flight", of: "read", against: ["etcd", "read-etcd"] },
   { title: "Five nodes", of: "nodes-5", against: ["three nodes", "write"] },
   { title: "Seven nodes", of: "nodes-7", against: ["three nodes", "write"] },
-  { title: "Write p50, 1 in flight", of: "single-p50", against: ["etcd", "single-etcd-p50"] },
-  {
-    title: "Write p50 beside its lower bound",
-    of: "single-p50",
-    against: ["2 round trips + fdatasync", "single-floor-p50"],
-  },
+  { title: "Write p50, cold", of: "cold", against: ["etcd", "cold-etcd"] },
+  { title: "Write p50, warm", of: "single-p50", against: ["etcd", "single-etcd-p50"] },
+  { title: "Write p50, paced", of: "paced", against: ["etcd", "paced-etcd"] },
   { title: "Write p99, 256 in flight", of: "write-p99", against: ["etcd", "write-etcd-p99"] },
   {
     title: "Write p99, open loop at 2,000/s",
@@ -130,26 +129,79 @@ const rows: readonly Row[] = [
   {
     title: "Starved machine: elections (sum)",
     of: "starved-elections",
-    against: ["etcd", "etcd-starved-elections"],
     by: sum,
   },
   {
     title: "Starved machine: failed writes (sum)",
     of: "starved-failed",
-    against: ["etcd", "etcd-starved-failed"],
     by: sum,
   },
 ];
 
-/** Returns the figures that were measured. */
+const sqlRows: readonly Row[] = [
+  besidePostgres("Web mix, 48 callers", "web-48"),
+  besidePostgres("Web mix, 48 callers, stale reads", "web-stale"),
+  besidePostgres("Web mix, 3 callers", "web-3"),
+  besidePostgres("Reads, 1 caller at the leader", "read-leader"),
+  besidePostgres("Reads, 1 caller at a follower", "read-follower"),
+  besidePostgres("Inserts, 48 callers", "insert-48"),
+  besidePostgres("Inserts, 1 caller at the leader", "insert-leader"),
+  besidePostgres("Inserts, 1 caller at a follower", "insert-follower"),
+  besidePostgres("TPC-B as a batch, 12 callers", "tpcb-batch"),
+  besidePostgres("TPC-B interactive, 12 callers", "tpcb-12"),
+  besidePostgres("TPC-B interactive, 1 caller at a follower", "tpcb-follower"),
+  besidePostgres("Insert p50, cold", "cold"),
+  {
+    title: "Insert p50, warm",
+    of: "insert-leader-p50",
+    against: ["PostgreSQL", "insert-leader-postgres-p50"],
+  },
+  besidePostgres("Insert p50, paced", "paced"),
+  {
+    title: "Web mix beside plain SQLite, 48 callers",
+    of: "web-48",
+    against: ["not replicated", "web-48-plain"],
+  },
+  {
+    title: "Inserts beside plain SQLite, 1 caller",
+    of: "insert-leader",
+    against: ["not replicated", "insert-leader-plain"],
+  },
+];
+
+/** The tables of the report. The title of a row is unique among all tables. */
+export const sections = [
+  { heading: "Keys", prefix: "service", rows: keyRows },
+  { heading: "SQL", prefix: "sqlite", rows: sqlRows },
+] as const;
+
+/** Returns the figures of which both sides were measured. */
 export function figuresOf(all: readonly Series[]): readonly Figure[] {
-  const named = new Map(all.map((series) => [series.name.replace(/^service-/, ""), series]));
-  return rows.flatMap(({ title, of, against, by = median }) => {
-    const ours = named.get(of);
-    if (ours === undefined) return [];
-    const theirs = against && named.get(against[1]);
-    const value = by(ours.samples);
-    const other = against && theirs && { label: against[0], value: by(theirs.samples) };
-    return { title, unit: ours.unit, value, other };
+  return sections.flatMap(({ prefix, rows }) => {
+    const find = (wanted: string) => all.find(({ name }) => name === `${prefix}-${wanted}`);
+    return rows.flatMap((row) => figureOf(row, find) ?? []);
   });
+}
+
+function figureOf(
+  { title, of, against, by = median }: Row,
+  find: (name: string) => Series | undefined,
+): Figure | undefined {
+  const ours = find(of);
+  if (ours === undefined) return undefined;
+  const figure = { title, unit: ours.unit, value: rounded(by(ours.samples)) };
+  if (against === undefined) return figure;
+
+  const [label, theirName] = against;
+  const theirs = find(theirName)?.samples;
+  if (theirs === undefined) return undefined;
+  const other = { label, value: rounded(by(theirs)) };
+  if (other.value === 0) return { ...figure, other };
+  const ratio =
+    by === median ? medianRatio({ ours: ours.samples, theirs }) : figure.value / other.value;
+  return { ...figure, other, ratio: rounded(ratio) };
+}
+
+function besidePostgres(title: string, of: string): Row {
+  return { title, of, against: ["PostgreSQL", `${of}-postgres`] };
 }

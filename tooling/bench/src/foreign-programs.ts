@@ -1,4 +1,4 @@
-// The programs of other projects that benchmarks start: etcd, Redis, dqlite and load generators.
+// The programs of other projects that benchmarks start: servers and load generators.
 import { getProgram, type Program, type ProgramName } from "@quorate/testkit/programs";
 import type { Benchmark } from "./measure.ts";
 

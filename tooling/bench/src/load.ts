@@ -19,6 +19,13 @@ export interface ClosedLoad extends Load {
   readonly longestPauseMs: number;
 }
 
+/** A fixed number of operations, of which one is in flight at a time. */
+export interface Sequence {
+  readonly count: number;
+  /** The time between the beginnings of two operations. By default, there is no pause. */
+  readonly everyMs?: number;
+}
+
 /** Returns a sampler that repeats synchronous work, and counts units per second. */
 export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs: number) => number {
   return (sampleMs) => {
@@ -85,6 +92,29 @@ export async function openLoop(
     latencies.push(latency);
   }
   return loadOf(await Promise.all(latencies), now() - start);
+}
+
+/** Runs a sequence. Its pauses are not a part of the latencies. Rejects with the first failure. */
+export async function oneByOne(
+  operation: Operation,
+  { count, everyMs = 0 }: Sequence,
+  { now, wait } = { now: () => performance.now(), wait: (ms: number): Promise<void> => delay(ms) },
+): Promise<Load> {
+  const start = now();
+  const latencies: number[] = [];
+  while (latencies.length < count) {
+    const begunAtMs = now();
+    await operation(0);
+    const latencyMs = now() - begunAtMs;
+    latencies.push(latencyMs);
+    if (latencyMs < everyMs) await wait(everyMs - latencyMs);
+  }
+  return loadOf(latencies, now() - start);
+}
+
+/** Returns the median latency of a load in ms, with its p99 as a detail. */
+export function latencyOf({ latenciesMs: { p50, p99 } }: Load): Sample {
+  return { value: p50, details: { p99: [p99, "ms"] } };
 }
 
 /** Returns the rate and the latencies of a load as lines of the report. */

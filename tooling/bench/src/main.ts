@@ -41,6 +41,8 @@ async function report(): Promise<void> {
   }
   publishReport(series, {
     toDocuments: options.readme && isComplete,
+    runs: options.runs,
+    sampleMs: options.sampleMs,
     versions: await foreignVersions(),
   });
 }

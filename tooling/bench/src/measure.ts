@@ -62,7 +62,7 @@ export interface Result {
   readonly max: number;
   readonly runs: number;
   readonly ratio_to?: string;
-  /** This benchmark's median divided by that of `ratio_to`. */
+  /** The median of the rounds' ratios: this benchmark's sample divided by that of `ratio_to`. */
   readonly ratio?: number;
 }
 
@@ -102,7 +102,9 @@ export async function measure(
   for (const benchmark of benchmarks) samplers.set(benchmark, await benchmark.open(resources));
   for (const sampler of samplers.values()) await sampler(sampleMs, true);
   for (let run = 1; run <= runs; run += 1) {
-    for (const [benchmark, sampler] of samplers) {
+    // A sample may leave work behind that slows the next sample, so the order alternates.
+    const turns = run % 2 === 1 ? [...samplers] : [...samplers].toReversed();
+    for (const [benchmark, sampler] of turns) {
       if (benchmark.isLong && run > 1) continue;
       const sample = await sampler(sampleMs, false);
       const { value, details }: Sample =
@@ -119,10 +121,23 @@ export function summarise(all: readonly Series[]): readonly Result[] {
     const other = all.find((series) => series.name === comparedTo && median(series.samples) !== 0);
     const ratio = other && {
       ratio_to: other.name,
-      ratio: rounded(median(samples) / median(other.samples)),
+      ratio: rounded(medianRatio({ ours: samples, theirs: other.samples })),
     };
     return { name, unit, ...spreadOf(samples), runs: samples.length, ...ratio };
   });
+}
+
+/**
+ * Returns the median of the rounds' ratios, in which a drift of the machine's speed cancels out.
+ * If a round has no ratio, because a sample is missing or 0, returns the ratio of the medians.
+ */
+export function medianRatio({
+  ours,
+  theirs,
+}: Record<"ours" | "theirs", readonly number[]>): number {
+  const ratios = ours.map((sample, round) => sample / (theirs[round] ?? Number.NaN));
+  const arePaired = ours.length === theirs.length && ratios.every(Number.isFinite);
+  return arePaired ? median(ratios) : median(ours) / median(theirs);
 }
 
 export function spreadOf(samples: readonly number[]): Pick<Result, "median" | "min" | "max"> {

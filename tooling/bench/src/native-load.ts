@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { run, start } from "@quorate/testkit/processes";
 import { foreignProgram } from "./foreign-programs.ts";
-import { type Load, loadOf } from "./load.ts";
+import { type Load, loadOf, type Sequence } from "./load.ts";
 import type { Member } from "./systems/system.ts";
 
 export interface Plan {
@@ -37,35 +37,52 @@ export async function h2load(
 ): Promise<Load & { readonly bodyBytes: number }> {
   const { inFlight, connections } = plan;
   const forMs = Math.max(MIN_H2LOAD_MS, Math.ceil(plan.forMs));
-  const { path, env } = await foreignProgram("h2load");
-  using folder = temporaryFolder("h2load");
-  writeFileSync(join(folder.path, "body"), request.body);
-  const args = [
+  const flags = [
     `--clients=${connections}`,
     `--max-concurrent-streams=${inFlight / connections}`,
     `--duration=${forMs}ms`,
-    "--data=body",
-    "--log-file=log",
-    ...request.flags,
-    request.url,
   ];
   // h2load never exits if one of its connections opens after the end of the duration.
-  const place = { cwd: folder.path, env, deadlineMs: forMs + 3000 };
-  const { exitCode, output } = await start([path, ...args], place).ended;
-  // A line has the start time, the HTTP status (-1 without a response), and the latency in µs.
-  const log = exitCode === 0 ? readFileSync(join(folder.path, "log"), "utf8") : "";
-  const lines = log.split("\n").slice(0, -1);
-  if (lines.length === 0) {
+  const { latenciesMs, failed, output } = await runH2load(request, flags, forMs + 3000);
+  if (latenciesMs.length === 0) {
     if (forMs > 5000) throw new Error(`h2load got no response from ${request.url}:\n${output}`);
     // The sample may have been shorter than the first request.
     return h2load(request, { ...plan, forMs: 2 * forMs });
   }
+  const bodyBytes = Number(/\((\d+)\) data$/m.exec(output)?.[1]);
+  return { ...loadOf(latenciesMs, forMs), failed, bodyBytes };
+}
+
+/** Repeats one request, with one in flight. Rejects if any request fails. */
+export async function h2loadOneByOne(
+  request: HttpRequest,
+  { count, everyMs }: Sequence,
+): Promise<Load> {
+  const pace = everyMs === undefined ? [] : [`--rps=${1000 / everyMs}`];
+  const flags = [`--requests=${count}`, ...pace];
+  const startMs = performance.now();
+  const { latenciesMs, failed, output } = await runH2load(request, flags, 300_000);
+  if (latenciesMs.length - failed < count) {
+    throw new Error(`requests to ${request.url} failed:\n${output}`);
+  }
+  return loadOf(latenciesMs, performance.now() - startMs);
+}
+
+async function runH2load(request: HttpRequest, flags: readonly string[], deadlineMs: number) {
+  const { path, env } = await foreignProgram("h2load");
+  using folder = temporaryFolder("h2load");
+  writeFileSync(join(folder.path, "body"), request.body);
+  const args = [...flags, "--data=body", "--log-file=log", ...request.flags, request.url];
+  const place = { cwd: folder.path, env, deadlineMs };
+  const { exitCode, output } = await start([path, ...args], place).ended;
+  // A line has the start time, the HTTP status (-1 without a response), and the latency in µs.
+  const log = exitCode === 0 ? readFileSync(join(folder.path, "log"), "utf8") : "";
+  const lines = log.split("\n").slice(0, -1);
   const columns = lines.map((line) => line.split("\t"));
-  const latenciesMs = columns.map(([, , micros]) => Number(micros) / 1000);
   return {
-    ...loadOf(latenciesMs, forMs),
+    latenciesMs: columns.map(([, , micros]) => Number(micros) / 1000),
     failed: columns.filter(([, status]) => !status?.startsWith("2")).length,
-    bodyBytes: Number(/\((\d+)\) data$/m.exec(output)?.[1]),
+    output,
   };
 }
 

@@ -63,12 +63,18 @@ export function peakMemory(pid: number | undefined): {
   readonly ownBytes: number;
   readonly startedBytes: number;
 } {
-  const all = globSync("[0-9]*", { cwd: "/proc" }).flatMap((name) => statusOf(Number(name)) ?? []);
+  const all = allProcesses();
   const sumBelow = (parent: number | undefined): number =>
     all
       .filter((one) => one.parent === parent)
       .reduce((sum, child) => sum + child.bytes + sumBelow(child.pid), 0);
   return { ownBytes: all.find((one) => one.pid === pid)?.bytes ?? 0, startedBytes: sumBelow(pid) };
+}
+
+/** Returns these processes and their running children. */
+export function withChildren(pids: readonly number[]): readonly number[] {
+  const children = allProcesses().filter(({ parent }) => pids.includes(parent));
+  return [...pids, ...children.map(({ pid }) => pid)];
 }
 
 /** The highest peak of resident memory among these processes, in MiB; NaN if it is unknown. */
@@ -102,6 +108,10 @@ export function ownCpuMs(): number {
   const stat = readFileSync("/proc/self/stat", "utf8");
   const fieldsFromThird = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return fieldsFromThird.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
+}
+
+function allProcesses() {
+  return globSync("[0-9]*", { cwd: "/proc" }).flatMap((name) => statusOf(Number(name)) ?? []);
 }
 
 /**

@@ -1,15 +1,29 @@
-// Formats results as tables, and writes the report on the service: a table, a picture, and the
-// figures in the README and the documents.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+// Formats results as tables, and writes the report: its tables, its picture, and their copies in
+// the documents.
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import type { Comparison } from "./against.ts";
-import { type Figure, figuresOf } from "./figures.ts";
+import { type Figure, figuresOf, sections } from "./figures.ts";
 import type { Result, Series } from "./measure.ts";
 
+/** The figures of one command, with a description of its date, machine and programs. */
+export interface Run {
+  readonly conditions: string;
+  readonly figures: readonly Figure[];
+}
+
+interface Setting {
+  readonly runs: number;
+  readonly sampleMs: number;
+  readonly versions: readonly string[];
+}
+
+/** The runs that the documents show. With them, a short run can replace a few rows. */
+const publishedFile = join(root, "tooling/bench/published.json");
 const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
-const altText = "Throughput, latency and resource use of Quorate beside etcd and Redis";
+const altText = "Speed and resource use of Quorate beside etcd, Redis and PostgreSQL";
 
 export function describeResults(results: readonly Result[]): string {
   const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
@@ -37,35 +51,65 @@ export function describeComparisons(comparisons: readonly Comparison[], commit: 
   return table(5, [["benchmark", "ratio", "min", "max", "here", commit, "unit"], ...rows]);
 }
 
-/** Prints the report and writes it to `reports/`. Does nothing if the service was not measured. */
+/** Prints the report and writes it to `reports/`. Does nothing if no figure was measured. */
 export function publishReport(
   series: readonly Series[],
-  {
-    toDocuments,
-    versions,
-  }: { readonly toDocuments: boolean; readonly versions: readonly string[] },
+  { toDocuments, ...setting }: Setting & { readonly toDocuments: boolean },
 ): void {
-  const figures = figuresOf(series);
-  if (figures.length === 0) return;
-  const cells = [["What", "Quorate", "Compared with", "Ratio"], ...figures.map(cellsOf)];
-  const conditions = describeConditions(series[0]?.samples.length ?? 0, versions);
-  const report = `![${altText}](benchmarks.svg)\n\n${markdown(cells)}\n\n${conditions}`;
+  const run = { conditions: describeConditions(setting), figures: figuresOf(series) };
+  if (run.figures.length === 0) return;
+  const tables = describeRuns([run]);
   const folder = join(root, "tooling/bench/reports");
+  const file = join(folder, "benchmarks.md");
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "benchmarks.svg"), pictureOf(figures));
-  writeFileSync(join(folder, "benchmarks.md"), `# Benchmarks\n\n${report}\n`);
-  console.log(
-    `\n${table(3, cells)}\n\n${conditions}\nWith a picture: ${join(folder, "benchmarks.md")}`,
-  );
-  if (!toDocuments) return;
-  writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
-  // The guide is one folder below its picture.
-  replaceFigures(join(root, "docs/understand/scaling.md"), report.replace("](", "](../"));
-  const picture = `![${altText}](docs/benchmarks.svg)`;
-  const summary = `${picture}\n\n${conditions}\n[All figures](docs/understand/scaling.md).`;
-  for (const name of readdirSync(root)) {
-    if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
+  writeFileSync(join(folder, "benchmarks.svg"), pictureOf(run.figures));
+  writeFileSync(file, `# Benchmarks\n\n![${altText}](benchmarks.svg)\n\n${tables}\n`);
+  console.log(`\n${tables}\n\nWith a picture: ${file}`);
+  if (toDocuments) {
+    const published: readonly Run[] = JSON.parse(readFileSync(publishedFile, "utf8"));
+    writeDocuments(withRun(published, run));
   }
+}
+
+/** Adds a run, and removes the figures that it has measured again from the earlier runs. */
+export function withRun(earlier: readonly Run[], run: Run): readonly Run[] {
+  const replaced = new Set(run.figures.map(({ title }) => title));
+  const remaining = earlier.map(({ conditions, figures }) => ({
+    conditions,
+    figures: figures.filter(({ title }) => !replaced.has(title)),
+  }));
+  return [...remaining.filter(({ figures }) => figures.length > 0), run];
+}
+
+/** Returns the tables in Markdown. Each row refers to its run in a numbered list below them. */
+export function describeRuns(runs: readonly Run[]): string {
+  const tables = tablesOf(runs).map(({ heading, figures }) => {
+    const rows = figures.map((figure) => [...cellsOf(figure), `${figure.runNumber}`]);
+    return markdown([[heading, "Quorate", "Compared with", "Ratio", "Run"], ...rows]);
+  });
+  const list = runs.map(
+    ({ conditions }, at) => `${at + 1}. ${conditions.replaceAll("\n", "\n   ")}`,
+  );
+  return [...tables, "The runs:", list.join("\n")].join("\n\n");
+}
+
+/** Sorts the figures of all runs into the sections of the report. */
+function tablesOf(runs: readonly Run[]) {
+  const all = runs.flatMap(({ figures }, at) =>
+    figures.map((figure) => ({ ...figure, runNumber: at + 1 })),
+  );
+  const tables = sections.map(({ heading, rows }) => ({
+    heading,
+    figures: rows.flatMap((row) => all.filter(({ title }) => title === row.title)),
+  }));
+  return tables.filter(({ figures }) => figures.length > 0);
+}
+
+function writeDocuments(runs: readonly Run[]): void {
+  const figures = tablesOf(runs).flatMap((each) => each.figures);
+  writeFileSync(publishedFile, `${JSON.stringify(runs, undefined, 2)}\n`);
+  writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
+  replaceFigures(join(root, "docs/understand/scaling.md"), describeRuns(runs));
 }
 
 /** Replaces the text between the two marks of a document. */
@@ -78,11 +122,9 @@ export function replaceFigures(file: string, figures: string): void {
   writeFileSync(file, replaced);
 }
 
-/** Returns an SVG with two bars for each comparison: rates on the left, costs on the right. */
+/** Returns an SVG of the comparisons with other systems: rates on the left, costs on the right. */
 export function pictureOf(figures: readonly Figure[]): string {
-  const shown = figures.filter(
-    ({ value, other, unit }) => value > 0 && (other !== undefined || unit === "ms"),
-  );
+  const shown = figures.filter(({ other }) => /^(etcd|Redis|PostgreSQL)/.test(other?.label ?? ""));
   const { rates = [], costs = [] } = Object.groupBy(shown, ({ unit }) =>
     unit.endsWith("/s") ? "rates" : "costs",
   );
@@ -105,8 +147,7 @@ export function pictureOf(figures: readonly Figure[]): string {
 
 function barsOf({ title, unit, value, other }: Figure): string {
   const bar = (y: number, fill: string, shown: NonNullable<Figure["other"]>): string => {
-    // A time without a comparison is drawn on a scale of one second.
-    const width = Math.ceil((220 * shown.value) / Math.max(value, other?.value ?? 1000));
+    const width = Math.ceil((220 * shown.value) / Math.max(value, other?.value ?? 0));
     const label = `${shown.label}: ${short(shown.value)} ${unit}`;
     const text = `<text x="${width + 6}" y="${y + 11}">${label}</text>`;
     return `<rect y="${y}" width="${width}" height="14" rx="2" fill="${fill}"/>${text}`;
@@ -116,13 +157,12 @@ function barsOf({ title, unit, value, other }: Figure): string {
   return `<text font-weight="700">${title}</text>${ours}${theirs}`;
 }
 
-function cellsOf({ title, unit, value, other }: Figure): readonly string[] {
-  const ratio = other === undefined || other.value === 0 ? "" : `${short(value / other.value)}×`;
+function cellsOf({ title, unit, value, other, ratio }: Figure): readonly string[] {
   return [
     title,
     `${short(value)} ${unit}`,
     other ? `${other.label}: ${short(other.value)}` : "",
-    ratio,
+    ratio === undefined ? "" : `${short(ratio)}×`,
   ];
 }
 
@@ -139,14 +179,13 @@ function markdown([head = [], ...body]: readonly (readonly string[])[]): string 
   return [head, head.map(() => "---"), ...body].map((row) => `| ${row.join(" | ")} |`).join("\n");
 }
 
-function describeConditions(runs: number, versions: readonly string[]): string {
+function describeConditions({ runs, sampleMs, versions }: Setting): string {
   const date = new Date().toISOString().slice(0, 10);
-  const servers = "three servers, values of 128 bytes";
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
   const programs = [`Node ${process.versions.node}`, ...versions];
   return [
-    `Medians of ${runs} runs of \`pnpm bench service\` on ${date}: ${servers},`,
-    `fsync before every answer. Servers and load share ${cores}.`,
+    `${date}: medians of ${runs} rounds with \`--sample-ms ${sampleMs}\`.`,
+    `Servers and load share ${cores}.`,
     `${programs.join(", ")}.`,
   ].join("\n");
 }

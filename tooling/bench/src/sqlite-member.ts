@@ -1,10 +1,10 @@
-// An application with a replicated database, files and TCP: `sqlite-member SETTINGS_AS_JSON`.
+// The application of the benchmark `sqlite-large`: `sqlite-member SETTINGS_AS_JSON`.
 import assert from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Database, openDatabase } from "@quorate/sqlite";
 import { serveActions } from "./control-port.ts";
 import { type ClosedLoad, closedLoop } from "./load.ts";
-import { anyCustomer, anyId, item, orders } from "./orders.ts";
+import { anyCustomer, anyId } from "./orders.ts";
 
 export interface Settings {
   readonly id: string;
@@ -14,9 +14,8 @@ export interface Settings {
 }
 
 export interface Plan {
-  readonly operation: keyof typeof operations;
   readonly inFlight: number;
-  /** The operations choose among the rows with ids up to this number. */
+  /** The updates choose among the rows with ids up to this number. */
   readonly rows: number;
   readonly forMs: number;
 }
@@ -41,19 +40,6 @@ const opening = openDatabase({
   return { db, elapsedMs: performance.now() - startedAtMs, cpuMs: (user + system) / 1000 };
 });
 let background: { readonly load: Promise<ClosedLoad>; readonly stop: AbortController } | undefined;
-
-const operations = {
-  insert: (db: Database) => db.execute(orders.insert, [anyCustomer(), item]),
-  update: (db: Database, rows: number) =>
-    db.execute("update orders set customer = ? where id = ?", [anyCustomer(), anyId(rows)]),
-  transaction: (db: Database, rows: number) =>
-    db.transaction(async (tx) => {
-      await tx.execute(orders.select, [anyId(rows)]);
-      await tx.execute(orders.insert, [anyCustomer(), item]);
-    }),
-  read: (db: Database, rows: number) => db.execute(orders.select, [anyId(rows)]),
-  staleRead: (db: Database, rows: number) => db.stale.execute(orders.select, [anyId(rows)]),
-};
 
 const actions = {
   async status() {
@@ -99,8 +85,9 @@ const actions = {
 
 async function run(plan: Plan, signal?: AbortSignal): Promise<ClosedLoad> {
   const { db } = await opening;
-  const operation = operations[plan.operation];
-  return closedLoop(() => operation(db, plan.rows), plan.inFlight, plan.forMs, signal);
+  const sql = "update orders set customer = ? where id = ?";
+  const update = () => db.execute(sql, [anyCustomer(), anyId(plan.rows)]);
+  return closedLoop(update, plan.inFlight, plan.forMs, signal);
 }
 
 serveActions(actions, settings.controlPort);

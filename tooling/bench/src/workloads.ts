@@ -1,6 +1,6 @@
 // Puts load on running servers, and measures its rate, its latencies and its cost.
 import { setTimeout as delay } from "node:timers/promises";
-import { closedLoop, type Load, openLoop, sampleOf } from "./load.ts";
+import { closedLoop, type Load, openLoop, sampleOf, type Sequence } from "./load.ts";
 import type { Sample, Sampler } from "./measure.ts";
 import type { NativeClient, Plan } from "./native-load.ts";
 import { highestPeakMiB, ownCpuMs } from "./processes.ts";
@@ -8,12 +8,28 @@ import type { Deployment, Member, Store } from "./systems/system.ts";
 
 /** The lengths of a sample and of the warm-up, as multiples of `--sample-ms`. */
 export const SAMPLE_LENGTH = 5;
-export const WARM_UP_LENGTH = 10;
+const WARM_UP_LENGTH = 10;
+
 /**
- * The lowest number of calls in flight during a warm-up. With one call at a time, V8 would need
- * half a minute to compile the path of a call.
+ * V8 optimises the code that runs once for each log entry only after thousands of entries.
+ * Concurrent writes share their entries, so only single writes warm that code up.
+ *
+ * The count is lower only in trial runs, with `--sample-ms` below 200.
  */
-export const MIN_WARM_UP_IN_FLIGHT = 64;
+export function warmUpWrites(sampleMs: number): Sequence {
+  return { count: Math.min(6000, Math.ceil(30 * sampleMs)) };
+}
+
+/** The first writes of new processes. The count is lower only in trial runs. */
+export function coldWrites(sampleMs: number): Sequence {
+  return { count: Math.min(500, Math.ceil(2.5 * sampleMs)) };
+}
+
+/** The writes of a quiet application, whose processes fall asleep between two writes. */
+export function pacedWrites(sampleMs: number): Sequence {
+  const everyMs = 10;
+  return { count: Math.ceil((SAMPLE_LENGTH * sampleMs) / everyMs), everyMs };
+}
 
 /**
  * The numbers of connections and of requests in flight. Systems that are compared get the same

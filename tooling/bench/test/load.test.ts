@@ -1,6 +1,6 @@
-// An open loop counts the waiting time of every operation that a pause delays.
+// An open loop counts the time that a pause delays an operation. A paced sequence does not.
 import { expect, test } from "vitest";
-import { openLoop } from "../src/load.ts";
+import { oneByOne, openLoop } from "../src/load.ts";
 
 test("a pause of the generator shows in all operations that were planned during it", async () => {
   let nowMs = 0;
@@ -14,6 +14,13 @@ test("a pause of the generator shows in all operations that were planned during 
     { now: () => nowMs, wait },
   );
   expect(load).toMatchObject({ completed: 1000, latenciesMs: { p50: 300, p99: 790 } });
+});
+
+test("a paced sequence keeps its rate, and its pauses are not latency", async () => {
+  let nowMs = 0;
+  const wait = async (ms: number) => void (nowMs += ms);
+  const load = await oneByOne(() => wait(3), { count: 5, everyMs: 10 }, { now: () => nowMs, wait });
+  expect(load).toEqual({ completed: 5, perSecond: 100, latenciesMs: { p50: 3, p99: 3 } });
 });
 
 test("operations begin while earlier ones wait", async () => {

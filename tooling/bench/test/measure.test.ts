@@ -1,4 +1,4 @@
-// Samples are taken in turns, the first round does not count, and a ratio compares two medians.
+// Samples are taken in turns, the first round does not count, and ratios compare within a round.
 import { expect, test } from "vitest";
 import { type Benchmark, measure as takeSamples, median, summarise } from "../src/measure.ts";
 
@@ -25,13 +25,13 @@ function scripted(
   };
 }
 
-test("benchmarks take turns and are closed at the end, the last one first", async () => {
+test("benchmarks take turns in alternating order, and the last one is closed first", async () => {
   const log: string[] = [];
   await measure([scripted("a", [1, 1, 1], log), scripted("b", [1, 1, 1], log)], {
     runs: 2,
     sampleMs: 1,
   });
-  expect(log).toEqual(["a", "b", "a", "b", "a", "b", "close b", "close a"]);
+  expect(log).toEqual(["a", "b", "a", "b", "b", "a", "close b", "close a"]);
 });
 
 test("the first sample warms up and does not count", async () => {
@@ -39,10 +39,10 @@ test("the first sample warms up and does not count", async () => {
   expect(results).toEqual([{ name: "a", unit: "things/s", median: 20, min: 10, max: 30, runs: 3 }]);
 });
 
-test("a ratio compares medians and names the other benchmark", async () => {
+test("a ratio is the median of the rounds' ratios, and names the other benchmark", async () => {
   const benchmarks = [
-    scripted("base", [1, 10, 10, 10], []),
-    scripted("new", [1, 25, 5, 30], [], "base"),
+    scripted("base", [1, 10, 20, 40], []),
+    scripted("new", [1, 25, 5, 120], [], "base"),
   ];
   const results = await measure(benchmarks, { runs: 3, sampleMs: 1 });
   expect(results[1]).toMatchObject({ ratio_to: "base", ratio: 2.5 });

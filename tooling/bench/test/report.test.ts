@@ -3,8 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { figuresOf } from "../src/figures.ts";
-import { pictureOf, replaceFigures } from "../src/report.ts";
+import { serviceBenchmarks } from "../src/benchmarks/service.ts";
+import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
+import { figuresOf, sections } from "../src/figures.ts";
+import { describeRuns, pictureOf, replaceFigures, withRun } from "../src/report.ts";
 
 const figures = (measured: Readonly<Record<string, number[]>>) =>
   figuresOf(
@@ -23,8 +25,38 @@ test("a figure compares the medians of two series", () => {
       unit: "/s",
       value: 40,
       other: { label: "etcd", value: 10 },
+      ratio: 4,
     },
   ]);
+});
+
+test("a run replaces only the rows of which it has measured both sides", () => {
+  const old = figures({ read: [8], "read-etcd": [2], large: [1], "large-etcd": [2] });
+  const again = figures({ read: [9], large: [3], "large-etcd": [4] });
+
+  const runs = withRun([{ conditions: "May", figures: old }], {
+    conditions: "June",
+    figures: again,
+  });
+
+  expect(describeRuns(runs).split("\n").slice(2)).toEqual([
+    "| Values of 512 KiB, 8 in flight | 3 /s | etcd: 4 | 0.75× | 2 |",
+    "| Linearizable reads, 256 in flight | 8 /s | etcd: 2 | 4× | 1 |",
+    "",
+    "The runs:",
+    "",
+    "1. May",
+    "2. June",
+  ]);
+});
+
+test("every row of the report names benchmarks that exist", () => {
+  const known = [...serviceBenchmarks(), ...sqliteBenchmarks()].map(({ name }) => name);
+  const detail = /-(p50|p99|servers-cpu|memory|taken|elections|failed)$/;
+  const named = sections.flatMap(({ prefix, rows }) =>
+    rows.flatMap(({ of, against }) => [`${prefix}-${of}`, `${prefix}-${against?.[1] ?? of}`]),
+  );
+  expect(named.filter((name) => !known.includes(name.replace(detail, "")))).toEqual([]);
 });
 
 test("the processor time of the servers is a figure", () => {

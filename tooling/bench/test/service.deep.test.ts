@@ -4,19 +4,19 @@ import { expect, test } from "vitest";
 import { embeddedBenchmarks, portBenchmarks } from "../src/benchmarks/calls.ts";
 import { largeStateBenchmark } from "../src/benchmarks/large-state.ts";
 import { serviceBenchmarks } from "../src/benchmarks/service.ts";
-import { figuresOf } from "../src/figures.ts";
 import { withoutMissingPrograms } from "../src/foreign-programs.ts";
 import { measure } from "../src/measure.ts";
 
 const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 300_000 };
-const names = /^service-(start|batch|http|read|failover-(busy-killed|idle-silent))$/;
+const names =
+  /^service-(start|cold|paced-etcd|batch|http|read|failover-(busy-killed|idle-silent))$/;
 const chosen = serviceBenchmarks(serverCommand).filter(({ name }) => names.test(name));
 
-test.for(chosen)("$name yields a figure of the report", patiently, async (benchmark, { skip }) => {
+test.for(chosen)("$name is measured", patiently, async (benchmark, { skip }) => {
   const available = await withoutMissingPrograms([benchmark], (reason) => skip(reason));
-  const [figure] = figuresOf(await measure(available, briefly));
-  expect(figure?.value).toBeGreaterThanOrEqual(0);
+  const [series] = await measure(available, briefly);
+  expect(series?.samples[0]).toBeGreaterThan(0);
 });
 
 test("every call of an application is measured", patiently, async () => {

@@ -8,18 +8,15 @@ import { measure } from "../src/measure.ts";
 const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 300_000 };
 const all = sqliteBenchmarks({ usesSources: true });
-const named = (pattern: RegExp) => all.filter(({ name }) => pattern.test(name));
+const warm = all.filter(({ group }) => group === "sqlite");
 
-test("writes and reads are measured beside plain SQLite", patiently, async () => {
-  const benchmarks = named(/(plain|follower)-1$|transactions|read/);
-  const measured = (await measure(benchmarks, briefly)).map(({ name }) => name);
+test.for([
+  { system: "SQLite", benchmarks: warm.filter(({ needs }) => needs === undefined) },
+  { system: "PostgreSQL", benchmarks: warm.filter(({ needs }) => needs !== undefined) },
+])("$system runs every load, and passes the audit", patiently, async ({ benchmarks }, { skip }) => {
+  const available = await withoutMissingPrograms(benchmarks, (reason) => skip(reason));
+  const measured = (await measure(available, briefly)).map(({ name }) => name);
   expect(measured).toEqual(expect.arrayContaining(benchmarks.map(({ name }) => name)));
-});
-
-test("dqlite accepts the writes of our client", patiently, async ({ skip }) => {
-  const available = await withoutMissingPrograms(named(/dqlite-1$/), (reason) => skip(reason));
-  const [rates] = await measure(available, briefly);
-  expect(rates?.samples[0]).toBeGreaterThan(0);
 });
 
 test("a database passes all steps for large databases", patiently, async () => {

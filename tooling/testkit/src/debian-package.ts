@@ -2,7 +2,7 @@
 // are unpacked into a cache folder. That needs no root privileges.
 
 import { execFile } from "node:child_process";
-import { constants, existsSync } from "node:fs";
+import { constants, existsSync, globSync } from "node:fs";
 import { access, chmod, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -15,8 +15,10 @@ const downloadWithinMs = 120_000;
 export type DebianProgram = {
   /** The name of the executable file. */
   readonly program: string;
-  /** The path of the program inside its package, such as `usr/bin/strace`. */
+  /** The path inside the package, such as `usr/bin/strace`. A `*` stands for a version. */
   readonly path: string;
+  /** If true, Debian installs the program in a folder that is not on the PATH. */
+  readonly isOutsidePath?: boolean;
   /** The packages to unpack. Their dependencies are added if the system lacks them. */
   readonly packages: readonly string[];
 };
@@ -39,11 +41,19 @@ export async function provideProgram(
   wanted: DebianProgram,
   cache: string = cacheFolder(wanted.program),
 ): Promise<ProvidedProgram> {
-  const installed = await findInstalled(wanted.program);
+  let installed = await findInstalled(wanted.program);
+  if (wanted.isOutsidePath) installed ??= pathIn("/", wanted);
   if (installed !== undefined) return { path: installed, libraries: "" };
-  const path = join(cache, wanted.path);
-  if (!(await isProgram(path))) await unpackPackages(wanted, cache);
+  if (pathIn(cache, wanted) === undefined) await unpackPackages(wanted, cache);
+  const path = pathIn(cache, wanted);
+  if (path === undefined) throw new Error(`the packages in ${cache} lack ${wanted.path}.`);
   return { path, libraries: await librariesIn(cache) };
+}
+
+/** Returns the path of the program's latest version in a tree of installed or unpacked packages. */
+function pathIn(tree: string, { path }: DebianProgram): string | undefined {
+  const latest = globSync(path, { cwd: tree }).toSorted().at(-1);
+  return latest === undefined ? undefined : join(tree, latest);
 }
 
 /** Returns the path of a program on the `PATH` or in the `sbin` folders. */
@@ -64,7 +74,7 @@ export function cacheFolder(name: string): string {
  * Unpacks the packages beside the cache, and then renames the result. Two processes can therefore
  * do this at the same time.
  */
-async function unpackPackages({ packages, path }: DebianProgram, cache: string): Promise<void> {
+async function unpackPackages(wanted: DebianProgram, cache: string): Promise<void> {
   if ((await findInstalled("apt-get")) === undefined) {
     throw new Error("this system has no apt-get. Use its own package manager (macOS: brew).");
   }
@@ -74,7 +84,7 @@ async function unpackPackages({ packages, path }: DebianProgram, cache: string):
   try {
     // If apt runs as root, it may download as another user, who needs access to this folder.
     await chmod(work, 0o755);
-    await download(packages, work);
+    await download(wanted.packages, work);
     const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
     if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
     for (const archive of archives) {
@@ -82,8 +92,8 @@ async function unpackPackages({ packages, path }: DebianProgram, cache: string):
         timeout: downloadWithinMs,
       });
     }
-    await rename(join(work, "tree"), cache).catch(async (error: unknown) => {
-      if (!(await isProgram(join(cache, path)))) throw error;
+    await rename(join(work, "tree"), cache).catch((error: unknown) => {
+      if (pathIn(cache, wanted) === undefined) throw error;
     });
   } finally {
     await rm(work, { recursive: true, force: true });

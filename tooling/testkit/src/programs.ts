@@ -36,13 +36,17 @@ export const programs = {
     path: "usr/bin/redis-benchmark",
     packages: ["redis-tools"],
   },
-  "dqlite-demo": { program: "dqlite-demo", path: "usr/bin/dqlite-demo", packages: ["go-dqlite"] },
+  postgres: {
+    program: "postgres",
+    path: "usr/lib/postgresql/*/bin/postgres",
+    packages: ["postgresql"],
+    isOutsidePath: true,
+  },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
 
-/** The default is `--version`. `dqlite-demo` cannot print its version. */
+/** The default is `--version`. */
 const versionFlags: Partial<Record<ProgramName, string>> = {
   "mkfs.ext4": "-V",
-  "dqlite-demo": "--help",
 };
 
 /**

@@ -6,7 +6,7 @@ import { type Benchmark, median, type Sampler } from "../measure.ts";
 import { ask, embedded } from "../systems/embedded.ts";
 import { builtCommand, quorate, type ServiceStore } from "../systems/quorate.ts";
 import { type Deployment, sharing } from "../systems/system.ts";
-import { loaded, MIN_WARM_UP_IN_FLIGHT, SAMPLE_LENGTH, withCosts } from "../workloads.ts";
+import { loaded, SAMPLE_LENGTH, warmUpWrites, withCosts } from "../workloads.ts";
 import { anyKey, singleWrites, writes } from "./service.ts";
 
 interface Calls {
@@ -63,11 +63,8 @@ function writesInside(cluster: Deployment, { operation, at, inFlight }: Calls): 
   return async (sampleMs, isWarmUp) => {
     const roles = await cluster.roles();
     const caller = roles[at];
-    const plan = {
-      operation,
-      inFlight: isWarmUp ? Math.max(inFlight, MIN_WARM_UP_IN_FLIGHT) : inFlight,
-      forMs: SAMPLE_LENGTH * sampleMs,
-    };
+    if (isWarmUp && inFlight === 1) await ask(caller, "putOneByOne", warmUpWrites(sampleMs));
+    const plan = { operation, inFlight, forMs: SAMPLE_LENGTH * sampleMs };
     return withCosts(cluster, { leader: roles.leader, caller }, () => ask(caller, "load", plan));
   };
 }

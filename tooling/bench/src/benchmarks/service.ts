@@ -1,10 +1,9 @@
 // Compares the built service with etcd and Redis. Each benchmark has a new cluster of its own.
 // Systems that are compared get the same numbers of connections and of requests in flight.
-import { closedLoop } from "../load.ts";
-import type { Benchmark } from "../measure.ts";
+import { latencyOf, type Load, oneByOne, type Sequence } from "../load.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
 import type { NativeClient } from "../native-load.ts";
-import { echo } from "../systems/echo.ts";
-import { etcd, etcdReads, etcdWrites } from "../systems/etcd.ts";
+import { etcd, etcdReads, etcdWrites, etcdWritesOneByOne } from "../systems/etcd.ts";
 import {
   builtCommand,
   httpWrites,
@@ -13,19 +12,28 @@ import {
   type ServiceStore,
 } from "../systems/quorate.ts";
 import { redis, redisWrites } from "../systems/redis.ts";
-import { on, separately, smallValue, type Store, type System } from "../systems/system.ts";
 import {
+  type Deployment,
+  on,
+  separately,
+  smallValue,
+  type Store,
+  type System,
+} from "../systems/system.ts";
+import {
+  coldWrites,
   loaded,
   loadedBy,
-  MIN_WARM_UP_IN_FLIGHT,
+  pacedWrites,
   type Shape,
-  WARM_UP_LENGTH,
+  warmUpWrites,
 } from "../workloads.ts";
-import { coldStart, failover, type Failure, idle, latencyFloor, starved } from "./situations.ts";
+import { coldStart, failover, type Failure, idle, starved } from "./situations.ts";
 
 type Service = System<ServiceStore>;
 /** How a benchmark starts its servers and its load. */
 type Setup = Pick<Benchmark, "open" | "needs">;
+type Writer = (cluster: Deployment, sequence: Sequence) => Promise<Load>;
 
 const KEYS = 1000;
 const MANY_KEYS = 1_000_000;
@@ -55,12 +63,7 @@ export const writes = (shape: Shape) => loaded({ ...shape, operation: put });
 export const singleWrites = loaded({
   ...oneInFlight,
   operation: put,
-  fill: (store, sampleMs) =>
-    closedLoop(
-      (caller) => put(store, caller),
-      MIN_WARM_UP_IN_FLIGHT,
-      2 * WARM_UP_LENGTH * sampleMs,
-    ),
+  fill: (store, sampleMs) => oneByOne((caller) => put(store, caller), warmUpWrites(sampleMs)),
 });
 const steady = loaded({ ...usual, perSecond: 2000, operation: put });
 const large = loaded({
@@ -93,7 +96,7 @@ const reads = loaded<ServiceStore>({
 /** Returns the benchmarks. `program` returns the command line that starts the service. */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
   const ours = quorate(program);
-  return [...writeRates(ours), ...otherLoads(ours), ...situations(ours)];
+  return [...writeRates(ours), ...latencies(ours), ...otherLoads(ours), ...situations(ours)];
 }
 
 function writeRates(ours: Service): readonly Benchmark[] {
@@ -127,11 +130,44 @@ function writeRates(ours: Service): readonly Benchmark[] {
   ];
 }
 
-function otherLoads(ours: Service): readonly Benchmark[] {
-  const single = { group: "single", unit };
+/** One write in flight: on new servers, on warm servers, and on warm servers with pauses. */
+function latencies(ours: Service): readonly Benchmark[] {
+  const needs = ["etcd", "h2load"] as const;
+  const coldEtcd = { needs, open: separately(etcd, cold(writeToEtcd)) };
+  const warmEtcd = etcdUnder(etcdWrites(smallValue), oneInFlight);
+  const pacedEtcd = { needs, open: on(etcd, paced(writeToEtcd)) };
   return [
-    ...besideEtcd(single, on(ours, singleWrites), etcdUnder(etcdWrites(smallValue), oneInFlight)),
-    { ...single, name: "service-single-floor", open: on(echo, latencyFloor, 1) },
+    ...besideEtcd({ group: "cold", unit: "ms" }, separately(ours, cold(writeToService)), coldEtcd),
+    ...besideEtcd({ group: "single", unit }, on(ours, singleWrites), warmEtcd),
+    ...besideEtcd({ group: "paced", unit: "ms" }, on(ours, paced(writeToService)), pacedEtcd),
+  ];
+}
+
+function cold(write: Writer): (cluster: Deployment) => Sampler {
+  return (cluster) => async (sampleMs) => latencyOf(await write(cluster, coldWrites(sampleMs)));
+}
+
+function paced(write: Writer): (cluster: Deployment) => Sampler {
+  return (cluster) => async (sampleMs, isWarmUp) => {
+    const sequence = isWarmUp ? warmUpWrites(sampleMs) : pacedWrites(sampleMs);
+    return latencyOf(await write(cluster, sequence));
+  };
+}
+
+async function writeToService(cluster: Deployment, sequence: Sequence): Promise<Load> {
+  using store = await cluster.connect(1);
+  // The first write opens the connection, which h2load does not count either.
+  await put(store, 0);
+  return await oneByOne((caller) => put(store, caller), sequence);
+}
+
+async function writeToEtcd(cluster: Deployment, sequence: Sequence): Promise<Load> {
+  const { leader } = await cluster.roles();
+  return etcdWritesOneByOne(leader, sequence);
+}
+
+function otherLoads(ours: Service): readonly Benchmark[] {
+  return [
     ...besideEtcd({ group: "steady", unit }, on(ours, steady), { open: on(etcd, steady) }),
     ...besideEtcd({ group: "read", unit: "reads/s" }, on(ours, reads), etcdUnder(etcdReads, usual)),
     ...besideEtcd(

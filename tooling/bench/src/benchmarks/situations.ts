@@ -1,10 +1,7 @@
-// Measures a cluster that starts, idles, loses its leader or lacks processor time. Also measures
-// the lowest write latency that the machine permits.
+// Measures a cluster that starts, idles, loses its leader or lacks processor time.
 import assert from "node:assert";
 import { spawn } from "node:child_process";
-import { closeSync, fdatasyncSync, openSync, writeSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { closedLoop, sampleOf } from "../load.ts";
 import type { Sampler } from "../measure.ts";
@@ -137,24 +134,5 @@ export function starved(cluster: Deployment): Sampler {
         taken: [100 * taken, "%"],
       },
     };
-  };
-}
-
-/** Measures the steps that every replicated write needs: two round trips and one `fdatasync`. */
-export function latencyFloor(server: Deployment, resources: AsyncDisposableStack): Sampler {
-  const file = resources.adopt(openSync(join(server.folder.path, "log"), "w"), closeSync);
-  // The file is filled in advance, like a segment of the log. `fdatasync` then has no new file size
-  // to store.
-  const sizeBytes = writeSync(file, Buffer.alloc(2 ** 20));
-  let offset = 0;
-  return async (sampleMs) => {
-    using echo = await server.connect(1);
-    const write = async (): Promise<void> => {
-      await echo.put(0, "", smallValue);
-      await echo.put(0, "", smallValue);
-      offset = (offset + writeSync(file, smallValue, offset)) % sizeBytes;
-      fdatasyncSync(file);
-    };
-    return sampleOf(await closedLoop(write, 1, sampleMs));
   };
 }

@@ -81,7 +81,7 @@ class Steps {
 
   constructor(cluster: Deployment, { rows, forMs }: { rows: number; forMs: number }) {
     this.#cluster = cluster;
-    this.#plan = { operation: "update", inFlight: WRITERS, rows, forMs } as const;
+    this.#plan = { inFlight: WRITERS, rows, forMs };
   }
 
   /** Runs a step until all members have caught up, and records its time and its peak. */

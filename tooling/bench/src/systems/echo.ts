@@ -1,22 +1,20 @@
-// A server that stores nothing. A write is one round trip over TCP.
+// An HTTP server that stores nothing.
 import { join } from "node:path";
 import { Wire } from "../wire.ts";
-import { smallValue, type System } from "./system.ts";
+import type { System } from "./system.ts";
 
 export const echo: System = {
-  command: ({ http, client }) => [
+  command: ({ http }) => [
     process.execPath,
     join(import.meta.dirname, "../echo-server.ts"),
     `${http}`,
-    `${client}`,
   ],
-  async status({ client }) {
-    const wire = await Wire.open(client, () => true);
+  async status({ http }) {
+    const wire = await Wire.open(http, () => true);
     wire.close();
     return { isLeader: true, term: 0 };
   },
-  async connect({ client }) {
-    const wire = await Wire.open(client, ({ length }) => length === smallValue.length);
-    return { put: (_caller, _key, value) => wire.ask(value), [Symbol.dispose]: () => wire.close() };
+  connect() {
+    throw new Error("use httpCallers");
   },
 };

@@ -3,7 +3,8 @@
 // Rates are measured with h2load. A client in Node takes so much of the shared processors that
 // etcd reaches about half of its rate. The client on node:http2 is for light loads and failovers.
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from "node:http2";
-import { h2load, type NativeClient } from "../native-load.ts";
+import type { Load, Sequence } from "../load.ts";
+import { h2load, h2loadOneByOne, type NativeClient } from "../native-load.ts";
 import { type Member, smallValue, type System } from "./system.ts";
 
 const KEY = "key-0";
@@ -41,14 +42,25 @@ export const etcd: System = {
 
 /** Returns a client in C that writes `value`. h2load repeats one request, so there is one key. */
 export function etcdWrites(value: string): NativeClient {
-  return async (member, plan) => {
-    const before = await statusOf(member);
-    const load = await h2load(grpcRequest(member, "Put", [KEY, value]), plan);
-    const after = await statusOf(member);
-    // gRPC reports errors with the HTTP status 200, so the revision counts the successful writes.
-    const written = Number(after.header.revision) - Number(before.header.revision);
-    return { ...load, failed: Math.max(0, load.completed - written) };
-  };
+  return (member, plan) =>
+    countFailures(member, () => h2load(grpcRequest(member, "Put", [KEY, value]), plan));
+}
+
+/** Writes small values with the client in C. Rejects if any write fails. */
+export async function etcdWritesOneByOne(member: Member, sequence: Sequence): Promise<Load> {
+  const request = grpcRequest(member, "Put", [KEY, smallValue]);
+  const load = await countFailures(member, () => h2loadOneByOne(request, sequence));
+  if (load.failed !== 0) throw new Error(`etcd rejected ${load.failed} writes`);
+  return load;
+}
+
+/** gRPC reports errors with the HTTP status 200, so the revision counts the successful writes. */
+async function countFailures(member: Member, write: () => Promise<Load>): Promise<Load> {
+  const before = await statusOf(member);
+  const load = await write();
+  const after = await statusOf(member);
+  const written = Number(after.header.revision) - Number(before.header.revision);
+  return { ...load, failed: Math.max(0, load.completed - written) };
 }
 
 /** A client in C that sends linearizable reads of one key. */

@@ -1,8 +1,7 @@
-// Applications with a replicated database, and bare Raft nodes to compare them with. The load is
-// generated inside one of them.
+// Applications with a database. The load is generated inside them.
 import { join } from "node:path";
-import type { Actions as BareActions } from "../bare-member.ts";
 import { type Ask, askForAction } from "../control-port.ts";
+import type { Engine } from "../sql/application.ts";
 import type { Actions, Settings } from "../sqlite-member.ts";
 import { build } from "./quorate.ts";
 import type { System } from "./system.ts";
@@ -12,14 +11,15 @@ export interface MemberOptions {
   readonly usesSources: boolean;
   /** The SQLite file with which the cluster begins. Only the first member reads it. */
   readonly from?: string;
+  /** The database of `sql/application`. */
+  readonly engine?: Engine;
 }
 
 export const ask: Ask<Actions> = askForAction;
-export const askBare: Ask<BareActions> = askForAction;
 
 export function membersOf(
-  program: "sqlite-member" | "bare-member",
-  { usesSources, from }: MemberOptions,
+  program: "sqlite-member" | "sql/application",
+  { usesSources, from, engine }: MemberOptions,
 ): System {
   return {
     command({ id, http }, all) {
@@ -32,7 +32,7 @@ export function membersOf(
       };
       const nodeFlags = usesSources ? ["--conditions=quorate-source"] : [];
       const path = join(import.meta.dirname, `../${program}.ts`);
-      return [process.execPath, ...nodeFlags, path, JSON.stringify(settings)];
+      return [process.execPath, ...nodeFlags, path, JSON.stringify({ ...settings, engine })];
     },
     status: (member) => ask(member, "status"),
     connect() {

@@ -1,5 +1,5 @@
-// The interface of a system under measurement (Quorate, etcd, Redis, dqlite), and the processes of
-// its servers on this machine.
+// The interface of a system under measurement (Quorate, etcd, Redis), and the processes of its
+// servers on this machine.
 import { type ChildProcess, spawn } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePorts } from "@quorate/demo/ports";
