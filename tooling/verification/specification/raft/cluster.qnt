@@ -1,7 +1,7 @@
 // The servers, the network and the clock, and everything that can happen to them.
 // A message may arrive late, twice or never.
 //
-// Not modelled: snapshots, reads without a lease, clock drift, CheckQuorum, the abort of a
+// Not modelled: snapshots, the timeout of a read, clock drift, CheckQuorum, the abort of a
 // transfer, the time of automatic readmissions and promotions, founders with different lists,
 // restarts with other options, damaged or restored disks, and whether the cluster makes progress.
 module cluster {
@@ -11,12 +11,15 @@ module cluster {
   import election.* from "./election"
   import replication.* from "./replication"
   import membership.* from "./membership"
+  import reads.* from "./reads"
   import disk.* from "./disk"
 
   type Cluster = {
     servers: Id -> Server,
     network: Set[Message],
     sent: Set[Message],     // by the last event
+    readCount: int,         // reads are numbered from 1, across all servers
+    confirmed: Set[Confirmed], // by the last event
     now: int,
   }
 
@@ -27,6 +30,7 @@ module cluster {
     | Timeout               // the election timer fires
     | Campaign              // the application asks for an election
     | Propose(int)
+    | Read                  // a linearizable read begins
     | Replicate({ peer: Id, prevIndex: int, lastIndex: int })
     | Heartbeat(int)        // announces a pause of this many ticks
     | Reconfigure(Change)
@@ -42,11 +46,13 @@ module cluster {
     servers: IDS.mapBy(id => start(id, 1, EMPTY_DISK, true, 0)),
     network: Set(),
     sent: Set(),
+    readCount: 0,
+    confirmed: Set(),
     now: 0,
   }
 
   /// Thesis 3.3: a server first adopts a later term. Pre-votes and requests for votes decide that
-  /// in their own rules.
+  /// in their own rules, and the messages of reads change no term.
   pure def receive(s: Server, m: Message, now: int): Server = {
     val t = s.adoptTerm(m.term)
     match m.body {
@@ -59,7 +65,11 @@ module cluster {
       | AppendAccepted(matchIndex) => t.onAppendAccepted(m, matchIndex)
       | AppendRejected(_) => t
       | HeartbeatRequest(r) => t.onHeartbeatRequest(m, r.round, r.commitIndex, r.pause, now)
+          .afterHeartbeatRequest(m, now)
       | HeartbeatResponse(r) => t.onHeartbeatResponse(m, r.round, r.promise)
+          .afterHeartbeatResponse(m, r.round)
+      | ReadRequest(request) => s.onReadRequest(m, request)
+      | ReadResponse(r) => s.onReadResponse(m, r.request, r.index)
     }
   }
 
@@ -87,20 +97,25 @@ module cluster {
     }
   }
 
-  pure def handle(s: Server, event: Event, now: int): Server = match event {
+  /// An assumption: a server never repeats the number of a request. The code starts at random.
+  pure def restart(s: Server, incarnation: int, stored: Stored, now: int): Server =
+    { ...start(s.id, incarnation, stored, s.mayForm, now), lastRequest: s.lastRequest }
+
+  pure def handle(s: Server, event: Event, nextRead: int, now: int): Server = match event {
     | Receive(m) => s.receive(m, now)
     | ReceiveCopy(m) => s.receive(m, now)
     | Timeout => s.campaign()
     | Campaign => if (s.hearsLeader(now)) s else s.campaign()
     | Propose(command) => if (s.hasHandedOver) s else s.appendEntry(Command(command))
     | Replicate(r) => s.sendAppend(r.peer, r.prevIndex, r.lastIndex)
-    | Heartbeat(pause) => s.sendHeartbeats(pause, now)
+    | Heartbeat(pause) => s.startRound(pause, now)
+    | Read => s.beginRead(nextRead)
     | Reconfigure(change) => s.changeMembers(change)
     | HandOver(target) => s.handOver(target)
     | Disconnect => s.onDisconnect()
     | Persist => s.completeWrite()
-    | Restart => start(s.id, s.incarnation, s.disk, s.mayForm, now)
-    | Wipe => start(s.id, s.incarnation + 1, EMPTY_DISK, s.mayForm, now)
+    | Restart => s.restart(s.incarnation, s.disk, now)
+    | Wipe => s.restart(s.incarnation + 1, EMPTY_DISK, now)
     | Permit(mayForm) => s.permit(mayForm)
     | Wait(_) => s
   }
@@ -108,14 +123,17 @@ module cluster {
   /// Returns the cluster after an event. The rules that need no event of their own follow at once.
   pure def after(w: Cluster, id: Id, event: Event): Cluster = {
     val before = w.servers.get(id)
-    val s = before.handle(event, w.now)
-      .tally(w.now).advanceCommit().completeChange().advanceCommit().startWrite().holdMessages()
+    val s = before.handle(event, w.readCount + 1, w.now)
+      .tally(w.now).advanceCommit().completeChange().advanceCommit().serveReads(w.now)
+      .startWrite().holdMessages()
     val sent = if (event == Persist) s.outbox.union(before.writes.head().waiting) else s.outbox
     val network = match event { | Receive(m) => w.network.exclude(Set(m)) | _ => w.network }
     {
-      servers: w.servers.set(id, { ...s, outbox: Set() }),
+      servers: w.servers.set(id, { ...s, outbox: Set(), confirmed: Set() }),
       network: network.union(sent),
       sent: sent,
+      readCount: if (event == Read) w.readCount + 1 else w.readCount,
+      confirmed: s.confirmed,
       now: match event { | Wait(ticks) => w.now + ticks | _ => w.now },
     }
   }

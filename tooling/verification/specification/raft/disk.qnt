@@ -12,6 +12,8 @@ module disk {
     role: Follower, commitIndex: 0, votedForDisk: 0, votes: Map(), preVotes: Map(),
     peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
     promisedUntil: 0, pause: 0, timerAt: 0, outbox: Set(),
+    queued: Set(), inRounds: Set(), leader: NOBODY, forwarded: NOTHING_FORWARDED,
+    lastRequest: 0, readEntry: { index: 0, term: 0 }, confirmed: Set(),
   }.promise(now).restartTimer()
 
   /// These messages report state that a crash must not undo.

@@ -13,7 +13,7 @@ module election {
   }
 
   pure def askVoters(s: Server, request: Body): Server =
-    { ...s, votes: Map(s.id -> s.incarnation) }
+    { ...s, leader: NOBODY, votes: Map(s.id -> s.incarnation) }
       .sendToAll(s.log.configuration().allVoters(), request)
 
   /// Thesis 9.6: a server first asks whether it could win, and changes no term.

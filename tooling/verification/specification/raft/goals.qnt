@@ -23,6 +23,51 @@ module goals {
     | _ => 0
   }
 
+  /// The goals that a leader reaches by receiving a request for a read index.
+  pure def goalsOfRequest(w: Cluster, s: Server, m: Message, request: int): str -> bool = {
+    val c = s.log.configuration()
+    val asker = w.servers.get(m.sender)
+    val isAnswered = w.sent.exists(sent =>
+      sent.body == ReadResponse({ request: request, index: s.commitIndex }))
+    val isDeposed = IDS.exists(id =>
+      w.servers.get(id).term > s.term and w.servers.get(id).commitIndex > s.commitIndex)
+    val isLearner = c.learners.contains(m.sender)
+    val isReadmitted = isLearner and m.incarnation > 1 and s.isFromCountedDisk(m)
+    Map(
+      "a request confirms a read in a joint configuration" -> (isAnswered and c.outgoing != Set()),
+      "a request confirms a read during a transfer" -> (isAnswered and s.hasHandedOver),
+      "a deposed leader answers a late request" -> (isAnswered and isDeposed),
+      "a request arrives after its successor was sent" -> (request < asker.lastRequest),
+      "a request of an earlier term reaches a leader" -> (m.term < s.term),
+      "a request precedes the first commit of a leader" -> not(s.hasCommittedInTerm()),
+      "a request reaches a leader without a vote" -> not(c.allVoters().contains(s.id)),
+      "a new disk asks a deposed leader" -> (isDeposed and not(s.isFromCountedDisk(m))),
+      "a learner asks a deposed leader" -> (isDeposed and isLearner),
+      "a disk asks before its readmission is committed" -> (isReadmitted and s.isChanging()),
+      "a disk asks after its readmission is committed" -> (isReadmitted and not(s.isChanging())),
+      "a deposed leader and a reader are a majority of only the new voters" ->
+        (isDeposed and c.outgoing != Set() and Set(s.id, m.sender).isMajority(c.voters)),
+    )
+  }
+
+  pure def goalsOfReads(w: Cluster, was: Server, m: Message, s: Server): str -> bool =
+    match m.body {
+      | ReadRequest(request) => if (s.role == Leader) goalsOfRequest(w, s, m, request) else Map()
+      | ReadResponse(r) => Map(
+          "a read index commits entries" -> (s.commitIndex > was.commitIndex),
+          "a read index would commit an entry of an old leader" ->
+            (w.confirmed != Set() and s.commitIndex < r.index and r.index <= s.log.length()),
+          "a read waits for the next request" -> (s.lastRequest > was.lastRequest),
+        )
+      | HeartbeatRequest(_) => Map(
+          "a follower repeats its request" -> (s.forwarded.sentAt > was.forwarded.sentAt),
+        )
+      | _ => Map("a round confirms a read" -> (w.confirmed != Set()))
+    }
+
+  pure def reached(holdsFor: str -> bool): Set[str] =
+    holdsFor.keys().filter(goal => holdsFor.get(goal))
+
   /// Returns the goals that an event has reached by changing the server `was` into `s`.
   pure def goalsOf(w: Cluster, was: Server, event: Event, s: Server): Set[str] = {
     val c = s.log.configuration()
@@ -74,6 +119,6 @@ module goals {
       "a connection closes during a promise" -> (event == Disconnect and isPromised),
       "a server is asked to campaign during a promise" -> (event == Campaign and isPromised),
     )
-    goals.keys().filter(goal => goals.get(goal))
+    received.fold(goals.reached(), (found, m) => found.union(goalsOfReads(w, was, m, s).reached()))
   }
 }

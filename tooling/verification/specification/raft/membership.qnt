@@ -48,7 +48,7 @@ module membership {
 
   /// Responses to earlier rounds belong to an earlier membership of this server.
   pure def forget(s: Server, id: Id): Server =
-    { ...s, peers: s.peers.set(id, { ...NO_PROGRESS, round: s.rounds.length() }) }
+    { ...s, peers: s.peers.set(id, { ...NO_PROGRESS, sinceRound: s.rounds.length() }) }
 
   pure def use(s: Server, c: Configuration): Server = s.appendEntry(Members(c)).restartLease()
 

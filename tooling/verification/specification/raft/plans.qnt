@@ -87,6 +87,8 @@ module plans {
 
   pure def beat(id: Id, ids: Set[Id]): List[Cue] = [at(id, Heartbeat(0)), Talk(ids)]
 
+  pure def readAt(id: Id, ids: Set[Id]): List[Cue] = [at(id, Read), Talk(ids)]
+
   pure def act(id: Id, event: Event, ids: Set[Id]): List[Cue] =
     [at(id, event)].concat(spread(id, ids))
 }

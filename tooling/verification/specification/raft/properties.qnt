@@ -10,8 +10,9 @@ module properties {
   type History = {
     leaders: Set[{ term: int, id: Id, incarnation: int }],
     commits: Set[{ term: int, log: List[Entry] }],  // the committed log of each leader
+    committedAtRead: List[int],  // for each read: the highest committed index when it began
   }
-  pure val NO_HISTORY: History = { leaders: Set(), commits: Set() }
+  pure val NO_HISTORY: History = { leaders: Set(), commits: Set(), committedAtRead: [] }
 
   var world: Cluster
   var history: History
@@ -23,8 +24,12 @@ module properties {
   pure def startsWith(log: List[Entry], prefix: List[Entry]): bool =
     prefix.length() <= log.length() and log.slice(0, prefix.length()) == prefix
 
+  pure def lastCommitted(h: History): int = h.commits.fold(0, (n, c) => max(n, c.log.length()))
+
   /// A leader may commit and step down in one event, so this takes both of its states.
-  pure def record(h: History, before: Server, s: Server): History = {
+  pure def record(h: History, before: Server, event: Event, s: Server): History = {
+    committedAtRead:
+      if (event == Read) h.committedAtRead.append(h.lastCommitted()) else h.committedAtRead,
     leaders:
       if (s.role != Leader) h.leaders
       else h.leaders.union(Set({ term: s.term, id: s.id, incarnation: s.incarnation })),
@@ -54,6 +59,11 @@ module properties {
     val longest = history.commits.fold([], (log, c) => if (c.log.startsWith(log)) c.log else log)
     longest.isComplete() and servers.forall(s => longest.startsWith(s.committed()))
   }
+
+  /// Thesis 6.4: a read sees every entry that was committed anywhere before it began, and only
+  /// committed entries. Earlier writes and reads have seen no more than that.
+  val readsAreLinearizable = world.confirmed.forall(c =>
+    history.committedAtRead[c.read - 1] <= c.index and c.index <= history.lastCommitted())
 
   // The additions.
 

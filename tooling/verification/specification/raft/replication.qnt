@@ -27,7 +27,8 @@ module replication {
       }))
     })
 
-  pure def follow(s: Server, now: int): Server = s.becomeFollower().promise(now).restartTimer()
+  pure def follow(s: Server, m: Message, now: int): Server =
+    { ...s.becomeFollower(), leader: m.sender }.promise(now).restartTimer()
 
   pure def commitTo(s: Server, index: int): Server =
     { ...s, commitIndex: max(s.commitIndex, index) }
@@ -36,12 +37,12 @@ module replication {
     s: Server, m: Message, prev: EntryId, entries: List[Entry], commitIndex: int, now: int
   ): Server =
     if (m.term < s.term) s.send(m.sender, AppendRejected(prev.index))
-    else if (not(s.log.holds(prev))) s.follow(now).send(m.sender, AppendRejected(prev.index))
+    else if (not(s.log.holds(prev))) s.follow(m, now).send(m.sender, AppendRejected(prev.index))
     else {
       val sent = s.log.slice(0, prev.index).concat(entries)
       // Only a conflict truncates the log. A delayed request must not delete later entries.
       val log = if (s.log.holds(sent.lastId())) s.log else sent
-      { ...s.follow(now), log: log }
+      { ...s.follow(m, now), log: log }
         .commitTo(min(commitIndex, sent.length()))
         .send(m.sender, AppendAccepted(sent.length()))
     }
@@ -54,7 +55,7 @@ module replication {
     // entry of the leader's term shows that this log is a part of the leader's log.
     val isVerified = s.log.lastId().term == m.term
     if (m.term < s.term) s.send(m.sender, HeartbeatResponse({ round: 0, promise: promised }))
-    else { ...s, pause: pause }.follow(now)
+    else { ...s, pause: pause }.follow(m, now)
       .commitTo(if (isVerified) min(commitIndex, s.log.length()) else 0)
       .send(m.sender, HeartbeatResponse({ round: round, promise: promised }))
   }
@@ -79,14 +80,20 @@ module replication {
       s.withProgress(m, { ...known, matchIndex: max(known.matchIndex, matchIndex) })
     }
 
+  pure def lastRound(p: Progress): int = max(p.sinceRound, p.round)
+
   /// Only the response to a new round shows that a learner has another disk now.
   pure def onHeartbeatResponse(s: Server, m: Message, round: int, promised: int): Server =
-    if (not(s.awaits(m)) or round <= s.peers.get(m.sender).round) s
-    else s.withProgress(m, {
-      ...(if (s.isFromExpectedDisk(m)) s.peers.get(m.sender) else NO_PROGRESS),
-      round: round,
-      promisedUntil: s.endOfPromise(round, promised),
-    })
+    if (not(s.awaits(m)) or round <= s.peers.get(m.sender).lastRound()) s
+    else {
+      val known = s.peers.get(m.sender)
+      val restarted = { ...NO_PROGRESS, sinceRound: known.lastRound() }
+      s.withProgress(m, {
+        ...(if (s.isFromExpectedDisk(m)) known else restarted),
+        round: round,
+        promisedUntil: s.endOfPromise(round, promised),
+      })
+    }
 
   /// Thesis 10.2.1: a leader writes in parallel with its followers, and counts only its disk.
   pure def hasStored(s: Server, id: Id, index: int): bool =

@@ -30,7 +30,7 @@ module runs {
     val s = w.servers.get(id)
     all {
       world' = w,
-      history' = history.record(was, s),
+      history' = history.record(was, event, s),
       story' = story,
       plan' = w.upcoming(rest),
       report' = {
@@ -75,6 +75,8 @@ module runs {
       act(leader, setVoters(voters.union(Set(id))), group),
       act(leader, Reconfigure(Readmit(disk)), group),
       [at(leader, HandOver(id)), Talk(group)],
+      readAt(id, Set(id, leader)),
+      beat(leader, group).concat(readAt(id, group)),
       [at(id, Wipe)],
       IDS.inOrder().foldl([], (cues, other) => cues.append(at(other, Permit(ids.size() == 4)))),
       [Talk(ids)],
@@ -83,7 +85,8 @@ module runs {
 
   pure def accidents(w: Cluster, id: Id): Set[(Id, Event)] = {
     val copies = w.network.filter(m => m.receiver == id).map(m => ReceiveCopy(m))
-    val others = Set(Restart, Campaign, Wait(1), Disconnect, Propose(w.now), Heartbeat(0), Persist)
+    val others =
+      Set(Restart, Campaign, Wait(1), Disconnect, Propose(w.now), Read, Heartbeat(0), Persist)
     w.usable(copies.union(others).map(event => (id, event)))
   }
 

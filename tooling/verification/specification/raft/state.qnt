@@ -30,12 +30,20 @@ module state {
     | HeartbeatRequest({ round: int, commitIndex: int, pause: int, matchIncarnation: int })
     | HeartbeatResponse({ round: int, promise: int })
     | TimeoutNow
+    | ReadRequest(int)         // the number of the request
+    | ReadResponse({ request: int, index: int })
   type Message = { sender: Id, receiver: Id, term: int, incarnation: int, body: Body }
 
   type Role = Follower | PreCandidate | Candidate | Leader
   type Stored = { term: int, votedFor: Id, log: List[Entry] }
   type Write = { stored: Stored, waiting: Set[Message] }
-  type Progress = { matchIndex: int, incarnation: int, round: int, promisedUntil: int }
+  type Progress =
+    { matchIndex: int, incarnation: int, sinceRound: int, round: int, promisedUntil: int }
+  /// `number` names a read of the leader itself, or the request of a follower.
+  type QueuedRead = { asker: Id, number: int }
+  type RoundRead = { asker: Id, number: int, round: int, index: int }
+  type Forwarded = { leader: Id, unsent: Set[int], sent: Set[int], sentAt: int }
+  type Confirmed = { read: int, index: int }
 
   type Server = {
     id: Id,
@@ -58,10 +66,19 @@ module state {
     promisedUntil: int,       // the server refuses votes before this time
     pause: int,               // the pause that the last heartbeat has announced
     timerAt: int,             // the election timer may fire at this time, or at any later time
+    queued: Set[QueuedRead],  // of a leader: the reads that no round covers yet
+    inRounds: Set[RoundRead], // of a leader: the reads that wait for the responses to a round
+    leader: Id,               // of a follower
+    forwarded: Forwarded,     // of a follower: the reads that wait for its leader
+    lastRequest: int,         // the number of the latest request for a read index
+    readEntry: EntryId,       // the entry at the latest read index from a leader
+    confirmed: Set[Confirmed],
     outbox: Set[Message],
   }
 
-  pure val NO_PROGRESS = { matchIndex: 0, incarnation: 0, round: 0, promisedUntil: 0 }
+  pure val NO_PROGRESS =
+    { matchIndex: 0, incarnation: 0, sinceRound: 0, round: 0, promisedUntil: 0 }
+  pure val NOTHING_FORWARDED: Forwarded = { leader: NOBODY, unsent: Set(), sent: Set(), sentAt: 0 }
 
   pure def min(x: int, y: int): int = if (x < y) x else y
   pure def max(x: int, y: int): int = if (x > y) x else y
@@ -89,11 +106,12 @@ module state {
 
   pure def becomeFollower(s: Server): Server = {
     ...s,
-    role: Follower, votes: Map(), preVotes: Map(),
+    role: Follower, votes: Map(), preVotes: Map(), queued: Set(), inRounds: Set(),
     peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
   }
 
   /// Thesis 3.3: a server that sees a later term adopts it.
   pure def adoptTerm(s: Server, term: int): Server =
-    if (term > s.term) { ...s.becomeFollower(), term: term, votedFor: NOBODY } else s
+    if (term > s.term) { ...s.becomeFollower(), term: term, votedFor: NOBODY, leader: NOBODY }
+    else s
 }

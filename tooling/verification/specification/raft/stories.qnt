@@ -7,6 +7,7 @@ module stories {
 
   pure val AB = Set("a", "b")
   pure val AC = Set("a", "c")
+  pure val AD = Set("a", "d")
   pure val BC = Set("b", "c")
   pure val FORMED = lead("a", FOUNDERS)
 
@@ -19,6 +20,8 @@ module stories {
   }
   pure val PRE_VOTE = PreVoteResponse({ campaignTerm: 1, granted: true })
   pure val VOTE = VoteResponse({ granted: true, candidateDisk: 1 })
+  pure val FIRST_REQUEST =
+    { sender: "c", receiver: "a", term: 1, incarnation: 1, body: ReadRequest(1) }
   pure def part(peer: Id, prevIndex: int, lastIndex: int): Event =
     Replicate({ peer: peer, prevIndex: prevIndex, lastIndex: lastIndex })
   pure def readmit(id: Id): Event = Reconfigure(Readmit({ id: id, incarnation: 2 }))
@@ -137,6 +140,33 @@ module stories {
       FORMED, [Expire(IDS), at("a", Heartbeat(2)), Talk(AC), at("c", Disconnect)],
       [at("c", Campaign), at("a", Wait(2)), at("c", Timeout), Talk(BC), at("a", Wait(2))],
       [at("c", Timeout), Talk(BC)],
+    ])),
+    ("a new disk reads at an old leader", inTurn([
+      FORMED, lead("b", BC), [at("c", Wipe)], beat("a", AC), readAt("c", AC),
+      act("a", readmit("c"), AC), [at("a", Wait(1))], beat("a", AC),
+      beat("b", AB), readAt("a", AB), act("b", readmit("c"), FOUNDERS), readAt("c", FOUNDERS),
+    ])),
+    ("a read begins during a request", inTurn([
+      FORMED, [at("c", Read), deliver("c", "a")], act("a", Propose(1), AB), readAt("c", AC),
+      readAt("a", AB), lead("b", BC), readAt("a", AC),
+    ])),
+    ("a copy of a request outlasts a restart", inTurn([
+      FORMED, [at("c", Read), at("a", ReceiveCopy(FIRST_REQUEST)), deliver("a", "c")],
+      lead("b", BC), [at("a", Read), at("c", Restart)], beat("b", BC), readAt("c", AC), [Talk(BC)],
+    ])),
+    ("an old leader promotes a reader", inTurn([
+      WITH_LEARNER, lead("b", BC), readAt("d", AD),
+      act("a", setVoters(AD), AD), [at("a", Wait(1))], beat("a", AD),
+    ])),
+    ("a read at a leader without a vote", inTurn([
+      WITH_LEARNER, [at("a", setVoters(Set("a", "b", "d")))], readAt("b", AB),
+      spread("a", AB), spread("a", AB), act("a", setVoters(Set("b", "d")), Set("a")),
+      readAt("b", IDS),
+    ])),
+    ("reads during a transfer", inTurn([
+      FORMED, act("a", Propose(1), FOUNDERS), [at("a", HandOver("b"))], readAt("c", AC),
+      [deliver("a", "b"), Talk(BC)], beat("b", BC), readAt("c", BC), spread("b", BC),
+      [at("c", Read), at("b", Restart), Talk(AB)], lead("b", AB), [deliver("c", "b"), Talk(AB)],
     ])),
   ]
 }

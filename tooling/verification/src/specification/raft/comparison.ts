@@ -20,6 +20,7 @@ export const raft: Comparison<State> = {
       "logMatching",
       "leaderCompleteness",
       "stateMachineSafety",
+      "readsAreLinearizable",
       "lostDisksLoseNoCommit",
       "oneCluster",
       "leaseReadsAreFresh",

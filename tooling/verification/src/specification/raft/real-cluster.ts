@@ -6,7 +6,7 @@ import { isForbidden } from "./leader-requests.ts";
 import { type Core, RealServer } from "./real-server.ts";
 import type * as Spec from "./trace.ts";
 import { describeConfiguration, describeMessage, TICK_MS, toMessage } from "./translate.ts";
-import { type ServerView, viewOfMessages, viewOfStored } from "./view.ts";
+import { type ServerView, viewOfMessages, viewOfReads, viewOfStored } from "./view.ts";
 
 /** The reasons with which the core accuses its own disk, or the sender of a message. */
 const DAMAGE: readonly IgnoredReason[] = ["lostEntries", "contradictsCommitted", "malformed"];
@@ -25,6 +25,7 @@ export class RealCluster implements System<Spec.State> {
     const [id, event] = state.report.event;
     const now = state.world.now * TICK_MS;
     for (const server of this.#servers) {
+      if (server.id === id && event.tag === "Read") server.read(state.world.readCount);
       const ignored = server.id === id ? this.#pass(event, server, now) : undefined;
       const reportsDamage = ignored !== undefined && DAMAGE.includes(ignored);
       // Every server ends a turn in every step, and so learns the time.
@@ -69,6 +70,7 @@ function viewOf(
     writesInProgress: server.writes.length,
     matchIndexes: Object.fromEntries(status.peers.map(({ id, matchIndex }) => [id, matchIndex])),
     leaseReadIndex: raft.leaseReadIndex(state.world.now * TICK_MS),
+    confirmedReads: viewOfReads(server.confirmed),
     messages: viewOfMessages(messages),
     forbiddenRequests: forbidden.map(describeMessage),
     timerBreaksPromise: !raft.isLeader && raft.nextDeadline() < promisedUntil * TICK_MS,

@@ -25,6 +25,11 @@ export class RealServer {
   raft: Raft;
   disk = EMPTY_DISK;
   writes: LogWrite[] = [];
+  /** The reads that the last turn has confirmed. */
+  confirmed: readonly Spec.Confirmed[] = [];
+  /** The specification's number for each `readId` of the core. */
+  readonly #reads = new Map<number, number>();
+  #lastRequestId = 0;
   readonly #core: Core;
   readonly #timeoutMs: number;
   #incarnation = 1;
@@ -43,7 +48,12 @@ export class RealServer {
     return this.writes.reduce(written, this.disk).log;
   }
 
-  /** Performs an event other than the arrival of a message. */
+  read(number: number): void {
+    const result = this.raft.readIndex({ forward: true });
+    if (result.accepted) this.#reads.set(result.readId, number);
+  }
+
+  /** Performs an event other than a read or the arrival of a message. */
   perform(event: Spec.Event, now: number): void {
     const { raft } = this;
     switch (event.tag) {
@@ -79,7 +89,14 @@ export class RealServer {
 
   /** Starts the write, and returns the messages that leave. */
   endTurn(now: number): readonly Message[] {
-    const { write, messages, committed, logReads } = this.raft.ready(now);
+    const { write, messages, committed, logReads, confirmedReads } = this.raft.ready(now);
+    this.confirmed = confirmedReads.map(({ readId, index }) => ({
+      read: this.#reads.get(readId) ?? 0,
+      index,
+    }));
+    for (const message of messages) {
+      if (message.type === "readIndexRequest") this.#lastRequestId = message.requestId;
+    }
     if (write !== undefined) this.writes.push(write);
     for (const { index } of committed) this.raft.applied(index);
     for (const { logReadId, firstIndex, lastIndex } of logReads) {
@@ -95,8 +112,9 @@ export class RealServer {
         id: this.id,
         incarnation: toIncarnation(this.#incarnation),
         configuration: FOUNDING,
-        // The shortest timeout is the one that comes closest to breaking a promise.
-        random: () => 0,
+        // Nearly 0, because the shortest timeout comes closest to breaking a promise. With this
+        // value, the numbers of requests continue after a restart, as in the specification.
+        random: () => this.#lastRequestId / 2 ** 48,
         timing: {
           electionTimeoutMs: [this.#timeoutMs, NEVER_MS],
           heartbeatMs: HEARTBEAT_MS,

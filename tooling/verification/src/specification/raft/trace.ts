@@ -37,6 +37,8 @@ export type Message = {
         { round: number; commitIndex: number; pause: number; matchIncarnation: number }
       >
     | Variant<"HeartbeatResponse", { round: number; promise: number }>
+    | Variant<"ReadRequest", number>
+    | Variant<"ReadResponse", { request: number; index: number }>
     | Variant<"TimeoutNow">;
 };
 
@@ -71,13 +73,18 @@ export type Event =
   | Variant<"Reconfigure", Change>
   | Variant<"HandOver", string>
   | Variant<"Permit", boolean>
+  | Variant<"Read">
   | Variant<"Timeout" | "Campaign" | "Replicate" | "Disconnect" | "Persist" | "Restart" | "Wipe">;
+
+export type Confirmed = { readonly read: number; readonly index: number };
 
 export type State = {
   readonly story: number;
   readonly world: {
     readonly servers: ReadonlyMap<string, Server>;
     readonly sent: readonly Message[];
+    readonly readCount: number;
+    readonly confirmed: readonly Confirmed[];
     readonly now: number;
   };
   readonly report: {

@@ -95,6 +95,12 @@ export function toMessage({ sender, receiver, term, incarnation, body }: Spec.Me
       const { round, promise } = body.value;
       return { type: "heartbeatResponse", ...header, round, promiseMs: promise * TICK_MS };
     }
+    case "ReadRequest":
+      return { type: "readIndexRequest", ...header, requestId: body.value };
+    case "ReadResponse": {
+      const { request: requestId, index } = body.value;
+      return { type: "readIndexResponse", ...header, requestId, ...(index > 0 && { index }) };
+    }
     case "TimeoutNow":
       return { type: "timeoutNow", ...header };
   }

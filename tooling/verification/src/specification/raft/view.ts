@@ -23,7 +23,9 @@ export type ServerView = StoredView & {
   readonly writesInProgress: number;
   readonly matchIndexes: Readonly<Record<string, number | undefined>>;
   readonly leaseReadIndex: number | undefined;
-  /** The votes, requests for votes and responses that have left in this step. */
+  /** The index of each read that this step has confirmed. */
+  readonly confirmedReads: Readonly<Record<number, number>>;
+  /** The requests for votes and read indexes, and all responses, that have left in this step. */
   readonly messages: ReadonlySet<string>;
   /** The core chooses the requests of a leader, but only among those that the rules allow. */
   readonly forbiddenRequests: readonly string[];
@@ -55,6 +57,7 @@ function viewOf(server: Spec.Server, { world, report }: Spec.State): ServerView 
     writesInProgress: server.writes.length,
     matchIndexes: Object.fromEntries(peers.map(([peer, { matchIndex }]) => [peer, matchIndex])),
     leaseReadIndex: report.leaseHolders.includes(id) ? commitIndex : undefined,
+    confirmedReads: viewOfReads(report.event[0] === id ? world.confirmed : []),
     messages: viewOfMessages(world.sent.filter(({ sender }) => sender === id).map(toMessage)),
     forbiddenRequests: [],
     timerBreaksPromise: false,
@@ -68,6 +71,10 @@ export function viewOfStored(stored: {
   readonly log: readonly Entry[];
 }): StoredView {
   return { term: stored.term, votedFor: stored.votedFor ?? "", log: stored.log.map(describeEntry) };
+}
+
+export function viewOfReads(reads: readonly Spec.Confirmed[]): ServerView["confirmedReads"] {
+  return Object.fromEntries(reads.map(({ read, index }) => [read, index]));
 }
 
 export function viewOfMessages(messages: readonly Message[]): ReadonlySet<string> {

@@ -273,4 +273,40 @@ export const codeMistakes: readonly CodeMistake[] = [
     wrong: "from === this.options.id ? Infinity : promiseMs",
     differs: "leaseReadIndex",
   },
+  // Reads.
+  {
+    name: "a request of an earlier term confirms a read",
+    file: `${CORE}/rules/reads.ts`,
+    correct: "if (request.term !== server.term) return false;",
+    wrong: "",
+    differs: "messages",
+  },
+  {
+    name: "the request of a new disk confirms a read",
+    file: `${CORE}/rules/reads.ts`,
+    correct: "if (isFromOtherStore(server, request)) return false;",
+    wrong: "",
+    differs: "messages",
+  },
+  {
+    name: "a request needs only the majority of the new voters",
+    file: `${CORE}/rules/reads.ts`,
+    correct: "tallyOfMajority(server.configuration,",
+    wrong: "tallyOfMajority({ voters: server.configuration.voters },",
+    differs: "messages",
+  },
+  {
+    name: "a read index commits the entries of an old leader",
+    file: `${CORE}/rules/reads.ts`,
+    correct: " || committed.term !== server.log.lastTerm",
+    wrong: "",
+    differs: "commitIndex",
+  },
+  {
+    name: "a read joins a request that was sent",
+    file: `${CORE}/rules/reads.ts`,
+    correct: "forwardedReads.waiting.push(readId)",
+    wrong: "(forwardedReads.request?.readIds ?? forwardedReads.waiting).push(readId)",
+    differs: "confirmedReads",
+  },
 ];
