@@ -11,6 +11,8 @@ export const omitErrorTexts = {
   name: "omit-error-texts",
   transform(code: string, path: string): string | undefined {
     if (path.endsWith("/error-catalogue.ts")) return code.replaceAll(DESCRIPTION, '"", ""');
-    return path.endsWith("errors.ts") ? code.replaceAll(HINT, '""') : undefined;
+    // The hint of a warning about members can be part of a node's explanation.
+    const mayHaveWarnings = path.includes("/src/members/") && !path.endsWith("errors.ts");
+    return mayHaveWarnings ? undefined : code.replaceAll(HINT, '""');
   },
 };
