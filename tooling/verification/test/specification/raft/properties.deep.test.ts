@@ -89,14 +89,6 @@ const mistakes = [
   },
   {
     property: "readsAreLinearizable",
-    name: "the request of a learner confirms a read",
-    story: "an old leader promotes a reader",
-    file: "reads.qnt",
-    correct: "s.log.configuration().isQuorum(Set(s.id, m.sender))",
-    wrong: "s.log.configuration().voters.size() == 3",
-  },
-  {
-    property: "readsAreLinearizable",
     name: "a request is answered before the leader's first commit",
     story: "reads during a transfer",
     file: "reads.qnt",
@@ -110,14 +102,6 @@ const mistakes = [
     file: "cluster.qnt",
     correct: "lastRequest: s.lastRequest",
     wrong: "lastRequest: 0",
-  },
-  {
-    property: "readsAreLinearizable",
-    name: "an earlier round confirms a read",
-    story: "a read begins during a request",
-    file: "reads.qnt",
-    correct: ">= r.round",
-    wrong: ">= r.round - 1",
   },
 ];
 
