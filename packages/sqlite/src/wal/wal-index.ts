@@ -39,6 +39,8 @@ export class WalIndex {
   readonly #block = new Uint8Array(BLOCK_BYTES);
   #shown: WalHeader | undefined;
   #lastChange = 0;
+  /** The latest added frames, which are not in the file yet. They all belong to one block. */
+  #unwritten: { readonly after: number; readonly pageNumbers: number[] } | undefined;
 
   /** SQLite must have created the file. */
   constructor(path: string) {
@@ -69,6 +71,7 @@ export class WalIndex {
    * thread, so none can read the header while it is half written.
    */
   show(header: WalHeader): void {
+    this.#writeUnwritten();
     if (header === this.#shown) return;
     this.file.write(header.bytes, 0);
     this.#shown = header;
@@ -88,6 +91,7 @@ export class WalIndex {
 
   /** Returns the page numbers of the `count` frames that follow the first `after` frames. */
   pageNumbers(after: number, count: number): Uint32Array {
+    this.#writeUnwritten();
     const pageNumbers = new Uint32Array(count);
     for (let done = 0; done < count; ) {
       const { blockStart, word } = placeAfter(after + done);
@@ -99,18 +103,43 @@ export class WalIndex {
     return pageNumbers;
   }
 
-  /** Adds frames after the first `after` frames, and removes all later frames. */
+  /**
+   * Adds frames after the first `after` frames, and removes all later frames.
+   *
+   * A change of the file moves a whole block, so it waits until a connection needs it. Only a new
+   * block is written at once: a full disk must delay the write that needs it, and fail no read.
+   */
   add(after: number, pageNumbers: Uint32Array): void {
+    const unwritten = this.#unwritten;
+    const isSequel = unwritten && after === unwritten.after + unwritten.pageNumbers.length;
+    const { word } = placeAfter(after);
+    const needsNewBlock = word === 0 || word + pageNumbers.length > BLOCK_FRAMES;
+    if (!isSequel || needsNewBlock) this.#writeUnwritten();
+    if (needsNewBlock) {
+      this.#write(after, pageNumbers);
+      return;
+    }
+    this.#unwritten ??= { after, pageNumbers: [] };
+    this.#unwritten.pageNumbers.push(...pageNumbers);
+  }
+
+  close(): void {
+    this.file.close();
+  }
+
+  #writeUnwritten(): void {
+    if (this.#unwritten === undefined) return;
+    this.#write(this.#unwritten.after, Uint32Array.from(this.#unwritten.pageNumbers));
+    this.#unwritten = undefined;
+  }
+
+  #write(after: number, pageNumbers: Uint32Array): void {
     for (let done = 0; done < pageNumbers.length; ) {
       const place = placeAfter(after + done);
       const taken = pageNumbers.subarray(done, done + BLOCK_FRAMES - place.word);
       this.#addToBlock(place, taken);
       done += taken.length;
     }
-  }
-
-  close(): void {
-    this.file.close();
   }
 
   #addToBlock({ blockStart, word }: Place, added: Uint32Array): void {
