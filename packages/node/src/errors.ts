@@ -219,3 +219,22 @@ export async function closeAfter(error: unknown, resources: readonly Closable[])
   const isExtensible = error instanceof Error && Object.isExtensible(error);
   return suppressed.length > 0 && isExtensible ? Object.assign(error, { suppressed }) : error;
 }
+
+/** Returns the error of a read at its deadline. `minIndex` is 0 unless its caller has set it. */
+export function readTimeout(
+  id: string,
+  { timeoutMs, minIndex, lastApplied }: Record<"timeoutMs" | "minIndex" | "lastApplied", number>,
+): QuorateError {
+  if (minIndex <= lastApplied) {
+    const message = `the read was not confirmed and applied within ${timeoutMs} ms`;
+    return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
+  }
+  const message =
+    `${id} has applied up to index ${lastApplied}; ` +
+    `index ${minIndex} was not reached within ${timeoutMs} ms`;
+  return new QuorateError({
+    code: "QUORATE_INDEX_NOT_REACHED",
+    message,
+    details: { minIndex, lastApplied },
+  });
+}

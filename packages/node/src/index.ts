@@ -65,6 +65,8 @@ export {
 export {
   type BrokerStatus,
   type LinkError,
+} from "./monitor/links.ts";
+export {
   type MonitorOptions,
   NodeMonitor,
 } from "./monitor/monitor.ts";

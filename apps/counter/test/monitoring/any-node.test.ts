@@ -104,8 +104,9 @@ test("a connection that closes right after a late heartbeat does not date the pa
   await cluster.clock.run(150);
   for (const id of ["n2", "n3"]) {
     const { monitor } = cluster.service(id).node;
-    const message = { type: "heartbeatRequest", from: "n1", to: id, round: 0 } as const;
-    monitor.observe({ type: "received", message, atMs: cluster.clock.now() });
+    const header = { from: "n1", to: id, term: 1 };
+    const message = { type: "heartbeatRequest", ...header, commitIndex: 0, round: 0 } as const;
+    monitor.onInput({ type: "message", message, now: cluster.clock.now() });
     cluster.report(id, closed);
   }
   await cluster.clock.run(1000);

@@ -86,7 +86,7 @@ test("a recurring event is recorded once a minute with its repeats, and a flood 
     { repeats: 999 },
   ]);
   expect(events.filter(({ text }) => text.endsWith("a b (X)"))).toHaveLength(65);
-  expect(cluster.service("n1").node.monitor.peers.size).toBe(256);
+  expect(cluster.service("n1").node.monitor.links.peers.size).toBe(256);
 });
 
 test("Last-Event-ID continues a stream, and an id of another process replays everything", async () => {

@@ -8,9 +8,8 @@
 //
 // So the summary has a pause only if the end of the leader has a time, and a majority confirms it.
 
-import type { NodeId } from "@quorate/core";
+import type { Message, NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
-import type { MessageFacts } from "./measurements.ts";
 
 /**
  * Why a node started an election:
@@ -92,7 +91,10 @@ type Campaign = {
   victory?: { readonly term: number; readonly votes: readonly NodeId[]; readonly atMs: number };
 };
 
-/** Follows the elections of one node. All times are from its monotonic clock. */
+/**
+ * Follows the elections of one node. All times are from its monotonic clock. `withOwnView` uses
+ * only public fields: see `Readings` in monitor.ts.
+ */
 export class Elections {
   /** The rounds that this node started, by reason. */
   readonly rounds: Record<ElectionCompleted["reason"], number> = {
@@ -106,17 +108,17 @@ export class Elections {
   contactMs: number;
   /** The id of this node. A random id is set only when the node has loaded its store. */
   id: NodeId;
+  leaderTerm: number | undefined;
+  /** The period that ended when this node found the leader of its latest term. */
+  leaderless = { fromMs: 0, untilMs: 0 };
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
   #leaderId: NodeId | undefined;
-  #leaderTerm: number | undefined;
   /** The time between heartbeats that the leader has announced. */
   #nextWithinMs = 0;
   #disconnectedMs: number | undefined;
   /** When a message of the leader last came late. */
   #lateMs = -Infinity;
-  /** The period that ended when this node found the leader of its latest term. */
-  #leaderless = { fromMs: 0, untilMs: 0 };
   #isLogEmpty = true;
   #campaign: Campaign | undefined;
 
@@ -136,16 +138,17 @@ export class Elections {
     this.#asked.clear();
     this.#reason = "start";
     this.#leaderId = undefined;
-    this.#leaderTerm = undefined;
+    this.leaderTerm = undefined;
     this.#disconnectedMs = undefined;
     this.#campaign = undefined;
   }
 
-  onSent(message: MessageFacts): void {
+  onSent(message: Message): void {
     if (message.type === "voteRequest") this.#asked.add(message.to);
   }
 
-  onReceived({ type, from, nextWithinMs }: MessageFacts, nowMs: number): void {
+  onReceived(message: Message, nowMs: number): void {
+    const { type, from } = message;
     if (this.#campaign !== undefined) return;
     // On a leader, the contact is the latest response of a follower.
     if (type === "heartbeatResponse") this.contactMs = nowMs;
@@ -154,7 +157,8 @@ export class Elections {
     if (this.#isHeartbeatOverdue(nowMs)) this.#lateMs = nowMs;
     this.contactMs = nowMs;
     this.#disconnectedMs = undefined;
-    this.#nextWithinMs = nextWithinMs ?? this.#nextWithinMs;
+    if (type === "heartbeatRequest")
+      this.#nextWithinMs = message.nextWithinMs ?? this.#nextWithinMs;
     if (type === "timeoutNow") this.#reason = "transfer";
   }
 
@@ -179,7 +183,7 @@ export class Elections {
         break;
       case "leaderChanged":
         if (event.leaderId !== undefined && event.leaderId !== this.id) {
-          if (event.term !== this.#leaderTerm) this.#endLeaderless(nowMs);
+          if (event.term !== this.leaderTerm) this.#endLeaderless(nowMs);
           this.#follow({ id: event.leaderId, term: event.term }, nowMs);
         }
         break;
@@ -207,7 +211,7 @@ export class Elections {
       leaderId: this.id,
       reason: this.#reason,
       previousLeaderId: this.#leaderId,
-      previousTerm: isFirst ? 0 : this.#leaderTerm,
+      previousTerm: isFirst ? 0 : this.leaderTerm,
       isFirst,
       silentMs: Math.round(startedMs - this.contactMs),
       rounds,
@@ -227,15 +231,15 @@ export class Elections {
 
   /** Adds this node's own time without a leader to a summary. `offsetMs` gives its wall clock. */
   withOwnView(election: ElectionCompleted, offsetMs: number): ElectionCompleted {
-    const fromMs = Math.round(offsetMs + this.#leaderless.fromMs);
-    const untilMs = Math.round(offsetMs + this.#leaderless.untilMs);
+    const fromMs = Math.round(offsetMs + this.leaderless.fromMs);
+    const untilMs = Math.round(offsetMs + this.leaderless.untilMs);
     const { term, committedAtMs, clockOffsetMs = 0 } = election;
-    const wasPresent = term === this.#leaderTerm && fromMs <= committedAtMs + clockOffsetMs;
+    const wasPresent = term === this.leaderTerm && fromMs <= committedAtMs + clockOffsetMs;
     return { ...election, leaderless: wasPresent ? { fromMs, untilMs } : undefined };
   }
 
   #endLeaderless(untilMs: number): void {
-    this.#leaderless = { fromMs: this.#disconnectedMs ?? this.contactMs, untilMs };
+    this.leaderless = { fromMs: this.#disconnectedMs ?? this.contactMs, untilMs };
   }
 
   /**
@@ -283,7 +287,7 @@ export class Elections {
   /** Ends the campaign, and sets the reason that the next election will have by default. */
   #follow(leader: { readonly id: NodeId; readonly term: number }, contactMs: number): void {
     this.#leaderId = leader.id;
-    this.#leaderTerm = leader.term;
+    this.leaderTerm = leader.term;
     this.#reason = leader.id === this.id ? "steppedDown" : "leaderSilent";
     this.#disconnectedMs = undefined;
     this.contactMs = contactMs;

@@ -6,7 +6,8 @@ import type { IncomingSnapshot, NodeStatus } from "../api.ts";
 import type { ReplicatedState } from "../state/replicated-state.ts";
 import type { DatabaseStatus } from "./database-status.ts";
 import { aboutPeer } from "./event-kinds.ts";
-import type { LinkError, NodeMonitor } from "./monitor.ts";
+import type { LinkError } from "./links.ts";
+import type { NodeMonitor } from "./monitor.ts";
 import type { Problem } from "./problem.ts";
 import { slownessProblems } from "./slowness.ts";
 
@@ -108,7 +109,7 @@ function spareVoters(voters: readonly NodeId[], members: readonly MemberHealth[]
 }
 
 function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): MemberHealth {
-  const { lastError } = monitor.peers.get(id) ?? {};
+  const { lastError } = monitor.links.peers.get(id) ?? {};
   const member = { id, voter: !status.configuration.learners.includes(id), lastError };
   if (id === status.id) {
     const state = status.incomingSnapshot === undefined ? "ok" : "behind";
@@ -123,7 +124,7 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
     return { ...member, state: id === status.leaderId ? "ok" : "unknown" };
   }
   const { matchIndex, lastContactMs, mismatchedIncarnation } = peer;
-  const roundTripMs = monitor.measurements.roundTrips.get(id)?.lastMs;
+  const roundTripMs = monitor.traffic.roundTrips.get(id)?.lastMs;
   const known = { ...member, roundTripMs, matchIndex, lastContactMs: Math.round(lastContactMs) };
   const [minTimeoutMs] = monitor.timing.electionTimeoutMs;
   if (!isBroken && mismatchedIncarnation !== undefined && lastContactMs > minTimeoutMs) {
@@ -208,7 +209,7 @@ function* stateProblems(machine: MonitoredNode["machine"], id: NodeId): Generato
 
 /** Yields the problems of the broker and of the certificates. */
 function* connectionProblems(monitor: NodeMonitor, id: NodeId): Generator<Problem> {
-  const { name, lastError } = monitor.broker ?? {};
+  const { name, lastError } = monitor.links.broker ?? {};
   if (lastError?.current === true) {
     yield { code: lastError.code, detail: `cannot reach the broker ${name}: ${lastError.detail}` };
   }

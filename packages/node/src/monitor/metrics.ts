@@ -5,7 +5,7 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import type { Job } from "../state/jobs.ts";
 import { DAY_MS, healthOf, type MonitoredNode, nodeShape } from "./health.ts";
-import { Histogram } from "./measurements.ts";
+import type { Histogram } from "./histogram.ts";
 
 /** The value of one series. Undefined omits the series. */
 type Value = number | boolean | Histogram | undefined;
@@ -89,7 +89,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
       const { clusterName, id } = node.raft.currentStatus();
       const found = read();
       const series: readonly Series[] =
-        typeof found === "object" && !(found instanceof Histogram) ? found : [[{}, found]];
+        typeof found === "object" && !("counts" in found) ? found : [[{}, found]];
       const values = series.flatMap(([labels, value]) =>
         samples(name, { raft_cluster: clusterName, member: id, ...labels }, value),
       );
@@ -100,7 +100,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
 }
 
 function samples(name: string, labels: Labels, value: Value): MetricValues["values"] {
-  if (!(value instanceof Histogram)) {
+  if (typeof value !== "object") {
     return value === undefined ? [] : [{ labels, value: Number(value) }];
   }
   // Durations are measured in milliseconds, and reported in seconds.
@@ -183,7 +183,7 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
   const queues = (): readonly Series[] => {
     const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
     const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
-    const lengths = { ...monitor.queues(), ...entries, disk: monitor.measurements.writes.length };
+    const lengths = { ...monitor.queues(), ...entries, disk: monitor.traffic.writes.length };
     return by("queue", Object.entries(lengths), (length) => length);
   };
   const warnings = (): readonly Series[] => {
@@ -199,21 +199,24 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
     quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
     quorate_membership_warning: ["1 for the code of a lasting problem of the members", warnings],
-    quorate_broker_connected: ["1 while the broker is connected", () => monitor.broker?.connected],
+    quorate_broker_connected: [
+      "1 while the broker is connected",
+      () => monitor.links.broker?.connected,
+    ],
     quorate_certificate_remaining_days: ["Days until a certificate expires", expiries],
     quorate_queue_length: ["Calls, entries or disk writes that wait", queues],
   };
 }
 
 function measuredMetrics({ monitor }: MonitoredNode): OwnMetrics {
-  const { measurements: all, elections, history } = monitor;
+  const { measurements: all, traffic, elections, history } = monitor;
   const operations = Object.entries(all.operations);
   const durations = () => by("operation", operations, (each) => each.durationsMs);
   const errors = () =>
     operations.flatMap(([operation, each]) =>
       Array.from(each.errors, ([code, count]): Series => [{ operation, code }, count]),
     );
-  const trips = () => by("peer", all.roundTrips, (each) => each.durationsMs);
+  const trips = () => by("peer", traffic.roundTrips, (each) => each.durationsMs);
   const byReason = (counts: Readonly<Record<string, number>>) => () =>
     by("reason", Object.entries(counts), Number);
   return {
@@ -226,13 +229,17 @@ function measuredMetrics({ monitor }: MonitoredNode): OwnMetrics {
     quorate_peer_round_trip_seconds: ["Time from a heartbeat to its response", trips, "histogram"],
     quorate_fsync_duration_seconds: [
       "Time until a write to the log is durable",
-      () => all.syncsMs,
+      () => traffic.syncsMs,
       "histogram",
     ],
-    quorate_batch_entries: ["Entries in one write to the log", () => all.batchEntries, "histogram"],
+    quorate_batch_entries: [
+      "Entries in one write to the log",
+      () => traffic.batchEntries,
+      "histogram",
+    ],
     quorate_batch_bytes: [
       "Bytes of entries in one write to the log",
-      () => all.batchBytes,
+      () => traffic.batchBytes,
       "histogram",
     ],
     quorate_elections_total: ["Election rounds that this node started", byReason(elections.rounds)],

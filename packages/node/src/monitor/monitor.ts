@@ -5,38 +5,26 @@
 // records when they are requested.
 //
 //   event-history.ts, event-kinds.ts     the recent events, with their levels and descriptions
-//   measurements.ts, metrics.ts          counters and histograms, and their form for Prometheus
+//   measurements.ts, traffic.ts          counters and histograms of operations, and of IO
+//   links.ts, commit-times.ts            the errors of connections, and the progress of commits
+//   metrics.ts                           all measurements in the form for Prometheus
 //   health.ts                            the current problems, and the state of each member
 //   slowness.ts, slowness-warnings.ts    slow disks, links and event loops
 //   elections.ts, leader-report.ts       the summary of an election, and how followers get it
 
-import { type Clock, type LoadedCertificate, type Message, systemClock } from "@quorate/contracts";
+import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
 import { optionRules } from "@quorate/core/internal";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../raft/loop.ts";
+import { CommitTimes } from "./commit-times.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
 import type { Notice } from "./event-kinds.ts";
-import { Measurements, type MessageFacts, type WriteFacts } from "./measurements.ts";
-
-/** The last error of a connection. */
-export type LinkError = {
-  readonly code: string;
-  readonly detail: string;
-  /** Milliseconds since 1970. */
-  readonly timeMs: number;
-  /** True until the connection works again. */
-  readonly current: boolean;
-};
-
-/** The connection to the broker of a transport such as NATS. */
-export type BrokerStatus = {
-  readonly name: string;
-  readonly connected: boolean;
-  readonly lastError?: LinkError | undefined;
-};
+import { Links } from "./links.ts";
+import { Measurements } from "./measurements.ts";
+import { Traffic } from "./traffic.ts";
 
 export type MonitorOptions = {
   /** Default: the id of the node that gets this monitor. */
@@ -47,23 +35,14 @@ export type MonitorOptions = {
   readonly wallClock?: () => number;
 };
 
-/** A message or a disk write as plain data, so that a worker thread can report it. */
-export type Observation = { readonly atMs: number } & (
-  | { readonly type: "sent" | "received"; readonly message: MessageFacts }
-  | { readonly type: "write"; readonly write: WriteFacts }
-  | { readonly type: "persisted"; readonly sequence: number }
-);
+/**
+ * The records that depend on single messages, writes and commits. Those are too frequent to cross
+ * between threads, so a worker keeps these records, and sends a copy of their fields with a report.
+ */
+export type Readings = Readonly<Record<"traffic" | "links" | "commits" | "elections", object>>;
 
 type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
 type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
-type Peer = { lastError?: LinkError };
-
-/** Bounds the table of peers, because remote hosts choose the ids under which they are refused. */
-const MAX_PEERS = 256;
-/** A member is behind if it lacks an entry that was committed this long ago. */
-const SETTLE_MS = 1000;
-/** Transports report repeated drops only at intervals, so one report counts for this long. */
-const DROP_COUNTS_MS = 60_000;
 
 /**
  * The recent events, connection errors and measurements of one node. `startNode` creates a monitor,
@@ -76,7 +55,9 @@ export class NodeMonitor {
   /** @internal */
   readonly measurements: Measurements;
   /** @internal */
-  readonly peers: Map<NodeId, Peer> = new Map();
+  readonly traffic: Traffic = new Traffic();
+  /** @internal */
+  readonly links: Links = new Links();
   /**
    * The certificates by their use. The transport's use is `peer`, and programs may add others.
    *
@@ -96,12 +77,8 @@ export class NodeMonitor {
    * @internal
    */
   observeWrite = <Result>(writing: Promise<Result>): Promise<Result> => writing;
-  /** The monotonic time at which the transport last dropped a message to each peer for its size. */
-  readonly #tooLargeAtMs = new Map<NodeId, number>();
   /** @internal */
   readonly wallClock: () => number;
-  /** @internal */
-  broker: BrokerStatus | undefined;
   /** @internal */
   lastElection: ElectionCompleted | undefined;
   /**
@@ -114,17 +91,10 @@ export class NodeMonitor {
     heartbeatMs: optionRules.timing.heartbeatMs.default,
   };
   #calls: Calls | undefined;
-  /** The index of the last written entry, and since when entries have waited for a commit. */
-  readonly #written: { index: number; waitsSinceMs: number | undefined } = {
-    index: 0,
-    waitsSinceMs: undefined,
-  };
+  #commits = new CommitTimes();
   readonly #clock: Clock;
   #leaderlessSinceMs: number | undefined;
   #isFirstCommit = false;
-  readonly #commit = { index: 0, atMs: 0 };
-  /** Two earlier commit indexes that are at least a second apart. See `settledIndex`. */
-  #checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
 
   constructor(options: MonitorOptions) {
     checkArgument(
@@ -179,11 +149,7 @@ export class NodeMonitor {
    * @internal
    */
   get settledIndex(): number {
-    const beforeMs = this.#clock.now() - SETTLE_MS;
-    if (this.#commit.atMs <= beforeMs) return this.#commit.index;
-    return this.#checkpoint.atMs <= beforeMs
-      ? this.#checkpoint.index
-      : this.#checkpoint.previousIndex;
+    return this.#commits.settledIndex(this.#clock.now());
   }
 
   /**
@@ -192,7 +158,7 @@ export class NodeMonitor {
    * @internal
    */
   get commitWaitMs(): number {
-    const { waitsSinceMs } = this.#written;
+    const { waitsSinceMs } = this.#commits;
     return waitsSinceMs === undefined ? 0 : Math.round(this.#clock.now() - waitsSinceMs);
   }
 
@@ -202,7 +168,7 @@ export class NodeMonitor {
    * @internal
    */
   hasDroppedLargeMessage(peer: NodeId): boolean {
-    return this.#clock.now() - (this.#tooLargeAtMs.get(peer) ?? -Infinity) < DROP_COUNTS_MS;
+    return this.links.hasDroppedLargeMessage(peer, this.#clock.now());
   }
 
   /**
@@ -248,35 +214,49 @@ export class NodeMonitor {
   restart(id: NodeId): void {
     this.elections.restart(id);
     this.lastElection = undefined;
-    this.#written.index = 0;
-    this.#written.waitsSinceMs = undefined;
-    this.#commit.index = 0;
-    this.#checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
+    this.#commits = new CommitTimes();
   }
 
   /**
-   * Called by the node for each event. An event from a worker thread happened `delayMs` ago.
+   * Called by the node for each event.
    *
    * @internal
    */
-  onEvent(event: NodeEvent, delayMs = 0): void {
-    const nowMs = this.#clock.now() - delayMs;
+  onEvent(event: NodeEvent): void {
+    const nowMs = this.#clock.now();
     if (event.type === "commitAdvanced") {
       this.#onCommit(event, nowMs);
       return;
     }
+    if (event.type === "leaderChanged") this.#commits.onLeaderChanged(nowMs);
+    if (event.type === "steppedDown") this.traffic.onSteppedDown();
+    if (event.type === "configurationChanged") this.#forgetRemoved(event.configuration);
+    this.elections.onEvent(event, nowMs);
+    this.links.onEvent(event, { nowMs, wallMs: this.wallClock() });
+    this.addEvent(event, 0);
+  }
+
+  /**
+   * Records an event of `delayMs` ago, which the readings already include.
+   *
+   * @internal
+   */
+  addEvent(event: NodeEvent, delayMs: number): void {
+    if (event.type === "commitAdvanced") {
+      // Record only the first commit under each leader. All commits would flood the history.
+      if (!this.#isFirstCommit) return;
+      this.#isFirstCommit = false;
+    }
     if (event.type === "leaderChanged") {
+      const atMs = this.#clock.now() - delayMs;
       this.#isFirstCommit = true;
-      if (this.#written.waitsSinceMs !== undefined) this.#written.waitsSinceMs = nowMs;
-      this.#leaderlessSinceMs = event.leaderId === undefined ? nowMs : undefined;
+      this.#leaderlessSinceMs = event.leaderId === undefined ? atMs : undefined;
     }
     if (event.type === "certificateLoaded") {
       const { type: _type, ...certificate } = event;
       this.certificates.set("peer", certificate);
     }
-    this.elections.onEvent(event, nowMs);
     this.measurements.onEvent(event);
-    this.#updateLinks(event);
     this.history.add(event, this.wallClock() - Math.round(delayMs));
   }
 
@@ -285,13 +265,14 @@ export class NodeMonitor {
    *
    * @internal
    */
-  onReady({ messages, write }: Ready, atMs: number): void {
-    for (const message of messages) this.observe({ type: "sent", message: factsOf(message), atMs });
+  onReady({ messages, write }: Ready, nowMs: number): void {
+    for (const message of messages) {
+      this.elections.onSent(message);
+      this.traffic.onSent(message, nowMs);
+    }
     if (write === undefined) return;
-    const { sequence, entries } = write;
-    const sizeBytes = entries.reduce((sum, { data }) => sum + data.byteLength, 0);
-    const facts = { sequence, count: entries.length, sizeBytes, lastIndex: entries.at(-1)?.index };
-    this.observe({ type: "write", write: facts, atMs });
+    this.#commits.onWrite(write.entries.at(-1)?.index, nowMs);
+    this.traffic.onWrite(write, nowMs);
   }
 
   /**
@@ -301,123 +282,46 @@ export class NodeMonitor {
    */
   onInput(input: Input): void {
     if (input.type === "persisted") {
-      this.observe({ type: "persisted", sequence: input.sequence, atMs: this.#clock.now() });
+      this.traffic.onPersisted(input.sequence, this.#clock.now());
     } else if (input.type === "message") {
-      this.observe({ type: "received", message: factsOf(input.message), atMs: input.now });
+      this.links.onReceived(input.message.from);
+      this.elections.onReceived(input.message, input.now);
+      this.traffic.onReceived(input.message, input.now);
     }
+  }
+
+  /** @internal */
+  readings(): Readings {
+    const { traffic, links, elections } = this;
+    return { traffic, links, commits: this.#commits, elections };
   }
 
   /**
-   * Records a message or a disk write, from this thread or from a worker thread.
+   * Takes over the readings of a worker's monitor. Their copies have only the public fields.
    *
    * @internal
    */
-  observe(observation: Observation): void {
-    const { atMs } = observation;
-    switch (observation.type) {
-      case "sent":
-        this.elections.onSent(observation.message);
-        this.measurements.onSent(observation.message, atMs);
-        break;
-      case "received":
-        // A broker reports no connections to peers, so only a message shows that a peer is back.
-        if (this.broker !== undefined) resolveError(this.peers.get(observation.message.from));
-        this.elections.onReceived(observation.message, atMs);
-        this.measurements.onReceived(observation.message, atMs);
-        break;
-      case "write":
-        this.#written.index = observation.write.lastIndex ?? this.#written.index;
-        if (this.#written.index > this.#commit.index) this.#written.waitsSinceMs ??= atMs;
-        this.measurements.onWrite(observation.write, atMs);
-        break;
-      case "persisted":
-        this.measurements.onPersisted(observation.sequence, atMs);
-        break;
-    }
+  adopt({ traffic, links, commits, elections }: Readings): void {
+    Object.assign(this.traffic, traffic);
+    Object.assign(this.links, links);
+    Object.assign(this.#commits, commits);
+    Object.assign(this.elections, elections);
   }
 
   #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {
-    this.#commit.index = event.commitIndex;
-    this.#commit.atMs = nowMs;
-    this.#written.waitsSinceMs = event.commitIndex < this.#written.index ? nowMs : undefined;
-    const { index, atMs } = this.#checkpoint;
-    if (nowMs - atMs >= SETTLE_MS) this.#checkpoint = { ...this.#commit, previousIndex: index };
-    // Record only the first commit under each leader. All commits would flood the history.
+    this.#commits.onCommit(event.commitIndex, nowMs);
     if (!this.#isFirstCommit) return;
-    this.#isFirstCommit = false;
-    this.history.add(event, this.wallClock());
+    this.addEvent(event, 0);
     const election = this.elections.onCommit(nowMs, this.wallClock);
     if (election !== undefined) this.record(election);
   }
 
-  #updateLinks(event: NodeEvent): void {
-    switch (event.type) {
-      case "peerConnected":
-        resolveError(this.peers.get(event.peer));
-        break;
-      case "peerDisconnected":
-      case "peerUnreachable":
-        this.peers.set(event.peer, { lastError: this.#linkError(event) });
-        break;
-      case "peerRefused":
-        this.#onPeerRefused(event.peer, this.#linkError(event));
-        break;
-      case "messagesDropped":
-        if (event.reason === "tooLarge" && event.lane === "append") {
-          this.#tooLargeAtMs.set(event.peer, this.#clock.now());
-        }
-        break;
-      case "brokerConnected":
-        this.broker = { name: event.broker, connected: true, lastError: this.broker?.lastError };
-        resolveError(this.broker);
-        break;
-      case "brokerDisconnected":
-      case "brokerUnreachable":
-        this.broker = { name: event.broker, connected: false, lastError: this.#linkError(event) };
-        break;
-      case "leaderChanged":
-        // Followers exchange no messages, so over a broker nothing else would resolve their errors.
-        if (this.broker !== undefined && event.leaderId !== undefined) {
-          for (const peer of this.peers.values()) resolveError(peer);
-        }
-        break;
-      case "configurationChanged":
-        this.#forgetRemoved(event.configuration);
-        break;
-      default:
-        break;
-    }
-  }
-
-  #onPeerRefused(id: NodeId, error: LinkError): void {
-    const isBroken = this.peers.get(id)?.lastError?.current === true;
-    if (isBroken || this.peers.size >= MAX_PEERS) return;
-    // Any host can claim this id, so the refusal does not mark the connection as broken.
-    this.peers.set(id, { lastError: { ...error, current: false } });
-  }
-
   #forgetRemoved({ voters, learners, outgoing = [] }: Configuration): void {
     const members = new Set([...voters, ...learners, ...outgoing]);
-    for (const table of [this.peers, this.measurements.roundTrips, this.#tooLargeAtMs]) {
+    for (const table of [this.links.peers, this.links.tooLargeAtMs, this.traffic.roundTrips]) {
       for (const id of table.keys()) {
         if (!members.has(id)) table.delete(id);
       }
     }
   }
-
-  #linkError({ code, detail }: Pick<LinkError, "code" | "detail">): LinkError {
-    return { code, detail, timeMs: this.wallClock(), current: true };
-  }
-}
-
-function factsOf(message: Message): MessageFacts {
-  const { type, from, to } = message;
-  const isHeartbeat = type === "heartbeatRequest" || type === "heartbeatResponse";
-  const nextWithinMs = type === "heartbeatRequest" ? message.nextWithinMs : undefined;
-  return { type, from, to, round: isHeartbeat ? message.round : 0, nextWithinMs };
-}
-
-/** Marks the last error of a connection as over. */
-function resolveError(link: { lastError?: LinkError | undefined } | undefined): void {
-  if (link?.lastError?.current === true) link.lastError = { ...link.lastError, current: false };
 }

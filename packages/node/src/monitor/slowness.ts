@@ -17,7 +17,7 @@ export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Gen
     yield member === id ? problem : { ...problem, peer: member };
   }
   for (const { id: peer } of status.peers) {
-    const roundTripMs = Math.round(monitor.measurements.lastingRoundTripMs(peer));
+    const roundTripMs = Math.round(monitor.traffic.lastingRoundTripMs(peer));
     if (roundTripMs < minTimeoutMs) continue;
     const detail = `the link to ${peer} is slow: each round trip takes ${roundTripMs} ms or more`;
     yield { code: "QUORATE_LINK_SLOW", detail, peer };

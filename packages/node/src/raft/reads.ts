@@ -8,7 +8,7 @@ import { QuorateError } from "@quorate/contracts";
 import { LeaseClock, RecentMap } from "@quorate/contracts/internal";
 import type { Ready } from "@quorate/core";
 import type { Consistency, MemberWarning, Queried, QueryOptions } from "../api.ts";
-import { busy, notLeader, tooOld } from "../errors.ts";
+import { busy, notLeader, readTimeout, tooOld } from "../errors.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
 import { Waiting } from "./waiting.ts";
@@ -260,18 +260,7 @@ export class PendingReads<Query, Answer> {
 
   #timeout(timeoutMs: number, minIndex = 0): QuorateError {
     const lastApplied = this.#replica.last.index;
-    if (minIndex <= lastApplied) {
-      const message = `the read was not confirmed and applied within ${timeoutMs} ms`;
-      return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
-    }
-    const message =
-      `${this.#loop.raft.options.id} has applied up to index ${lastApplied}; ` +
-      `index ${minIndex} was not reached within ${timeoutMs} ms`;
-    return new QuorateError({
-      code: "QUORATE_INDEX_NOT_REACHED",
-      message,
-      details: { minIndex, lastApplied },
-    });
+    return readTimeout(this.#loop.raft.options.id, { timeoutMs, minIndex, lastApplied });
   }
 
   /** The core counts only the unconfirmed reads. This check counts the confirmed reads too. */

@@ -82,6 +82,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
    * damaged to an operator who compares it with another.
    */
   #hashesBefore: Hashes | undefined;
+  #wasRead = false;
   #isRestoring = false;
   #isInUserCode = false;
 
@@ -187,7 +188,20 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   /** Answers a query. Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_DATA_INVALID`, or its own error. */
   query(call: Call): unknown {
+    this.noteRead();
     return this.#read(call);
+  }
+
+  /** Keeps a worker from collecting entries, which would make stale reads older. */
+  noteRead(): void {
+    this.#wasRead = true;
+  }
+
+  /** Returns true if the state has a watch, or was read since the previous call. */
+  takeIsRead(): boolean {
+    const wasRead = this.#wasRead;
+    this.#wasRead = false;
+    return wasRead || this.#watches.size > 0;
   }
 
   snapshot(): Iterable<Uint8Array> {

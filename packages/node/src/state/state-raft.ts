@@ -9,7 +9,7 @@ import type { ReplicatedState } from "./replicated-state.ts";
 
 /**
  * The methods of a `RaftNode`. With the option `worker`, `currentStatus` and `explain` return the
- * worker's latest report. That report is never older than an event or a result that has arrived.
+ * worker's latest report. It is never older than an event, and its indexes include every result.
  */
 export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls"> & {
   /** @internal */

@@ -26,10 +26,10 @@ type ChannelParts = {
   readonly port: Port;
   readonly clock: Clock;
   readonly methods: Methods;
-  /** Called if a method throws on a notification, which has no caller to receive the error. */
+  /** Called if a method fails on a notification, which has no caller to receive the error. */
   readonly onError: (error: unknown) => void;
-  /** Returns a message that goes before all others of a batch. */
-  readonly firstMessage?: () => Message | undefined;
+  /** May add messages to a batch that is leaving. */
+  readonly completeBatch?: (batch: readonly Message[]) => readonly Message[];
 };
 
 /** `outcome` is reported if the call is aborted, or if the channel closes. Default `none`. */
@@ -92,11 +92,19 @@ export class Channel<Remote extends Methods> {
 
   /** Sends the waiting messages now. */
   flush(): void {
-    const batch = this.#unsent;
+    const batch = this.#parts.completeBatch?.(this.#unsent) ?? this.#unsent;
     this.#unsent = [];
-    if (batch.length === 0 || this.#closedError !== undefined) return;
-    const first = this.#parts.firstMessage?.();
-    this.#parts.port.post(first === undefined ? batch : [first, ...batch]);
+    if (batch.length > 0 && this.#closedError === undefined) this.#parts.port.post(batch);
+  }
+
+  /** Sends the waiting messages at the end of this turn. */
+  flushSoon(): void {
+    if (this.#isDeferred) return;
+    this.#isDeferred = true;
+    this.#parts.clock.defer(() => {
+      this.#isDeferred = false;
+      this.flush();
+    });
   }
 
   /** Rejects the pending calls and all later ones, and ignores further messages. */
@@ -110,12 +118,7 @@ export class Channel<Remote extends Methods> {
 
   #send(message: Message): void {
     this.#unsent.push(message);
-    if (this.#isDeferred) return;
-    this.#isDeferred = true;
-    this.#parts.clock.defer(() => {
-      this.#isDeferred = false;
-      this.flush();
-    });
+    this.flushSoon();
   }
 
   #receive(message: Message): void {
@@ -141,7 +144,8 @@ export class Channel<Remote extends Methods> {
 
   #onNotify([, method, argument]: Extract<Message, { 0: "notify" }>): void {
     try {
-      this.#invoke(method, argument);
+      const result = this.#invoke(method, argument);
+      if (result instanceof Promise) result.catch(this.#parts.onError);
     } catch (error) {
       this.#parts.onError(error);
     }

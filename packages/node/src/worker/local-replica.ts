@@ -1,106 +1,133 @@
-// The state machine in the application's thread, and the reads of its state.
+// The state machine in the application's thread, which may be behind the worker.
 //
-// The worker decides when a query may run. Only a stale read without `maxAgeMs` needs no message.
+// The worker does not wait until an entry is applied: see remote-machine.ts. Most entries are
+// applied as they arrive, but some wait, for example for space on the disk. Everything that assumes
+// such an entry then waits here, in order: later entries, snapshots, and the results of calls.
 
 import type {
-  Clock,
   CommittedCommand,
   DurableStateMachine,
+  Outcome,
+  SnapshotPosition,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { RecentMap, startBatch } from "@quorate/contracts/internal";
-import type { LogPosition, Queried, QueryOptions } from "../api.ts";
-import { tooOld } from "../errors.ts";
-import { type Channel, scalarsOf } from "./channel.ts";
-import type { WorkerMethods } from "./protocol.ts";
+import { startBatch } from "@quorate/contracts/internal";
+import type { LogPosition } from "../api.ts";
+
+/** Work that waits for the machine. Exactly one of its functions is called. */
+export type Task = { readonly run: () => void; readonly onStop?: (error: StopError) => void };
+type StopError = (outcome: Outcome) => Error;
 
 type ReplicaParts<Query> = {
-  readonly id: () => string;
   readonly machine: DurableStateMachine<Query, unknown, undefined>;
-  readonly channel: Channel<WorkerMethods>;
-  readonly clock: Clock;
+  readonly onApplied: () => void;
+  /** Called if a batch has left the state incomplete. It must call `stop`. */
+  readonly onFailed: (error: unknown) => void;
 };
-
-type Read<Query> = { readonly query: Query; answer?: unknown; thrown?: { error: unknown } };
 
 export class LocalReplica<Query> {
   /** The last entry that is known to be applied. The worker sends only entries with commands. */
   last: LogPosition = { index: 0, term: 0 };
   readonly #parts: ReplicaParts<Query>;
-  readonly #reads = new RecentMap<Read<Query>>();
-  #nextReadId = 0;
+  readonly #tasks = new Set<Task>();
   /** True while the state is incomplete. It stays true after a failure. */
   #isBusy = false;
+  #applying: Promise<void> | undefined;
+  #stopError: StopError | undefined;
 
   constructor(parts: ReplicaParts<Query>) {
     this.#parts = parts;
   }
 
-  async apply(batch: readonly CommittedCommand[]): Promise<void> {
-    this.#isBusy = true;
-    const results = startBatch(this.#parts.machine, batch);
-    // An unconditional `await` would let the callers of this batch continue first, and they would
-    // find the replica still busy.
-    if (results instanceof Promise) await results;
-    this.#isBusy = false;
-    this.#advanceTo(batch.at(-1) ?? this.last);
+  /** True if the state is complete, and has all entries that the worker has sent. */
+  get isCurrent(): boolean {
+    return !this.#isBusy && this.#tasks.size === 0 && this.#stopError === undefined;
   }
 
-  async install(snapshot: StoredSnapshot): Promise<void> {
-    this.#isBusy = true;
-    await this.#parts.machine.install(snapshot);
-    this.#isBusy = false;
-    this.#advanceTo(snapshot);
+  /** Runs a task after the entries that have arrived, if possible at once. */
+  add(task: Task): void {
+    if (this.#stopError !== undefined) task.onStop?.(this.#stopError);
+    else if (this.isCurrent) task.run();
+    else this.#tasks.add(task);
   }
 
-  /** Like `RaftNode.query`, with checked options. */
-  query(query: Query, options: QueryOptions): Queried<unknown> | Promise<Queried<unknown>> {
-    const { consistency, minIndex = 0, maxAgeMs } = options;
-    const isDirect = consistency === "stale" && maxAgeMs === undefined;
-    if (!isDirect || this.#isBusy || this.last.index < minIndex) {
-      return this.#askWorker(query, options);
-    }
-    const { index, term } = this.last;
-    return { answer: this.#parts.machine.query(query), index, term, consistency };
+  remove(task: Task): void {
+    this.#tasks.delete(task);
   }
 
-  /**
-   * Runs the query of a read. The worker requests a second run if the lease has ended during the
-   * first run, and the last run counts.
-   */
-  runQuery(readId: number): void {
-    const read = this.#reads.get(readId);
-    if (read === undefined) return;
-    const { query } = read;
-    try {
-      this.#reads.set(readId, { query, answer: this.#parts.machine.query(query) });
-    } catch (error) {
-      this.#reads.set(readId, { query, thrown: { error } });
-    }
+  apply(batch: readonly CommittedCommand[]): Promise<void> {
+    return this.#inOrder(() => {
+      this.#applying = this.#apply(batch);
+      return this.#applying;
+    });
   }
 
-  async #askWorker(query: Query, given: QueryOptions): Promise<Queried<unknown>> {
-    const { id, channel, clock } = this.#parts;
-    const { signal, maxAgeMs = Infinity } = given;
-    const readId = this.#nextReadId++;
-    this.#reads.set(readId, { query });
-    try {
-      const request = { readId, options: scalarsOf(given) };
-      const bounds = { signal, outcome: "none" } as const;
-      const { contactAtMs, ...confirmed } = await channel.call("query", request, bounds);
-      this.#advanceTo(confirmed);
-      // This thread may have been blocked since the worker checked the age.
-      const ageMs = contactAtMs === undefined ? 0 : clock.now() - contactAtMs;
-      if (ageMs > maxAgeMs) throw tooOld(id(), { ageMs, maxAgeMs });
-      const { answer, thrown } = this.#reads.get(readId) ?? {};
-      if (thrown !== undefined) throw thrown.error;
-      return { ...confirmed, answer };
-    } finally {
-      this.#reads.delete(readId);
-    }
+  persist(position: SnapshotPosition): Promise<StoredSnapshot> {
+    return this.#inOrder(async () => this.#parts.machine.persist(position));
   }
 
-  #advanceTo({ index, term }: LogPosition): void {
+  install(snapshot: StoredSnapshot): Promise<void> {
+    return this.#inOrder(async () => {
+      this.#isBusy = true;
+      await this.#parts.machine.install(snapshot);
+      this.#finish(snapshot);
+      this.#runTasks();
+    });
+  }
+
+  /** Call it only in a task, or while `isCurrent` is true. */
+  query(query: Query): unknown {
+    return this.#parts.machine.query(query);
+  }
+
+  /** Records that the entries between `last` and this position have no commands. */
+  advanceTo({ index, term }: LogPosition): void {
     if (index > this.last.index) this.last = { index, term };
+  }
+
+  /** Begins no more work. Resolves when a batch in progress no longer uses the files. */
+  async stop(error: StopError): Promise<void> {
+    this.#stopError ??= error;
+    for (const task of this.#tasks) task.onStop?.(error);
+    this.#tasks.clear();
+    await this.#applying?.catch(() => {});
+  }
+
+  #inOrder<Value>(work: () => Promise<Value>): Promise<Value> {
+    if (this.isCurrent) return work();
+    return new Promise((resolve, reject) => {
+      this.add({ run: () => resolve(work()), onStop: (error) => reject(error("none")) });
+    });
+  }
+
+  async #apply(batch: readonly CommittedCommand[]): Promise<void> {
+    this.#isBusy = true;
+    try {
+      const results = startBatch(this.#parts.machine, batch);
+      // An unconditional `await` would let the callers of this batch continue first, and they would
+      // find the replica still busy.
+      const isSlow = results instanceof Promise;
+      if (isSlow) await results;
+      this.#finish(batch.at(-1) ?? this.last);
+      if (isSlow) this.#runTasks();
+    } catch (error) {
+      // Fail at once. Until the worker had the error, watches would read the incomplete state.
+      this.#parts.onFailed(error);
+      throw error;
+    }
+  }
+
+  #finish(position: LogPosition): void {
+    this.#isBusy = false;
+    this.advanceTo(position);
+    this.#parts.onApplied();
+  }
+
+  #runTasks(): void {
+    for (const task of this.#tasks) {
+      if (this.#isBusy) return;
+      this.#tasks.delete(task);
+      task.run();
+    }
   }
 }

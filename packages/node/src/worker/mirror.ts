@@ -1,5 +1,5 @@
 // The application thread's copy of the status of the worker's node. `currentStatus` is synchronous
-// and cannot ask the worker, so the worker puts a report before each batch of messages.
+// and cannot ask the worker, so it rests on the latest report: see reporter.ts.
 
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../api.ts";
@@ -10,9 +10,7 @@ import type { Report } from "./protocol.ts";
 type MirrorParts = {
   readonly clock: Clock;
   readonly hangMs: number;
-  /**
-   * The last index that this thread has applied. The worker's report may still have an older index.
-   */
+  /** The index of the last command that this thread has applied. It may be ahead of the report. */
   readonly lastApplied: () => number;
 };
 
@@ -22,6 +20,8 @@ export class Mirror {
   readonly statuses: StatusFeed = new StatusFeed(() => this.status());
   readonly #parts: MirrorParts;
   #report: Report | undefined;
+  /** The `lastApplied` of the latest report that this thread has caught up with. */
+  #reachedIndex = 0;
   /**
    * True if `status` has returned no leader because the report was old. After a long statement this
    * member still leads, so no event would wake the callers that wait for a leader.
@@ -45,24 +45,34 @@ export class Mirror {
 
   update(report: Report): void {
     const before = this.#report?.status;
-    const { lastApplied, role } = report.status;
     const hasHiddenLeader = this.#hasHiddenLeader;
     this.#report = report;
     this.#hasHiddenLeader = false;
     if (this.state !== "running") return;
-    const hasChanged = lastApplied !== before?.lastApplied || role !== before.role;
+    const hasChanged = report.status.role !== before?.role;
     if (report.hasEvents || hasChanged || hasHiddenLeader) this.statuses.onChange();
     this.statuses.onAwaitingVoters(report.status.isAwaitingVoters);
   }
 
+  /** Called when this thread has applied all entries that a report counts as applied. */
+  onApplied(index: number): void {
+    if (index === this.#reachedIndex) return;
+    this.#reachedIndex = index;
+    this.statuses.onChange();
+  }
+
   status(): NodeStatus {
-    const { clock, hangMs, lastApplied } = this.#parts;
+    const { clock, hangMs } = this.#parts;
+    const lastApplied = Math.max(this.#reachedIndex, this.#parts.lastApplied());
     const { status, atMs } = this.report;
     const reportAgeMs = clock.now() - atMs;
     const current = {
       ...status,
       state: this.state,
-      lastApplied: Math.max(status.lastApplied, lastApplied()),
+      lastApplied,
+      commitIndex: Math.max(status.commitIndex, lastApplied),
+      durableIndex: Math.max(status.durableIndex, lastApplied),
+      lastIndex: Math.max(status.lastIndex, lastApplied),
       stateAgeMs: status.stateAgeMs === undefined ? undefined : status.stateAgeMs + reportAgeMs,
     };
     // After a block of this length, the watchdog may have transferred the leadership. The report of

@@ -3,6 +3,8 @@
 //   application's thread                       worker
 //   call layer, engines, user code             RaftNode, storage, snapshot store, transport
 //   RemoteRaft (remote-raft.ts)      <------>  RaftHost (raft-host.ts)
+//   LocalReplica (local-replica.ts)  <-------  RemoteMachine (remote-machine.ts): committed entries
+//   Mirror (mirror.ts)               <-------  Reporter (reporter.ts): status and measurements
 //
 // The call layer relies on the order of role events, applied entries and the ends of
 // proposals. All of them use one channel (channel.ts), which keeps that order.
@@ -12,7 +14,8 @@ import type { MembershipChange, NodeId } from "@quorate/core";
 import type * as api from "../api.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import type { PeersOptions } from "../members/peers/peer-options.ts";
-import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
+import type { ElectionCompleted } from "../monitor/elections.ts";
+import type { NodeMonitor, Readings } from "../monitor/monitor.ts";
 import type { AnyNodeOptions } from "../raft/options.ts";
 import type { NodeLimits } from "../raft/core-options.ts";
 import type { SharedLongWork } from "./long-work.ts";
@@ -45,8 +48,8 @@ export type Started = {
 };
 
 /**
- * The first message of each batch from the worker. It goes first, so that the application never
- * sees an event that is newer than the status.
+ * The worker's status and measurements. A report is the first message of its batch, so that the
+ * application never sees an event that is newer than the status.
  */
 export type Report = {
   /** The clocks of both threads have the same origin. */
@@ -54,11 +57,14 @@ export type Report = {
   readonly status: api.NodeStatus;
   readonly explanation: string;
   readonly queues: ReturnType<NodeMonitor["queues"]>;
+  readonly readings: Readings;
   /** True if the batch has events, so that the readers of `status()` must be woken. */
   readonly hasEvents: boolean;
 };
 
-/** A read whose query has run. `contactAtMs` is given if the read has a `maxAgeMs`. */
+export type TimedEvent = { readonly event: api.NodeEvent; readonly atMs: number };
+
+/** A read whose query may run. `contactAtMs` is given if the read has a `maxAgeMs`. */
 export type Confirmed = api.Queried<undefined> & { readonly contactAtMs?: number };
 
 /** A method that can be aborted. The channel carries the signal separately from the argument. */
@@ -70,7 +76,7 @@ type Call<Argument, Options, Result> = (
 export type WorkerMethods = StoreMethods & {
   readonly start: (settings: HostSettings) => Promise<Started>;
   readonly propose: Call<{ data: Uint8Array }, api.CallOptions, api.Proposed<undefined>>;
-  readonly query: Call<{ readId: number }, api.QueryOptions, Confirmed>;
+  readonly query: (options: api.QueryOptions, signal?: AbortSignal) => Promise<Confirmed>;
   readonly changeMembership: Call<
     { changes: readonly MembershipChange[] },
     api.ChangeOptions,
@@ -81,7 +87,7 @@ export type WorkerMethods = StoreMethods & {
   readonly takeSnapshot: () => Promise<api.LogPosition | undefined>;
   readonly leave: (step: Leaving) => Promise<void>;
   readonly reportSpace: (space: { readonly isShort: boolean }) => void;
-  readonly pong: () => void;
+  readonly pong: (state: { readonly isRead: boolean }) => void;
   readonly fail: (error: EncodedError) => void;
   readonly close: () => Promise<void>;
 };
@@ -90,11 +96,11 @@ export type ApplicationMethods = {
   readonly apply: (batch: readonly CommittedCommand[]) => Promise<void>;
   readonly persist: (position: SnapshotPosition) => Promise<StoredSnapshot>;
   readonly install: (snapshot: StoredSnapshot) => Promise<void>;
-  /** Runs the query of a read, at this point in the order of the applied entries. */
-  readonly runQuery: (readId: number) => void;
+  /** All commands up to this index precede this message. It ends each batch with a report. */
+  readonly sentUpTo: (index: number) => void;
   readonly answerPeer: (data: Uint8Array) => Promise<Uint8Array>;
   readonly report: (report: Report) => void;
-  readonly event: (timed: { readonly event: api.NodeEvent; readonly atMs: number }) => void;
-  readonly observe: (observation: Observation) => void;
+  readonly event: (timed: TimedEvent) => void;
+  readonly election: (election: ElectionCompleted) => void;
   readonly ping: () => void;
 };

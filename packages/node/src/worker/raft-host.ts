@@ -2,7 +2,6 @@
 
 import {
   type Clock,
-  type DurableStateMachine,
   type LogStorage,
   QuorateError,
   type Random,
@@ -16,6 +15,7 @@ import { peerAddressIn } from "../members/peers/addresses.ts";
 import { RaftNode } from "../raft/raft-node.ts";
 import { Channel, type Message, type Port, withOwnBuffer } from "./channel.ts";
 import type * as protocol from "./protocol.ts";
+import { RemoteMachine } from "./remote-machine.ts";
 import { storeMethods } from "./remote-store.ts";
 import { Reporter } from "./reporter.ts";
 import { decodeError } from "./thrown.ts";
@@ -36,8 +36,8 @@ type HostParts = {
 };
 
 type Running = {
-  /** The node's queries are ids of reads. The real queries stay in the application's thread. */
-  readonly raft: RaftNode<number, undefined, undefined>;
+  /** The queries stay in the application's thread. */
+  readonly raft: RaftNode<undefined, undefined, undefined>;
   readonly reporter: Reporter;
   readonly watchdog: Watchdog;
 };
@@ -48,7 +48,7 @@ const MAX_PING_INTERVAL_MS = 250;
 export class RaftHost {
   readonly #parts: HostParts;
   readonly #channel: Channel<protocol.ApplicationMethods>;
-  #store: SnapshotStore | undefined;
+  readonly #machine: RemoteMachine;
   #running: Running | undefined;
 
   /** Listens on the port. The node starts when the application's thread calls `start`. */
@@ -58,8 +58,9 @@ export class RaftHost {
       ...parts,
       methods: this.#methods(),
       onError: (error) => this.#fail(error),
-      firstMessage: () => this.#report(),
+      completeBatch: (batch) => this.#withDueReport(batch),
     });
+    this.#machine = new RemoteMachine(this.#channel, parts.clock);
   }
 
   get #raft(): Running["raft"] {
@@ -73,19 +74,20 @@ export class RaftHost {
 
   #methods(): protocol.WorkerMethods {
     return {
-      ...storeMethods(() => this.#store),
-      start: (settings) => this.#start(settings),
+      ...storeMethods(() => this.#machine.snapshots),
+      start: (settings) => this.#thenReport(this.#start(settings)),
       propose: ({ data, options }, signal) => this.#raft.propose(data, withSignal(options, signal)),
-      query: ({ readId, options }, signal) => this.#query(readId, withSignal(options, signal)),
+      query: (options, signal) => this.#query(withSignal(options, signal)),
       changeMembership: ({ changes, options }, signal) =>
-        this.#raft.changeMembership(changes, withSignal(options, signal)),
+        this.#thenReport(this.#raft.changeMembership(changes, withSignal(options, signal))),
       transferLeadership: ({ to, options }, signal) =>
-        this.#raft.transferLeadership(to, withSignal(options, signal)),
+        this.#thenReport(this.#raft.transferLeadership(to, withSignal(options, signal))),
       callPeer: ({ to, data, options }, signal) =>
         this.#raft.peerCalls.call(to, data, withSignal(options, signal)).then(withOwnBuffer),
-      takeSnapshot: () => this.#raft.takeSnapshot(),
-      leave: (step) => this.#raft.leave(step),
-      pong: () => {
+      takeSnapshot: () => this.#thenReport(this.#raft.takeSnapshot()),
+      leave: (step) => this.#thenReport(this.#raft.leave(step)),
+      pong: ({ isRead }) => {
+        if (isRead) this.#machine.expectReads();
         this.#running?.watchdog.onPong();
         this.#running?.reporter.onPong();
       },
@@ -100,18 +102,19 @@ export class RaftHost {
     const { clock, random } = this.#parts;
     const { storage, store, transport } = await this.#parts.loadAdapters();
     const channel = this.#channel;
-    const reporter = new Reporter(channel, clock);
-    this.#store = store;
-    const raft = await RaftNode.start({
+    const wallClock = () => clock.wallTime() + wallClockAheadMs;
+    const reporter = new Reporter(channel, clock, wallClock);
+    this.#machine.snapshots = store;
+    const raft = await RaftNode.start<undefined, undefined, undefined>({
       ...options,
       ...(random !== undefined && { random }),
       storage,
       transport: refusingTransfers(transport, () => this.#running?.watchdog.isHanging === true),
-      durableStateMachine: this.#remoteMachine(),
+      durableStateMachine: this.#machine,
       monitor: reporter,
       forwardsChanges: true,
       clock,
-      wallClock: () => clock.wallTime() + wallClockAheadMs,
+      wallClock,
       peerAddress: peerAddressIn,
       onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)).catch(noAnswer),
       onEvent: ({ type }) => {
@@ -126,52 +129,48 @@ export class RaftHost {
       longWork,
       // A longer silence would count as a pause: see active-time.ts.
       pingEveryMs: Math.min(electionTimeoutMs[1] / 2, MAX_PING_INTERVAL_MS),
-      sendPing: () => channel.notify("ping", undefined),
+      sendPing() {
+        reporter.report();
+        channel.notify("ping", undefined);
+      },
       onWarning: (warning) => reporter.onEvent(warning),
     });
+    this.#machine.hasStarted = true;
     this.#running = { raft, reporter, watchdog };
     const timing = { electionTimeoutMs, heartbeatMs };
     return { limits: raft.limits, timing };
   }
 
-  #remoteMachine(): DurableStateMachine<number, undefined, undefined> {
-    const channel = this.#channel;
-    return {
-      snapshots: this.#store,
-      async apply(batch) {
-        const entries = batch.map((entry) => ({ ...entry, data: withOwnBuffer(entry.data) }));
-        await channel.call("apply", entries);
-        return batch.map(() => undefined);
-      },
-      // The channel keeps the order, so the query sees exactly the state of this moment, however
-      // late it runs. A lease that is valid now therefore covers it.
-      query: (readId) => {
-        channel.notify("runQuery", readId);
-      },
-      persist: (position) => channel.call("persist", position),
-      install: (snapshot) => channel.call("install", snapshot),
-    };
-  }
-
-  async #query(readId: number, options: QueryOptions): Promise<protocol.Confirmed> {
-    const queried = await this.#raft.query(readId, options);
+  async #query(options: QueryOptions): Promise<protocol.Confirmed> {
+    this.#machine.expectReads();
+    const queried = await this.#raft.query(undefined, options);
     if (needsLeader[queried.consistency] || options.maxAgeMs === undefined) return queried;
+    // The caller may show the age of the status beside its answer.
+    this.#running?.reporter.report();
     const { stateAgeMs = 0 } = this.#raft.currentStatus();
     return { ...queried, contactAtMs: this.#parts.clock.now() - stateAgeMs };
   }
 
-  #report(): Message | undefined {
-    if (this.#running === undefined) return undefined;
+  /** The caller of a rare operation may look for its effect in the status. */
+  #thenReport<Result>(operation: Promise<Result>): Promise<Result> {
+    return operation.finally(() => this.#running?.reporter.report());
+  }
+
+  #withDueReport(batch: readonly Message[]): readonly Message[] {
+    if (this.#running === undefined) return batch;
     const { raft, reporter } = this.#running;
+    const due = reporter.takeDueReport();
+    if (due === undefined) return batch;
+    const status = raft.currentStatus();
     const report: protocol.Report = {
       atMs: this.#parts.clock.now(),
-      status: raft.currentStatus(),
+      status,
       explanation: raft.explain(),
       queues: reporter.queues(),
-      hasEvents: reporter.hasEvents,
+      readings: reporter.readings(),
+      hasEvents: due.hasEvents,
     };
-    reporter.hasEvents = false;
-    return ["notify", "report", report];
+    return [["notify", "report", report], ...batch, ["notify", "sentUpTo", status.lastApplied]];
   }
 
   #fail(error: unknown): void {
@@ -179,16 +178,17 @@ export class RaftHost {
   }
 
   #stopTimers(): void {
+    this.#machine.stop();
     this.#running?.watchdog.stop();
     this.#running?.reporter.stop();
   }
 }
 
-function withSignal<Options>(
+function withSignal<Options extends object>(
   options: Options,
   signal: AbortSignal | undefined,
 ): Options & { readonly signal?: AbortSignal } {
-  return { ...options, ...(signal !== undefined && { signal }) };
+  return signal === undefined ? options : { ...options, signal };
 }
 
 /** Returns an empty response. The other member cannot decode it, and repeats its call. */

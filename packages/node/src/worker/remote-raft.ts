@@ -18,6 +18,7 @@ import { Channel, type Port, scalarsOf, withOwnBuffer } from "./channel.ts";
 import { LocalReplica } from "./local-replica.ts";
 import { Mirror } from "./mirror.ts";
 import type * as protocol from "./protocol.ts";
+import { RemoteCalls } from "./remote-calls.ts";
 import { remoteStore } from "./remote-store.ts";
 import { encodeError } from "./thrown.ts";
 
@@ -40,6 +41,7 @@ export class RemoteRaft implements StateRaft {
   readonly #thread: Thread;
   readonly #channel: Channel<protocol.WorkerMethods>;
   readonly #replica: LocalReplica<Call>;
+  readonly #calls: RemoteCalls<Call>;
   readonly #mirror: Mirror;
   readonly #activeTime: ActiveTime;
   readonly #events = new Broadcast<api.NodeEvent>();
@@ -53,7 +55,7 @@ export class RemoteRaft implements StateRaft {
     const channel = new Channel<protocol.WorkerMethods>({
       port: thread,
       clock,
-      methods: this.#methods((position) => machine.persist(position)),
+      methods: this.#methods(),
       onError: (error) => this.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
     });
     this.store = remoteStore(channel);
@@ -61,7 +63,12 @@ export class RemoteRaft implements StateRaft {
     this.#setup = setup;
     this.#thread = thread;
     this.#channel = channel;
-    this.#replica = new LocalReplica({ id: () => this.#id, machine, channel, clock });
+    this.#replica = new LocalReplica({
+      machine,
+      onApplied: () => this.#mirror.statuses.onChange(),
+      onFailed: (error) => this.fail(failureOf(error, "QUORATE_APPLY_FAILED")),
+    });
+    this.#calls = new RemoteCalls({ id: () => this.#id, replica: this.#replica, channel, clock });
     this.#mirror = new Mirror({ clock, hangMs, lastApplied: () => this.#replica.last.index });
     this.#activeTime = new ActiveTime(clock);
     this.peerCalls = { call: (to, data, options) => this.#callPeer(to, data, options) };
@@ -103,8 +110,8 @@ export class RemoteRaft implements StateRaft {
   async propose(data: Uint8Array, options: api.CallOptions = {}): Promise<api.Proposed<undefined>> {
     checkCommand(data);
     checkArgument(optionsOf.call, "options", options);
-    const request = { data: withOwnBuffer(data), options: scalarsOf(options) };
-    return this.#channel.call("propose", request, this.#admit(options));
+    this.#admit(options);
+    return this.#calls.propose(data, options);
   }
 
   query(query: Call, options: api.QueryOptions = {}): Promise<api.Queried<unknown>> {
@@ -115,7 +122,7 @@ export class RemoteRaft implements StateRaft {
       return Promise.reject(error);
     }
     const operation = this.#operations[options.consistency ?? "linearizable"];
-    return measure(operation, () => this.#replica.query(query, options));
+    return measure(operation, () => this.#calls.query(query, options));
   }
 
   async takeSnapshot(): Promise<api.LogPosition | undefined> {
@@ -201,23 +208,23 @@ export class RemoteRaft implements StateRaft {
     return this.#setup.monitor.measurements.operations;
   }
 
-  #methods(persist: protocol.ApplicationMethods["persist"]): protocol.ApplicationMethods {
+  #methods(): protocol.ApplicationMethods {
     return {
-      persist,
-      apply: (batch) => this.#apply(batch),
+      apply: (batch) => this.#replica.apply(batch),
+      persist: (position) => this.#replica.persist(position),
       install: (snapshot) => this.#replica.install(snapshot),
-      runQuery: (readId) => this.#replica.runQuery(readId),
+      sentUpTo: (index) => this.#replica.add({ run: () => this.#mirror.onApplied(index) }),
       answerPeer: (data) => this.#setup.onCall(data).then(withOwnBuffer),
       report: (report) => {
         this.#activeTime.onContact();
-        this.#setup.monitor.setNodeId(report.status.id);
+        this.#setup.monitor.adopt(report.readings);
         this.#mirror.update(report);
       },
       event: ({ event, atMs }) => this.#onEvent(event, atMs),
-      observe: (observation) => this.#setup.monitor.observe(observation),
+      election: (election) => this.#setup.monitor.record(election),
       ping: () => {
         this.#setup.machine.longWork.endAll();
-        this.#channel.notify("pong", undefined);
+        this.#channel.notify("pong", { isRead: this.#setup.machine.takeIsRead() });
         // The next block may begin in this turn, and two short blocks must not count as a hang.
         this.#channel.flush();
       },
@@ -258,18 +265,6 @@ export class RemoteRaft implements StateRaft {
     monitor.attach(started.timing, { proposals: queue("proposals"), reads: queue("reads") });
   }
 
-  async #apply(batch: Parameters<LocalReplica<Call>["apply"]>[0]): Promise<void> {
-    this.#admit({});
-    try {
-      await this.#replica.apply(batch);
-      this.#mirror.statuses.onChange();
-    } catch (error) {
-      // Fail here at once. Until the worker had the error, watches would read the incomplete state.
-      this.fail(failureOf(error, "QUORATE_APPLY_FAILED"));
-      throw error;
-    }
-  }
-
   async #callPeer(to: NodeId, data: Uint8Array, options: api.CallOptions): Promise<Uint8Array> {
     const request = { to, data: withOwnBuffer(data), options: scalarsOf(options) };
     return this.#channel.call("callPeer", request, this.#admit(options));
@@ -298,13 +293,14 @@ export class RemoteRaft implements StateRaft {
 
   #onFailed(failure: QuorateError, event: api.NodeFailed): void {
     this.#mirror.stop("failed", failure);
+    void this.#replica.stop((outcome) => this.#stopped(outcome));
     // The worker stays for `close`, but a failed node keeps no process alive.
     if (this.#limits !== undefined) this.#thread.keepProcessAlive(false);
     this.#publish(event, 0);
   }
 
   #publish(event: api.NodeEvent, delayMs: number): void {
-    this.#setup.monitor.onEvent(event, delayMs);
+    this.#setup.monitor.addEvent(event, delayMs);
     this.#setup.onEvent(event);
     this.#events.publish(event);
   }
@@ -319,6 +315,8 @@ export class RemoteRaft implements StateRaft {
   async #close(): Promise<void> {
     if (this.#mirror.state === "running") this.#mirror.stop("closed");
     this.#thread.keepProcessAlive(true);
+    // The worker releases the lock of the directory, which a batch in progress may still use.
+    await this.#replica.stop((outcome) => this.#stopped(outcome));
     try {
       if (!this.#hasCrashed) await this.#channel.call("close", undefined);
     } finally {

@@ -1,77 +1,101 @@
-// Sends the worker's events and measurements to the monitor in the application's thread.
+// Decides when the application's thread gets the worker's events, and a report with its status and
+// measurements.
+//
+// A report costs more than a write or a read, so those cause none. A report goes with each event
+// and each ping, and follows a moment after the log has changed.
 
 import type { Clock } from "@quorate/contracts";
 import type { NodeEvent } from "../api.ts";
-import { NodeMonitor, type Observation } from "../monitor/monitor.ts";
+import type { ElectionCompleted } from "../monitor/elections.ts";
+import { NodeMonitor } from "../monitor/monitor.ts";
+import type { Input } from "../raft/loop.ts";
 import type { Channel } from "./channel.ts";
-import type { ApplicationMethods } from "./protocol.ts";
+import type { ApplicationMethods, TimedEvent } from "./protocol.ts";
 
-/**
- * The most events, and the most measurements, that wait for a blocked application. Later events and
- * measurements are dropped.
- */
-export const MAX_UNREAD = 10_000;
+/** The most events that wait for a blocked application. Later events are dropped. */
+const MAX_UNREAD_EVENTS = 10_000;
+/** The same for the reports about the log. Each is outdated by the next. */
+const MAX_UNREAD_REPORTS = 20;
 /** These events are never lost, because the calls of the application depend on them. */
 const essential = new Set<NodeEvent["type"]>(["roleChanged", "leaderChanged", "failed"]);
 
-/**
- * The worker's monitor. It also records everything, because the node's warnings of slowness need
- * the measurements in this thread.
- */
+/** The worker's monitor. */
 export class Reporter extends NodeMonitor {
-  /** True if an event waits for the next batch. */
-  hasEvents = false;
   readonly #channel: Channel<ApplicationMethods>;
   readonly #clock: Clock;
-  #unread = { events: 0, measurements: 0 };
-  #cancelFlush: (() => void) | undefined;
+  #unread = { events: 0, reports: 0 };
+  /** The latest commit since the last report. It stands for the earlier ones. */
+  #commit: TimedEvent | undefined;
+  #hasEvents = false;
+  #isReportDue = false;
+  #reportedAtMs = -Infinity;
+  #cancelTimer: (() => void) | undefined;
 
-  constructor(channel: Channel<ApplicationMethods>, clock: Clock) {
-    super({ clock });
+  constructor(channel: Channel<ApplicationMethods>, clock: Clock, wallClock: () => number) {
+    super({ clock, wallClock });
     this.#channel = channel;
     this.#clock = clock;
   }
 
   override onEvent(event: NodeEvent): void {
-    super.onEvent(event);
     const timed = { event, atMs: this.#clock.now() };
-    this.hasEvents = true;
+    this.#hasEvents = true;
     if (event.type === "commitAdvanced") {
-      if (this.#admitMeasurement()) this.#channel.notifyLater("event", timed);
-      return;
-    }
-    this.#unread.events += 1;
-    if (this.#unread.events <= MAX_UNREAD || essential.has(event.type)) {
+      this.#commit = timed;
+      this.#reportSoon();
+    } else if (this.#unread.events < MAX_UNREAD_EVENTS || essential.has(event.type)) {
+      this.#unread.events += 1;
+      this.report();
       this.#channel.notify("event", timed);
     }
+    super.onEvent(event);
   }
 
-  override observe(observation: Observation): void {
-    super.observe(observation);
-    if (this.#admitMeasurement()) this.#channel.notifyLater("observe", observation);
+  override onInput(input: Input): void {
+    super.onInput(input);
+    if (input.type === "persisted") this.#reportSoon();
+  }
+
+  override record(election: ElectionCompleted): void {
+    this.report();
+    this.#channel.notify("election", election);
+  }
+
+  /** Sends a report before the other messages of this turn. */
+  report(): void {
+    if (this.#commit !== undefined) this.#channel.notify("event", this.#commit);
+    this.#commit = undefined;
+    this.#isReportDue = true;
+    this.#channel.flushSoon();
+  }
+
+  /** Returns undefined unless the batch that is leaving needs a report. */
+  takeDueReport(): { readonly hasEvents: boolean } | undefined {
+    if (!this.#isReportDue) return undefined;
+    const hasEvents = this.#hasEvents;
+    this.#hasEvents = false;
+    this.#isReportDue = false;
+    this.#reportedAtMs = this.#clock.now();
+    return { hasEvents };
   }
 
   /** Called when the application has answered a ping, which shows that it reads its messages. */
   onPong(): void {
-    this.#unread = { events: 0, measurements: 0 };
+    this.#unread = { events: 0, reports: 0 };
+    const wasBlocked = this.#clock.now() - this.#reportedAtMs > this.timing.heartbeatMs;
+    if (wasBlocked) this.report();
   }
 
   stop(): void {
-    this.#cancelFlush?.();
+    this.#cancelTimer?.();
   }
 
-  /**
-   * Returns false if a measurement must be dropped. Otherwise ensures that a batch leaves within a
-   * quarter of the heartbeat interval, and takes the measurement along.
-   */
-  #admitMeasurement(): boolean {
-    this.#unread.measurements += 1;
-    if (this.#unread.measurements > MAX_UNREAD) return false;
-    const dueMs = this.#clock.now() + this.timing.heartbeatMs / 4;
-    this.#cancelFlush ??= this.#clock.schedule(dueMs, () => {
-      this.#cancelFlush = undefined;
-      this.#channel.flush();
+  #reportSoon(): void {
+    if (this.#cancelTimer !== undefined || this.#unread.reports >= MAX_UNREAD_REPORTS) return;
+    this.#cancelTimer = this.#clock.schedule(this.#clock.now() + this.timing.heartbeatMs, () => {
+      this.#cancelTimer = undefined;
+      this.#unread.reports += 1;
+      this.report();
     });
-    return true;
   }
 }

@@ -1,7 +1,6 @@
 // A node whose application's thread or whose worker is blocked.
 
 import { expect, test } from "vitest";
-import { MAX_UNREAD } from "../../src/worker/reporter.ts";
 import { hit } from "../support/state-cluster.ts";
 import { ThreadedCluster } from "../support/threads.ts";
 
@@ -114,22 +113,21 @@ test("a stale read is refused if a block has made its answer too old", async () 
   expect(await ends).toMatchObject([{ reason: { code: "QUORATE_STALE_TOO_OLD" } }]);
 });
 
-test("the reports for a blocked application are limited", async () => {
+test("the reports and entries for a blocked application are limited", async () => {
   const cluster = await ThreadedCluster.start();
   const [leader, follower] = cluster.roles;
   const thread = cluster.thread(follower);
-  thread.application.block();
-  const adding = async () => {
-    for (let count = 0; count < MAX_UNREAD / 4; count += 1) {
-      await cluster.node(leader).call.counters.add(hit);
+  const addSlowly = async (count: number) => {
+    for (let done = 0; done < count; done += 1) {
+      await cluster.settle(cluster.node(leader).call.counters.add(hit));
+      await cluster.clock.run(1);
     }
   };
-  await cluster.settle(adding());
-  await cluster.clock.run(200);
+  thread.application.block();
+  await addSlowly(1200);
   const sent = thread.batches.length;
-  await cluster.clock.run(1000);
+  await addSlowly(200);
   expect(thread.batches).toHaveLength(sent);
   thread.application.resume();
-  const hits = await cluster.settle(cluster.node(follower).read.counters.get("hits"));
-  expect(hits).toBe(MAX_UNREAD / 4);
+  expect(await cluster.settle(cluster.node(follower).read.counters.get("hits"))).toBe(1400);
 });

@@ -59,9 +59,10 @@ test("the reads of one turn share one batch in each direction", async () => {
   const cluster = await ThreadedCluster.start();
   const { batches } = cluster.thread(cluster.leader);
   const node = cluster.node(cluster.leader);
+  batches.length = 0;
   await cluster.settle(Promise.all(Array.from({ length: 50 }, () => node.read.counters.get("a"))));
-  const carrying = (name: string) => batches.filter((batch) => batch.some(([, is]) => is === name));
-  expect([carrying("query").length, carrying("runQuery").length]).toEqual([1, 1]);
+  const carrying = (type: string) => batches.filter((batch) => batch.some(([is]) => is === type));
+  expect([carrying("call").length, carrying("result").length]).toEqual([1, 1]);
 });
 
 test("a watch of a follower yields each change", async () => {

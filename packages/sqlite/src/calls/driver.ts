@@ -78,6 +78,7 @@ export class Driver {
   async readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
     const { link } = this;
     const minIndex = link.unappliedIndex;
+    link.node.machine.noteRead();
     // The `await` is needed in any case: the caller may be a function inside a running statement.
     await (minIndex && link.untilApplied(minIndex, options));
     if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;

@@ -155,7 +155,7 @@ function statusOf(service: Service): NodeStatus {
       http: service.node.addresses.of(member.id)?.http ?? null,
     })),
     ...health,
-    broker: monitor.broker,
+    broker: monitor.links.broker,
     certificates:
       monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
     lastElection: monitor.lastElection,

@@ -1,0 +1,123 @@
+// The proposals and reads of the application's thread. The worker decides them, but they end only
+// when this thread has applied the entries that the worker has sent before their result.
+//
+// Otherwise a read would miss acknowledged writes. And the call layer would take a proposal that
+// ends before its batch is applied for a skipped batch, and report that its calls had no effect.
+
+import type { Clock, Outcome } from "@quorate/contracts";
+import type { CallOptions, Proposed, Queried, QueryOptions } from "../api.ts";
+import { aborted, outcomeUnknown, readTimeout, tooOld } from "../errors.ts";
+import { Waiting } from "../raft/waiting.ts";
+import { type Channel, scalarsOf, withOwnBuffer } from "./channel.ts";
+import type { LocalReplica, Task } from "./local-replica.ts";
+import type { Confirmed, WorkerMethods } from "./protocol.ts";
+
+type CallsParts<Query> = {
+  readonly id: () => string;
+  readonly replica: LocalReplica<Query>;
+  readonly channel: Channel<WorkerMethods>;
+  readonly clock: Clock;
+};
+
+/** A call that the worker has decided. `outcome` is that of an error during its further wait. */
+type Decided<Value> = {
+  readonly startMs: number;
+  readonly options: CallOptions;
+  readonly outcome: Outcome;
+  readonly finish: () => Value;
+  readonly timeout: (timeoutMs: number) => Error;
+};
+
+/** Its methods are like those of `RaftNode`, with checked arguments. */
+export class RemoteCalls<Query> {
+  readonly #parts: CallsParts<Query>;
+
+  constructor(parts: CallsParts<Query>) {
+    this.#parts = parts;
+  }
+
+  async propose(data: Uint8Array, options: CallOptions): Promise<Proposed<undefined>> {
+    const { channel, clock } = this.#parts;
+    const startMs = clock.now();
+    const request = { data: withOwnBuffer(data), options: scalarsOf(options) };
+    const proposed = await channel.call("propose", request, { signal: options.signal });
+    return this.#whenApplied({
+      startMs,
+      options,
+      outcome: "unknown",
+      finish: () => proposed,
+      timeout: (timeoutMs) => outcomeUnknown(`the command was not applied within ${timeoutMs} ms`),
+    });
+  }
+
+  /** Only a stale read without `maxAgeMs` needs no message. */
+  query(query: Query, options: QueryOptions): Queried<unknown> | Promise<Queried<unknown>> {
+    const { replica } = this.#parts;
+    const { consistency, minIndex = 0, maxAgeMs } = options;
+    const isDirect = consistency === "stale" && maxAgeMs === undefined;
+    if (!isDirect || !replica.isCurrent || replica.last.index < minIndex) {
+      return this.#askWorker(query, options);
+    }
+    const { index, term } = replica.last;
+    return { answer: replica.query(query), index, term, consistency };
+  }
+
+  async #askWorker(query: Query, options: QueryOptions): Promise<Queried<unknown>> {
+    const { id, replica, channel, clock } = this.#parts;
+    const { signal, minIndex = 0 } = options;
+    const startMs = clock.now();
+    const confirmed = await channel.call("query", scalarsOf(options), { signal, outcome: "none" });
+    return this.#whenApplied({
+      startMs,
+      options,
+      outcome: "none",
+      finish: () => this.#answer(query, confirmed, options),
+      timeout: (timeoutMs) =>
+        readTimeout(id(), { timeoutMs, minIndex, lastApplied: replica.last.index }),
+    });
+  }
+
+  /**
+   * The worker has confirmed the read after it began, with a majority or under its lease. So that
+   * state and every later one are valid for it, however late the query runs.
+   */
+  #answer(query: Query, confirmed: Confirmed, options: QueryOptions): Queried<unknown> {
+    const { id, replica, clock } = this.#parts;
+    const { consistency, contactAtMs } = confirmed;
+    const { maxAgeMs = Infinity } = options;
+    replica.advanceTo(confirmed);
+    const answer = replica.query(query);
+    // This thread may have been blocked since the worker checked the age.
+    const ageMs = contactAtMs === undefined ? 0 : clock.now() - contactAtMs;
+    if (ageMs > maxAgeMs) throw tooOld(id(), { ageMs, maxAgeMs });
+    const { index, term } = replica.last;
+    return { answer, index, term, consistency };
+  }
+
+  #whenApplied<Value>(call: Decided<Value>): Value | Promise<Value> {
+    const { replica, clock } = this.#parts;
+    if (replica.isCurrent) return call.finish();
+    const { signal } = call.options;
+    if (signal?.aborted === true) throw aborted(signal.reason, call.outcome);
+
+    const caller = new Waiting<Value>(call.startMs, call.options, call.outcome);
+    const onDeadline = () => caller.reject(call.timeout(caller.timeoutMs));
+    const hasDeadline = Number.isFinite(caller.deadlineMs);
+    const cancelTimer = hasDeadline ? clock.schedule(caller.deadlineMs, onDeadline) : undefined;
+    const task: Task = {
+      run() {
+        try {
+          caller.resolve(call.finish());
+        } catch (error) {
+          caller.reject(error);
+        }
+      },
+      onStop: (error) => caller.reject(error(call.outcome)),
+    };
+    replica.add(task);
+    return caller.promise.finally(() => {
+      cancelTimer?.();
+      replica.remove(task);
+    });
+  }
+}
