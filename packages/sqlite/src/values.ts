@@ -35,7 +35,7 @@ const plainObject = shape.is(
 export function statementOf(sql: string, args: SqlArguments): Statement {
   if (isList(args)) {
     checkValueCount(sql, args.length);
-    return { sql, args: Array.from(args, (arg, at) => checked(arg, at)) };
+    return { sql, args: [...args].map(checked) };
   }
   checkArgument(plainObject, "values", args);
   const named = Object.entries(args).map(([name, arg]) => [name, checked(arg, name)]);

@@ -109,6 +109,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #writes: Operation | undefined;
   readonly #slowness: SlownessWarnings | undefined;
   #nextExpiryMs = 0;
+  #isExpiryPlanned = false;
   #state: NodeStatus["state"] = "running";
   #failure: QuorateError | undefined;
   #closing: Promise<void> | undefined;
@@ -232,14 +233,17 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #expireCalls(now: number): void {
     if (now < this.#nextExpiryMs) return;
     this.#nextExpiryMs = now + EXPIRY_CHECK_MS;
+    this.#isExpiryPlanned = false;
     this.#proposals.expire(now);
     this.#reads.expire(now);
     this.#changes.expire(now);
   }
 
   #nextDeadline(): number {
-    const hasCalls = this.#proposals.size + this.#reads.size > 0 || this.#changes.isPending;
-    const expiryMs = hasCalls ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
+    // The check stays planned when the calls end. Otherwise each read would move the timer twice.
+    this.#isExpiryPlanned ||=
+      this.#proposals.size + this.#reads.size > 0 || this.#changes.isPending;
+    const expiryMs = this.#isExpiryPlanned ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
     return Math.min(this.#raft.nextDeadline(), this.#members.nextDeadline(), expiryMs);
   }
 

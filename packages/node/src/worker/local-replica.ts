@@ -12,30 +12,31 @@ import type {
   StoredSnapshot,
 } from "@quorate/contracts";
 import { startBatch } from "@quorate/contracts/internal";
+import type { Call } from "@quorate/state/internal";
 import type { LogPosition } from "../api.ts";
 
 /** Work that waits for the machine. Exactly one of its functions is called. */
 export type Task = { readonly run: () => void; readonly onStop?: (error: StopError) => void };
 type StopError = (outcome: Outcome) => Error;
 
-type ReplicaParts<Query> = {
-  readonly machine: DurableStateMachine<Query, unknown, undefined>;
+type ReplicaParts = {
+  readonly machine: DurableStateMachine<Call, unknown, undefined>;
   readonly onApplied: () => void;
   /** Called if a batch has left the state incomplete. It must call `stop`. */
   readonly onFailed: (error: unknown) => void;
 };
 
-export class LocalReplica<Query> {
+export class LocalReplica {
   /** The last entry that is known to be applied. The worker sends only entries with commands. */
   last: LogPosition = { index: 0, term: 0 };
-  readonly #parts: ReplicaParts<Query>;
+  readonly #parts: ReplicaParts;
   readonly #tasks = new Set<Task>();
   /** True while the state is incomplete. It stays true after a failure. */
   #isBusy = false;
   #applying: Promise<void> | undefined;
   #stopError: StopError | undefined;
 
-  constructor(parts: ReplicaParts<Query>) {
+  constructor(parts: ReplicaParts) {
     this.#parts = parts;
   }
 
@@ -76,7 +77,7 @@ export class LocalReplica<Query> {
   }
 
   /** Call it only in a task, or while `isCurrent` is true. */
-  query(query: Query): unknown {
+  query(query: Call): unknown {
     return this.#parts.machine.query(query);
   }
 

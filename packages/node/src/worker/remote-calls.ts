@@ -5,6 +5,7 @@
 // ends before its batch is applied for a skipped batch, and report that its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
+import { type Call, emptyQuery } from "@quorate/state/internal";
 import type { CallOptions, Proposed, Queried, QueryOptions } from "../api.ts";
 import { aborted, outcomeUnknown, readTimeout, tooOld } from "../errors.ts";
 import { Waiting } from "../raft/waiting.ts";
@@ -12,9 +13,9 @@ import { type Channel, scalarsOf, withOwnBuffer } from "./channel.ts";
 import type { LocalReplica, Task } from "./local-replica.ts";
 import type { Confirmed, WorkerMethods } from "./protocol.ts";
 
-type CallsParts<Query> = {
+type CallsParts = {
   readonly id: () => string;
-  readonly replica: LocalReplica<Query>;
+  readonly replica: LocalReplica;
   readonly channel: Channel<WorkerMethods>;
   readonly clock: Clock;
 };
@@ -29,10 +30,10 @@ type Decided<Value> = {
 };
 
 /** Its methods are like those of `RaftNode`, with checked arguments. */
-export class RemoteCalls<Query> {
-  readonly #parts: CallsParts<Query>;
+export class RemoteCalls {
+  readonly #parts: CallsParts;
 
-  constructor(parts: CallsParts<Query>) {
+  constructor(parts: CallsParts) {
     this.#parts = parts;
   }
 
@@ -51,7 +52,7 @@ export class RemoteCalls<Query> {
   }
 
   /** Only a stale read without `maxAgeMs` needs no message. */
-  query(query: Query, options: QueryOptions): Queried<unknown> | Promise<Queried<unknown>> {
+  query(query: Call, options: QueryOptions): Queried<unknown> | Promise<Queried<unknown>> {
     const { replica } = this.#parts;
     const { consistency, minIndex = 0, maxAgeMs } = options;
     const isDirect = consistency === "stale" && maxAgeMs === undefined;
@@ -62,11 +63,13 @@ export class RemoteCalls<Query> {
     return { answer: replica.query(query), index, term, consistency };
   }
 
-  async #askWorker(query: Query, options: QueryOptions): Promise<Queried<unknown>> {
+  async #askWorker(query: Call, options: QueryOptions): Promise<Queried<unknown>> {
     const { id, replica, channel, clock } = this.#parts;
     const { signal, minIndex = 0 } = options;
     const startMs = clock.now();
-    const confirmed = await channel.call("query", scalarsOf(options), { signal, outcome: "none" });
+    // A busy server begins many reads in one turn. An empty query already stands for such a group.
+    const bounds = { signal, outcome: "none", sharesTurn: query.path !== emptyQuery.path } as const;
+    const confirmed = await channel.call("query", scalarsOf(options), bounds);
     return this.#whenApplied({
       startMs,
       options,
@@ -81,7 +84,7 @@ export class RemoteCalls<Query> {
    * The worker has confirmed the read after it began, with a majority or under its lease. So that
    * state and every later one are valid for it, however late the query runs.
    */
-  #answer(query: Query, confirmed: Confirmed, options: QueryOptions): Queried<unknown> {
+  #answer(query: Call, confirmed: Confirmed, options: QueryOptions): Queried<unknown> {
     const { id, replica, clock } = this.#parts;
     const { consistency, contactAtMs } = confirmed;
     const { maxAgeMs = Infinity } = options;

@@ -40,8 +40,8 @@ export class RemoteRaft implements StateRaft {
   readonly #setup: RemoteSetup;
   readonly #thread: Thread;
   readonly #channel: Channel<protocol.WorkerMethods>;
-  readonly #replica: LocalReplica<Call>;
-  readonly #calls: RemoteCalls<Call>;
+  readonly #replica: LocalReplica;
+  readonly #calls: RemoteCalls;
   readonly #mirror: Mirror;
   readonly #activeTime: ActiveTime;
   readonly #events = new Broadcast<api.NodeEvent>();

@@ -34,7 +34,8 @@ type Compiled = {
   readonly statement: StatementSync;
   readonly traits: Traits;
   readonly keyword: string;
-  readonly columns: Pick<Result, "columns" | "types">;
+  /** The result without rows and changes. */
+  readonly empty: Result;
 };
 
 const MAX_CACHED_STATEMENTS = 500;
@@ -173,8 +174,8 @@ export class Connection {
   #run({ sql, args = [], isOnlyCompiled }: Statement, place: Place): Result {
     this.#noteEndOfTransaction();
     const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
-    if (isOnlyCompiled) return { ...noResult, ...compiled?.columns };
     if (compiled === undefined) return noResult;
+    if (isOnlyCompiled) return compiled.empty;
     try {
       return this.#execute(compiled, args, place);
     } finally {
@@ -251,12 +252,13 @@ export class Connection {
       this.runOwn("pragma defer_foreign_keys = off");
     }
     const described = statement.columns();
-    const columns = {
+    const empty = {
+      ...noResult,
       columns: described.map(({ name }) => name),
       types: described.map(({ type }) => type),
     };
     const name = withoutValues(statement.sourceSQL);
-    return { name, statement, traits, keyword: keywordOf(sql), columns };
+    return { name, statement, traits, keyword: keywordOf(sql), empty };
   }
 
   #prepare(sql: string): StatementSync {
@@ -267,7 +269,7 @@ export class Connection {
   }
 
   #execute(compiled: Compiled, args: NonNullable<Statement["args"]>, place: Place): Result {
-    const { statement, traits, keyword, columns } = compiled;
+    const { statement, traits, keyword, empty } = compiled;
     if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
     this.#onStatement?.(compiled.name);
     if (this.#onChange && !addsPlainColumn(compiled)) traits.changedTables?.forEach(this.#onChange);
@@ -281,9 +283,9 @@ export class Connection {
     if (place === "read" || !rowKeywords.has(keyword)) {
       const rows = this.#budget.collect(rowsOf(statement, args));
       if (place !== "read" && traits.analyzes) this.#database.exec(CHANGE_SCHEMA_NUMBER);
-      return { ...noResult, ...columns, rows };
+      return { ...empty, rows };
     }
-    if (columns.columns.length === 0) {
+    if (empty.columns.length === 0) {
       const { changes, lastInsertRowid } = statement.run(...parametersOf(args));
       return { ...noResult, ...changesOf(traits, [changes, lastInsertRowid]) };
     }
@@ -291,7 +293,7 @@ export class Connection {
     const rows = this.#budget.collect(rowsOf(statement, args));
     const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
     // `with` may begin a query, after which SQLite still reports the previous write.
-    return { ...noResult, ...columns, rows, ...(after !== before && changesOf(traits, counts)) };
+    return { ...empty, rows, ...(after !== before && changesOf(traits, counts)) };
   }
 }
 

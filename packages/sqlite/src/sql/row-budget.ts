@@ -35,9 +35,10 @@ export class RowBudget {
         rows.push(row);
       }
       return rows;
-    } finally {
+    } catch (error) {
       // After an error of SQLite, the iterator leaves its statement active, and its tables locked.
       source.return?.();
+      throw error;
     }
   }
 }
