@@ -20,7 +20,7 @@ test.each(readMutants)(
     const args = [JSON.stringify(situation)];
     const { stdout, stderr } = await runMutated(mutant, "test/mutants/history-worker.ts", args);
     const seed = Number(stdout);
-    expect(seed, stderr).toBeGreaterThan(0);
+    expect(seed, `the first seed with a stale read\n${stderr}`).toBeGreaterThan(0);
     expect(await verdictIn(situation, seed), "without the mistake").toBe("linearizable");
   },
 );
