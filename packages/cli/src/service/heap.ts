@@ -1,9 +1,8 @@
-// Limits the young generation of V8's heap. Under load V8 grows it to 128 MiB, which doubles the
-// memory of a node. The option for its size works only on the command line of Node, so this file
-// stops its growth instead.
+// Tunes V8's heap for a process that runs only a node.
 
 import { PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
+import { BufferCollector } from "./buffer-collector.ts";
 
 /** The usual size of both semi-spaces together. It holds hundreds of pending calls of clients. */
 const USUAL_BYTES = 16 * 1024 * 1024;
@@ -14,12 +13,22 @@ const USUAL_BYTES = 16 * 1024 * 1024;
 const CROWDED_COLLECTIONS = 8;
 
 /**
- * Changes flags of V8 for the whole process. Does nothing in Bun and Deno, or if Node was started
- * with `--max-semi-space-size`.
+ * Changes flags of V8 for the whole process. Does nothing in Bun and Deno. Node's options
+ * `--max-semi-space-size` and `--heap-growing-percent` take precedence.
+ *
+ * @param memoryBytes The memory that the process may use.
  */
-export function tuneHeap(): void {
+export function tuneHeap(memoryBytes: number): void {
   if ("bun" in process.versions || "deno" in process.versions) return;
-  if (/semi.space/.test(nodeOptions())) return;
+  if (!/semi.space/.test(nodeOptions())) limitYoungGeneration();
+  if (!/heap.growing/.test(nodeOptions())) new BufferCollector(memoryBytes).start();
+}
+
+/**
+ * Under load V8 grows the young generation to 128 MiB, which doubles the memory of a node. The
+ * option for its size works only on the command line of Node, so this stops its growth instead.
+ */
+function limitYoungGeneration(): void {
   // With pretenuring, one slow commit would make V8 allocate all later calls in the old generation.
   // There they would stay long after they have ended.
   setFlagsFromString("--no-allocation-site-pretenuring");

@@ -4,6 +4,7 @@
 import modules from "node:module";
 import { isatty } from "node:tty";
 import type { State } from "@quorate/state";
+import { memoryOfProcess } from "@quorate/node/internal";
 import closeWithGrace from "close-with-grace";
 import type { CheckedConfig, Config } from "../config/types.ts";
 import { exitCodes } from "../program/exit-codes.ts";
@@ -47,7 +48,7 @@ export async function runNode<S extends State>(
   });
   // Node writes its compile cache when the process exits, so a killed node would never write it.
   if ("flushCompileCache" in modules) modules.flushCompileCache();
-  tuneHeap();
+  tuneHeap(memoryOfProcess().processBytes);
 
   const { code, detail, hint } = await server.failed;
   tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
