@@ -126,3 +126,19 @@ test("a snapshot keeps its items while the feed drops them and reuses their memo
   const member = await new Member({ notes }).restore(pieces);
   expect(after(member, 250)).toEqual(expected);
 });
+
+test("large items reuse the memory of dropped items, unless a snapshot holds those", async () => {
+  const leader = new Member({ notes }, { limits: { feedBytes: 250_000 } });
+  const write = (letter: string, position: number) => {
+    const revision = leader.engine.lastRevision;
+    leader.call("notes.edit", { set: ["a"], value: letter.repeat(100_000 - position) });
+    const { items } = leader.engine.changesAfter({ table: "notes", revision, maxBytes: Infinity });
+    return items[0]?.writes[0]?.value?.buffer;
+  };
+  expect(new Set([..."abcdefgh"].map(write)).size).toBe(3);
+  const expected = after(leader, 6);
+  const pieces = leader.engine.snapshot();
+  [..."ijklmnop"].forEach(write);
+  const member = await new Member({ notes }).restore(pieces);
+  expect(after(member, 6)).toEqual(expected);
+});

@@ -44,6 +44,8 @@ export const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
     set({ registers: all }, change: Change<ExpectedRevision>, { revision }) {
+      // Only a condition needs the old value, which may be large.
+      if (change.expected === undefined) return write(all, change, revision);
       const register = all.get(change.key);
       if (!isExpected(register, change.expected)) return unexpected(register);
       return write(all, change, revision);

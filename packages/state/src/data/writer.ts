@@ -98,8 +98,7 @@ export class DataWriter {
    */
   takePooled(): Uint8Array {
     if (this.#length <= MAX_ON_HEAP_BYTES) return this.#takeShort();
-    const taken = pool.allocate(this.#length);
-    taken.set(this.view());
+    const taken = pool.copy(this.view());
     this.clear();
     return taken;
   }

@@ -52,6 +52,10 @@ export type ChunkHeader = Pick<Chunk, "start" | "lastRevision">;
 const CHUNK_BYTES = 32 * 1024;
 /** Enough buffers for the writes of a full batch. */
 const MAX_SPARE_BUFFERS = 8;
+/** A larger buffer is not kept, because `feedBytes` does not count spare buffers. */
+const MAX_SPARE_BYTES = 1024 * 1024 + CHUNK_BYTES;
+/** The share of a buffer that the items of a chunk should fill. */
+const MIN_FILL = 0.9;
 /** Limits the time that one request spends on skipping the items of other tables. */
 const MAX_SCAN_BYTES = 512 * 1024;
 
@@ -186,19 +190,26 @@ export class ChangeFeed {
     const last = this.#chunks.at(-1);
     // Shrinks a chunk that was closed early. Otherwise large items could leave half of the memory
     // unused.
-    if (last !== undefined && last.end < 0.9 * CHUNK_BYTES) {
+    if (last !== undefined && last.end < MIN_FILL * CHUNK_BYTES) {
       last.bytes = last.bytes.slice(0, last.end);
     }
-    const spare = minBytes <= CHUNK_BYTES ? this.#spareBuffers.pop() : undefined;
-    const bytes = spare ?? new Uint8Array(Math.max(CHUNK_BYTES, minBytes));
+    const bytes = this.#takeBuffer(Math.max(CHUNK_BYTES, minBytes));
     const chunk = { bytes, start: 0, end: 0, lastRevision: 0, isCaptured: false };
     this.#chunks.push(chunk);
     return chunk;
   }
 
+  #takeBuffer(minBytes: number): Uint8Array {
+    const fits = ({ length }: Uint8Array) => length >= minBytes && minBytes >= MIN_FILL * length;
+    const position = this.#spareBuffers.findLastIndex(fits);
+    const [spare] = position < 0 ? [] : this.#spareBuffers.splice(position, 1);
+    return spare ?? new Uint8Array(minBytes);
+  }
+
   #recycle({ bytes, isCaptured }: Chunk): void {
-    if (isCaptured || bytes.length !== CHUNK_BYTES) return;
-    if (this.#spareBuffers.length < MAX_SPARE_BUFFERS) this.#spareBuffers.push(bytes);
+    if (isCaptured || bytes.length < CHUNK_BYTES || bytes.length > MAX_SPARE_BYTES) return;
+    this.#spareBuffers.push(bytes);
+    if (this.#spareBuffers.length > MAX_SPARE_BUFFERS) this.#spareBuffers.shift();
   }
 }
 

@@ -11,8 +11,12 @@ import { type BatchName, FRAGMENT_HEADER_BYTES, isSameName } from "../format/ent
 import type { Log } from "../log.ts";
 import type { Submission } from "../submission.ts";
 
-/** Small enough for the default limits of every transport, so that any later leader can send it. */
-const MAX_FRAGMENT_BYTES = 512 * 1024;
+/**
+ * Small enough for the default limits of every transport, so that any later leader can send it.
+ * Sizes of values are often powers of two. Without the margin, their keys and answers would need
+ * one more entry.
+ */
+const MAX_FRAGMENT_BYTES = (512 + 16) * 1024;
 /** The most bytes in flight. A large batch at once would exceed `maxUncommittedBytes`. */
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
 
