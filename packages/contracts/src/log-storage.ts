@@ -98,6 +98,11 @@ export type LogStorage = {
    * leader then accepts no new commands. Only stores with `reservesSpace` have this property.
    */
   readonly isShortOfSpace?: boolean;
+  /**
+   * The free space of the store's disk, if it was measured during the latest megabytes of writes.
+   * With ample space, a node takes fewer snapshots of a log of large entries.
+   */
+  readonly freeBytes?: number | undefined;
   /** The directory of the store's files, if it has one. The cluster page shows its disk use. */
   readonly directory?: string;
   /**

@@ -179,7 +179,8 @@ export type SnapshotOptions = SnapshotTuning & { readonly store: SnapshotStore }
  *
  * A snapshot is due when the log since the previous snapshot has four times that snapshot's size,
  * but at least 16 MiB and at most 64 MiB. After a snapshot of more than 32 MiB, the log may grow to
- * twice that size, but at most to 1 GiB.
+ * twice that size, but at most to 1 GiB. If the storage reports 4 GiB of free space, a log of fewer
+ * than 1000 entries may always grow to 192 MiB.
  */
 export type SnapshotTuning = {
   /**

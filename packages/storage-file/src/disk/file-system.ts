@@ -2,7 +2,7 @@
 // `FileSystem` is an interface so that tests can replace the disk with one that fails and crashes.
 
 import { constants, fdatasync, fsync, write } from "node:fs";
-import { type FileHandle, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, rename, statfs, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
@@ -52,6 +52,8 @@ export type FileSystem = {
   lock(directory: string, name: LockName): Promise<DirectoryLock>;
   /** Describes the holder of the lock; undefined if the directory is not locked. */
   holder(directory: string, name: LockName): Promise<string | undefined>;
+  /** Returns the space that this user may still fill. A simulated disk may omit it. */
+  freeBytes?(directory: string): Promise<number>;
 };
 
 /** The directory of a store, and the file system that contains it. */
@@ -93,6 +95,10 @@ export const nodeFileSystem: FileSystem = {
   syncDirectory,
   lock: lockDirectory,
   holder: findHolder,
+  async freeBytes(directory) {
+    const { bavail, bsize } = await statfs(directory);
+    return bavail * bsize;
+  },
 };
 
 /** Creates and locks a directory, and runs `load`. Releases the lock if `load` fails. */

@@ -118,6 +118,10 @@ class FileLogStorage implements LogStorage {
     return this.#lifecycle.loaded?.writer.supply.isShortOfSpace === true;
   }
 
+  get freeBytes(): number | undefined {
+    return this.#lifecycle.loaded?.writer.freeBytes;
+  }
+
   async load(): Promise<StoredState> {
     const place = { fileSystem: this.#fileSystem, directory: this.#settings.directory };
     const open = () => loadLocked(place, "lock", (locked) => this.#load(locked));

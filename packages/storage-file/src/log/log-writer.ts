@@ -54,6 +54,8 @@ type WriterParts = {
 
 export class LogWriter {
   readonly supply: FileSupply;
+  /** The free space of the disk when the current segment was opened, if it is known. */
+  freeBytes: number | undefined;
   readonly #parts: WriterParts;
   // The state of the log after all queued writes.
   #hardState: HardState;
@@ -389,7 +391,14 @@ export class LogWriter {
       .open(path, "writeThrough")
       .catch(failedTo({ action: "open the segment", path }));
     this.#open = { segment, file };
+    void this.#measureFreeSpace();
     return file;
+  }
+
+  /** No write depends on the result, so a slow or failed measurement must not affect a write. */
+  async #measureFreeSpace(): Promise<void> {
+    const { fileSystem, directory } = this.#parts.place;
+    this.freeBytes = await fileSystem.freeBytes?.(directory).catch(() => undefined);
   }
 
   /**

@@ -18,14 +18,26 @@ const MIN_GROWTH_BYTES = 16 * MiB;
 const MAX_GROWTH_BYTES = 1024 * MiB;
 /** Added for each entry, so that the limits in bytes also limit the number of small entries. */
 const ENTRY_OVERHEAD_BYTES = 64;
+/**
+ * A few large values reach the limits above within a second, so snapshots would take a fifth of the
+ * time. Such a log may grow to `maxBytes`, which is below the default of `pinnedBytes`. That needs
+ * ample free space, because a log that has filled its disk leaves no room for the snapshot.
+ */
+const SHORT_LOG = { maxEntries: 1000, maxBytes: 192 * MiB, minFreeBytes: 4096 * MiB };
+
+type Growth = {
+  readonly entries: number;
+  readonly bytes: number;
+  /** The free space of the log's disk. A log in memory has none. */
+  readonly freeBytes?: number | undefined;
+};
 
 /**
  * Returns true if the log since a snapshot of `sizeBytes` is large enough for the next snapshot.
  */
-export function hasOutgrown(
-  log: { readonly entries: number; readonly bytes: number },
-  sizeBytes: number,
-): boolean {
+export function hasOutgrown(log: Growth, sizeBytes: number): boolean {
+  const isShort = log.entries < SHORT_LOG.maxEntries && log.bytes < SHORT_LOG.maxBytes;
+  if (isShort && (log.freeBytes ?? 0) >= SHORT_LOG.minFreeBytes) return false;
   const ofSmallState = Math.min(SMALL_GROWTH.factor * sizeBytes, SMALL_GROWTH.maxBytes);
   const growthBytes = Math.max(MIN_GROWTH_BYTES, ofSmallState, GROWTH_FACTOR * sizeBytes);
   const wantedBytes = Math.min(MAX_GROWTH_BYTES, growthBytes);

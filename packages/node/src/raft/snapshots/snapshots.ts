@@ -179,8 +179,9 @@ export class SnapshotWork {
     const entries = this.#parts.replica.last.index - this.#latest.index;
     if (this.#isPostponed || this.#pending > 0 || entries <= 0) return;
     const bytes = this.#volume.totalBytes - this.#latest.totalBytes;
+    const { freeBytes } = this.#parts.storage;
     const isDue =
-      entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
+      entries >= everyEntries || hasOutgrown({ entries, bytes, freeBytes }, this.#latest.sizeBytes);
     if (isDue) this.take().catch((error: unknown) => this.#onFailed(error));
   }
 

@@ -1,6 +1,6 @@
 // A snapshot is due when the log has grown enough, in comparison with the latest snapshot.
 import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
-import { memorySnapshotStore } from "@quorate/memory";
+import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
 import type { SnapshotTuning } from "../../../src/api.ts";
 import { hasOutgrown } from "../../../src/raft/snapshots/growth.ts";
@@ -68,6 +68,22 @@ async function write(leader: TestNode, count: number): Promise<readonly number[]
 test("a small state is stored once for each 16 MiB of the log", async () => {
   const leader = await startNew(new SizedState(1));
   expect(await write(leader, 50)).toEqual([16, 32, 48]);
+});
+
+test("large entries delay the snapshot only while the disk has ample space", async () => {
+  cluster = new TestCluster(1);
+  const disk = cluster.disks.get("n1");
+  const storage = Object.assign(memoryLogStorage(disk), { freeBytes: 4096 * MiB });
+  const snapshots = { store: memorySnapshotStore(disk) };
+  await cluster.start("n1", { stateMachine: new SizedState(1), storage, snapshots });
+  const leader = cluster.node(await cluster.elect());
+  expect(await write(leader, 192 + 20)).toEqual([192]);
+  storage.freeBytes -= 1;
+  expect(await write(leader, 20)).toEqual([1, 1 + 16]);
+});
+
+test("ample space does not delay the snapshot of many entries", () => {
+  expect(hasOutgrown({ entries: 1000, bytes: 16 * MiB, freeBytes: Infinity }, 0)).toBe(true);
 });
 
 test("a larger state is stored when the log has four times its size", async () => {
