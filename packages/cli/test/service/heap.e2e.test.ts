@@ -39,11 +39,11 @@ const largeValues = (memoryBytes: number) => `
   const timers = new Set();
   globalThis.setInterval = (run) => (timers.add(run), { unref: () => run });
   globalThis.clearInterval = (run) => timers.delete(run);
-  const counts = { full: 0, forced: 0 };
+  let forced = 0;
   new PerformanceObserver((list) => {
     for (const { detail } of list.getEntries()) {
-      if (detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR) counts.full += 1;
-      if (detail.flags & constants.NODE_PERFORMANCE_GC_FLAGS_FORCED) counts.forced += 1;
+      if (detail.kind !== constants.NODE_PERFORMANCE_GC_MINOR) continue;
+      if (detail.flags & constants.NODE_PERFORMANCE_GC_FLAGS_FORCED) forced += 1;
     }
   }).observe({ entryTypes: ["gc"] });
   globalThis.live = new Array(1_500_000).fill(0);
@@ -53,7 +53,7 @@ const largeValues = (memoryBytes: number) => `
     for (const run of timers) run();
     await new Promise(setImmediate);
   }
-  process.stdout.write(JSON.stringify({ ...counts, timers: timers.size }));`;
+  process.stdout.write(JSON.stringify({ forced, timers: timers.size }));`;
 
 function collectionsWith(memoryBytes: number) {
   const flags = ["--single-threaded-gc", "--input-type=module"];
@@ -61,9 +61,9 @@ function collectionsWith(memoryBytes: number) {
   return JSON.parse(execFileSync(process.execPath, [...flags, "--eval", source]).toString());
 }
 
-test("large buffers cause few full collections, and leave no timer behind", () => {
-  const { full, timers } = collectionsWith(Infinity);
-  expect(full).toBeLessThanOrEqual(6);
+test("large buffers cause collections of the young generation, and leave no timer behind", () => {
+  const { forced, timers } = collectionsWith(Infinity);
+  expect(forced).toBeGreaterThanOrEqual(5);
   expect(timers).toBe(0);
 });
 
