@@ -135,10 +135,10 @@ test("large items reuse the memory of dropped items, unless a snapshot holds tho
     const { items } = leader.engine.changesAfter({ table: "notes", revision, maxBytes: Infinity });
     return items[0]?.writes[0]?.value?.buffer;
   };
-  expect(new Set([..."abcdefgh"].map(write)).size).toBe(3);
+  expect(new Set("abcdefgh".split("").map(write)).size).toBe(3);
   const expected = after(leader, 6);
   const pieces = leader.engine.snapshot();
-  [..."ijklmnop"].forEach(write);
+  "ijklmnop".split("").forEach(write);
   const member = await new Member({ notes }).restore(pieces);
   expect(after(member, 6)).toEqual(expected);
 });
