@@ -31,7 +31,7 @@ import {
   queryWatchers,
   TABLES,
 } from "@quorate/state/internal";
-import type { CallOptions, Proposed, QueryOptions } from "./api.ts";
+import type { CallOptions, Proposed, Queried, QueryOptions } from "./api.ts";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
 import { EXTENSION } from "./calls/format/batch.ts";
@@ -327,7 +327,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * @internal
    */
   async catchUp(options: QueryOptions): Promise<void> {
-    await this.#read(emptyQuery, options);
+    await this.#query(emptyQuery, options);
   }
 
   /**
@@ -471,18 +471,17 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   async #read(given: Call, options: QueryOptions): Promise<unknown> {
     checkArgument(readOptions, "options", options);
-    const call = copyCall(given);
-    const attempt = async (bounds: CallOptions) => {
-      const { answer } = await this.raft.query(call, { forward: true, ...options, ...bounds });
-      return answer;
-    };
-    return this.#repeat(options, attempt);
+    const { answer } = await this.#query(copyCall(given), options);
+    return answer;
   }
 
-  #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
+  #query(call: Call, options: QueryOptions): Promise<Queried<unknown>> {
     const { clock } = this.#parts;
+    const { timeoutMs, signal } = options;
+    const attempt = (bounds: CallOptions) =>
+      this.raft.query(call, { forward: true, ...options, ...bounds });
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
-    const repeating = { ...options, clock, isOpen, leaderChanges: this.#leaderChanges };
+    const repeating = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
     return repeat(repeating, attempt).catch((error: unknown) => {
       // If an ephemeral node has dropped its data, the last attempt only found a closed node. The
       // signal has the real reason.

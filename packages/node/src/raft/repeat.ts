@@ -20,7 +20,9 @@ export function pauseMsAfter(pauses: number): number {
 }
 
 /** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
-type RepeatOptions = CallOptions & {
+type RepeatOptions = {
+  readonly timeoutMs?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
   readonly clock: Clock;
   readonly isOpen: () => boolean;
   readonly leaderChanges: LeaderChanges;

@@ -28,7 +28,7 @@ export class QueryGuard {
 
   /** Returns the result of `read`. Throws its error, or `QUORATE_COMMAND_ABANDONED`. */
   run(call: Call, read: () => unknown): unknown {
-    if (call.path === emptyQuery.path) return read();
+    if (call.path === emptyQuery.path) return undefined;
     const { clock, longWork } = this.#parts;
     const isSuspect = call.isRetry === true && !this.#proven.has(call);
     const startMs = clock.now();

@@ -1,5 +1,5 @@
-// Calls between two threads. The messages of one callback and its promises travel as one batch, and
-// the other thread handles them in the order in which they were sent.
+// Calls between two threads. The messages of one turn travel as one batch, and the other thread
+// handles them in the order in which they were sent.
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
@@ -10,8 +10,6 @@ import { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 export type Port = {
   post(batch: readonly Message[]): void;
   listen(onBatch: (batch: readonly Message[]) => void): void;
-  /** Runs the callback that posts a batch. See `afterPromises`. */
-  defer(callback: () => void): void;
 };
 
 export type Message =
@@ -34,13 +32,8 @@ type ChannelParts = {
   readonly completeBatch?: (batch: readonly Message[]) => readonly Message[];
 };
 
-type Bounds = {
-  readonly signal?: AbortSignal | undefined;
-  /** Reported if the call is aborted, or if the channel closes. Default `unknown`. */
-  readonly outcome?: Outcome;
-  /** True if the call may wait for the other calls of this turn of the event loop. */
-  readonly sharesTurn?: boolean;
-};
+/** `outcome` is reported if the call is aborted, or if the channel closes. Default `none`. */
+type Bounds = { readonly signal?: AbortSignal | undefined; readonly outcome?: Outcome };
 
 /** One thread's end of the channel. `Remote` has the methods of the other thread. */
 export class Channel<Remote extends Methods> {
@@ -51,7 +44,6 @@ export class Channel<Remote extends Methods> {
   #unsent: Message[] = [];
   #nextId = 0;
   #isDeferred = false;
-  #awaitsTurn = false;
   #closedError: ((outcome: Outcome) => QuorateError) | undefined;
 
   constructor(parts: ChannelParts) {
@@ -67,15 +59,13 @@ export class Channel<Remote extends Methods> {
   call<Name extends keyof Remote & string>(
     method: Name,
     argument: Parameters<Remote[Name]>[0],
-    { signal, outcome = "unknown", sharesTurn = false }: Bounds = {},
+    { signal, outcome = "unknown" }: Bounds = {},
   ): Promise<Awaited<ReturnType<Remote[Name]>>> {
     if (this.#closedError !== undefined) return Promise.reject(this.#closedError("none"));
     const id = this.#nextId++;
     const caller = new Waiting<unknown>(0, signal && { signal }, outcome);
     this.#calls.set(id, { caller, outcome });
-    this.#unsent.push(["call", method, argument, id, signal !== undefined]);
-    if (sharesTurn) this.#flushAfterTurn();
-    else this.flushSoon();
+    this.#send(["call", method, argument, id, signal !== undefined]);
     if (signal !== undefined) {
       caller.promise.catch(() => {
         if (signal.aborted) this.#send(["abort", id]);
@@ -107,11 +97,11 @@ export class Channel<Remote extends Methods> {
     if (batch.length > 0 && this.#closedError === undefined) this.#parts.port.post(batch);
   }
 
-  /** Sends the waiting messages after the present callback and its promises. */
+  /** Sends the waiting messages at the end of this turn. */
   flushSoon(): void {
     if (this.#isDeferred) return;
     this.#isDeferred = true;
-    this.#parts.port.defer(() => {
+    this.#parts.clock.defer(() => {
       this.#isDeferred = false;
       this.flush();
     });
@@ -124,15 +114,6 @@ export class Channel<Remote extends Methods> {
       caller.reject(error(outcome));
     }
     this.#calls.clear();
-  }
-
-  #flushAfterTurn(): void {
-    if (this.#awaitsTurn) return;
-    this.#awaitsTurn = true;
-    this.#parts.clock.defer(() => {
-      this.#awaitsTurn = false;
-      this.flush();
-    });
   }
 
   #send(message: Message): void {
@@ -196,14 +177,6 @@ export class Channel<Remote extends Methods> {
     this.#calls.delete(id);
     return call?.caller;
   }
-}
-
-/**
- * Calls `callback` when no promise is left to continue. `Clock.defer` would wait for another turn
- * of the event loop, and each statement of a follower's transaction crosses threads four times.
- */
-export function afterPromises(callback: () => void): void {
-  void Promise.resolve().then(() => process.nextTick(callback));
 }
 
 /** Returns the bytes in a buffer of their own. A port would copy the whole buffer of a view. */

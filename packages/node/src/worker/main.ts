@@ -2,7 +2,6 @@
 
 import { type Clock, systemClock } from "@quorate/contracts";
 import { loadAdapters } from "./adapters.ts";
-import { afterPromises } from "./channel.ts";
 import { RaftHost } from "./raft-host.ts";
 import { clockOriginMs, type WorkerData } from "./thread.ts";
 
@@ -25,7 +24,6 @@ void new RaftHost({
   port: {
     post: (batch) => parentPort?.postMessage(batch, []),
     listen: (onBatch) => void parentPort?.on("message", onBatch),
-    defer: afterPromises,
   },
   clock,
   loadAdapters: () => loadAdapters(adapters),

@@ -67,9 +67,10 @@ export class RemoteCalls {
     const { id, replica, channel, clock } = this.#parts;
     const { signal, minIndex = 0 } = options;
     const startMs = clock.now();
-    // A busy server begins many reads in one turn. An empty query already stands for such a group.
-    const bounds = { signal, outcome: "none", sharesTurn: query.path !== emptyQuery.path } as const;
-    const confirmed = await channel.call("query", scalarsOf(options), bounds);
+    const confirming = channel.call("query", scalarsOf(options), { signal, outcome: "none" });
+    // An empty query already stands for all SQL reads of a turn, so it waits for no others.
+    if (query.path === emptyQuery.path && minIndex === 0) channel.flush();
+    const confirmed = await confirming;
     return this.#whenApplied({
       startMs,
       options,

@@ -3,7 +3,6 @@
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { AdapterModules } from "./adapters.ts";
-import { afterPromises } from "./channel.ts";
 import { isPlainObject } from "./options.ts";
 import type { Thread } from "./remote-raft.ts";
 
@@ -35,7 +34,6 @@ export function startThread(adapters: AdapterModules, maxHeapBytes: number | und
   return {
     post: (batch) => worker.postMessage(batch, []),
     listen: (onBatch) => void worker.on("message", onBatch),
-    defer: afterPromises,
     onCrash(listener) {
       // Node delivers the worker's last messages, and closes its files and sockets, before `exit`.
       let cause: unknown;

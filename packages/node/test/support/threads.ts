@@ -82,7 +82,6 @@ export class VirtualThread implements Thread {
       port: {
         post: (batch) => this.#deliver(batch, this.application, this.#toApplication),
         listen: (listener) => (this.#toWorker = listener),
-        defer: (callback) => this.worker.defer(callback),
       },
       clock: this.worker,
       random,
@@ -98,10 +97,6 @@ export class VirtualThread implements Thread {
 
   listen(listener: Listener): void {
     this.#toApplication = listener;
-  }
-
-  defer(callback: () => void): void {
-    this.application.defer(callback);
   }
 
   onCrash(listener: (error: QuorateError) => void): void {
