@@ -36,3 +36,8 @@ test("a recovered node serves after a restart if the old cluster is gone for goo
   const { operations } = await simulate({ seed: 1_000_975, nodes: 5, ...registers() });
   expect(operations.ok).toBeGreaterThan(0);
 });
+
+test("an empty node with a part of a replaced cluster's snapshot joins the new one", async () => {
+  const { operations } = await simulate({ seed: 143, nodes: 5, ...registers() });
+  expect(operations.ok).toBeGreaterThan(0);
+});

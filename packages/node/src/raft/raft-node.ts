@@ -589,7 +589,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       formUntilMs: parseFormUntil(options.formUntil),
       deployment: options,
       voters: options.voters,
-      isReceivingSnapshot: () => this.#snapshots?.incoming !== undefined,
+      isReceivingSnapshot: () => this.#snapshots?.isReceiving === true,
       wallClock: options.wallClock ?? (() => loop.clock.wallTime()),
       random,
     });

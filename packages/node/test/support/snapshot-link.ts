@@ -34,6 +34,7 @@ export class SnapshotLink {
   readonly errors: unknown[] = [];
   readonly peer = { id: "n2", mode: "snapshot", matchIndex: 0, lastContactMs: 0 };
   readonly target = memoryDisk();
+  clusterId = "c1";
   /** The longest time for which a heartbeat would have waited behind chunks. */
   longestQueueMs = 0;
   /** The most bytes that were sent and not yet written. */
@@ -122,7 +123,7 @@ export class SnapshotLink {
       },
       clock: this.clock,
       transport: { maxMessageBytes: 2 * chunkBytes },
-      clusterId: () => "c1",
+      clusterId: () => this.clusterId,
       send: (message: Message) => this.#send(message),
       input: ({ type }: Input) => (this.#isReceived ||= type === "snapshotReceived"),
       onStorageFailed: (error: unknown) => {

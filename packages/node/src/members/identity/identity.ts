@@ -36,7 +36,7 @@ export type IdentityOptions = {
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
   readonly random: Random;
-  /** True while a snapshot from a leader is received or installed. */
+  /** True while a chunk from a leader is written, or its snapshot is installed. */
   readonly isReceivingSnapshot: () => boolean;
 };
 

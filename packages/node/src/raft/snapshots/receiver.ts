@@ -21,6 +21,7 @@ export const ABANDON_MS = 60_000;
 type Draft = {
   /** The request that began this snapshot. */
   readonly origin: SnapshotRequest;
+  readonly clusterId: string;
   readonly writer: SnapshotWriter;
   /** The chunks that wait for a missing earlier chunk. There are at most `WINDOW_CHUNKS`. */
   held: SnapshotRequest[];
@@ -47,6 +48,11 @@ export class SnapshotReceiver {
     this.#loop = loop;
     this.#store = store;
     this.#onError = onError;
+  }
+
+  /** True while a chunk is written, or the complete snapshot is installed. */
+  get isBusy(): boolean {
+    return this.#isBusy;
   }
 
   /** Handles a chunk or probe. The response follows the write, so a slow disk slows the sender. */
@@ -107,18 +113,20 @@ export class SnapshotReceiver {
   async #draftFor(origin: SnapshotRequest): Promise<Draft | undefined> {
     const { lastIncludedIndex: index, lastIncludedTerm: term } = origin;
     if (index <= this.#completedIndex) return undefined;
-    const current = this.#current;
+    // Only chunks of this node's own cluster are admitted. But an empty node may have joined
+    // another cluster since it began its draft.
+    const clusterId = this.#loop.clusterId();
+    const current = this.#current?.clusterId === clusterId ? this.#current : undefined;
     if (current !== undefined && isSameSnapshot(current.origin, origin)) return current;
     // A late chunk of the leader's previous snapshot must not discard the present draft.
     const isLate = current?.origin.term === origin.term && index < current.origin.lastIncludedIndex;
     if (isLate) return undefined;
     const configuration = decodeConfiguration({ data: origin.configuration });
     if (configuration === undefined) return undefined;
-    await current?.writer.abort();
+    await this.#current?.writer.abort();
     this.#current = undefined;
-    // Only chunks of this node's own cluster are admitted.
-    const position = { clusterId: this.#loop.clusterId(), index, term, configuration };
-    this.#current = { origin, writer: await this.#store.create(position), held: [] };
+    const writer = await this.#store.create({ clusterId, index, term, configuration });
+    this.#current = { origin, clusterId, writer, held: [] };
     return this.#current;
   }
 

@@ -62,6 +62,11 @@ export class SnapshotWork {
     return isStillNeeded ? latest : undefined;
   }
 
+  /** False for a transfer that only waits for its sender, whose cluster may be gone. */
+  get isReceiving(): boolean {
+    return this.#receiver.isBusy;
+  }
+
   /** Begins the transfers that the core requests, and passes on the messages of transfers. */
   perform({ snapshotNeeded, snapshotAnswers, snapshotChunks }: Ready): void {
     for (const peer of snapshotNeeded) this.#sender.begin(peer);
