@@ -17,6 +17,9 @@ export type CallRequest = Header & {
 export type CallResponse = Header & {
   readonly type: "callResponse";
   readonly requestId: number;
+  /** The index and the term of the last entry that the sender knows to be committed. */
+  readonly commitIndex: number;
+  readonly commitTerm: number;
   readonly data: Uint8Array;
 };
 

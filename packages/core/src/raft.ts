@@ -35,6 +35,7 @@ import { isWellFormed } from "./data/well-formed.ts";
 import {
   advanceCommit,
   announceCommit,
+  commitReported,
   onEntriesForApply,
   outcomeOf,
   takeCommitted,
@@ -61,7 +62,6 @@ import { checkState, checkStep, observe } from "./rules/invariants.ts";
 import { areInLog, evictApplied, evictBacklog } from "./rules/log-reads.ts";
 import { concludeChange, maintainMembership, proposeChange } from "./rules/membership.ts";
 import {
-  commitReadIndex,
   forwardReads,
   leaseReadIndex,
   onReadIndexRequest,
@@ -182,15 +182,18 @@ export class Raft {
     });
   }
 
+  /** The last entry that this server knows to be committed; index and term 0 if there is none. */
+  get lastCommitted(): EntryId {
+    const { commitIndex: index, log } = this.#server;
+    return { index, term: log.termAt(index) ?? 0 };
+  }
+
   /**
-   * Makes a leader send its present commit index to `peer` as soon as that peer has the entries.
-   * Under load, a leader otherwise sends it with the next entries. Does nothing on other servers.
+   * Passes in `lastCommitted` of another server of this cluster. A driver that forwards writes can
+   * send it with each response, so that a follower waits for no notice to apply its own write.
    */
-  hurryCommit(peer: NodeId): void {
-    this.#input(undefined, ({ role, commitIndex }) => {
-      const progress = role.name === "leader" ? role.peers.get(peer) : undefined;
-      if (progress !== undefined) progress.awaitedCommit = commitIndex;
-    });
+  reportCommitted(entry: EntryId): void {
+    this.#input(undefined, (server) => server.commitNotices.onReported(server, entry));
   }
 
   /** Returns the outcome of a proposal that this server accepted. */
@@ -492,7 +495,7 @@ function takeReady(server: Server): Ready {
   // A leader may step down here, so the role is checked again below.
   if (server.role.name === "leader") concludeChange(server, server.role);
   forwardReads(server);
-  commitReadIndex(server);
+  if (server.role.name !== "leader") commitReported(server);
   if (server.role.name === "leader") lead(server, server.role);
   server.output.committed = takeCommitted(server);
   server.output.write = server.durability.takeWrite(server.log, server.now);

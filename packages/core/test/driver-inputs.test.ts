@@ -49,8 +49,7 @@ test("a server promises its minimum election timeout, but only with lease reads"
 });
 
 test.each<[string, () => LoneServer, (raft: Raft) => void]>([
-  ["hurryCommit on a follower", following, (raft) => raft.hurryCommit("n2")],
-  ["hurryCommit for a stranger", leading, (raft) => raft.hurryCommit("n9")],
+  ["reportCommitted on a leader", leading, (raft) => raft.reportCommitted({ index: 9, term: 1 })],
   ["expectPause on a follower", following, (raft) => raft.expectPause(500, 0)],
   ["checkPeers on a follower", following, (raft) => raft.checkPeers(0)],
   ["campaign on a leader", leading, (raft) => raft.campaign()],

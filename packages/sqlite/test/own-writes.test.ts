@@ -12,6 +12,7 @@ it("a member that is elected while an answer is on its way reads that write", as
   const { commitIndex } = leader.node.raft.currentStatus();
   cluster.isLost = (message) => {
     if (message.to !== node.id) return false;
+    if (message.type === "callResponse") Object.assign(message, { commitIndex: 0 });
     if (message.type === "appendRequest") return message.leaderCommit > commitIndex;
     if (message.type === "heartbeatRequest") return message.commitIndex > commitIndex;
     return message.type === "appendResponse";
@@ -51,3 +52,26 @@ it("a stale read waits for its member's write until the timeout of the database"
 function nextMillisecond({ clock }: VirtualCluster): Promise<void> {
   return new Promise((resolve) => void clock.schedule(clock.now() + 1, resolve));
 }
+
+it("a step of a follower's transaction takes two messages, and four between threads", async () => {
+  const cluster = await VirtualCluster.start(["create table orders (item)"], { hasWorker: true });
+  const { leader, follower } = cluster;
+  await cluster.settle(follower.sql`insert into orders values ('tea')`);
+  await cluster.clock.run(1000);
+  const threads = [leader, follower].flatMap(({ node }) => cluster.threads.get(node.id) ?? []);
+  for (const { batches } of threads) batches.length = 0;
+  let calls = 0;
+  cluster.isLost = ({ type }) => {
+    if (type.startsWith("call")) calls += 1;
+    // The response alone must tell the follower that its write is committed.
+    return type === "heartbeatRequest";
+  };
+
+  const writing = follower.transaction(async (tx) => {
+    for (const item of [1, 2, 3, 4, 5]) await tx.sql`insert into orders values (${item})`;
+  });
+  const counting = writing.then(() => [calls, threads.flatMap(({ batches }) => batches).length]);
+
+  // The commit is the sixth step, and its proposal adds two messages between threads.
+  expect(await cluster.settle(counting)).toEqual([6 * 2, 6 * 4 + 2]);
+});

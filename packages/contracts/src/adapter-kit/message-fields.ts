@@ -22,7 +22,7 @@ export const headerFields: FieldsOf<Header & Stamped, never> = {
 export const messageFields: FieldsByType<UnstampedMessage> = {
   ...raftMessageFields,
   callRequest: { requestId: "count", data: "bytes" },
-  callResponse: { requestId: "count", data: "bytes" },
+  callResponse: { requestId: "count", commitIndex: "count", commitTerm: "count", data: "bytes" },
   hello: { data: "bytes" },
 };
 

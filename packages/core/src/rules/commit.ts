@@ -58,15 +58,20 @@ export function commitUpTo(server: Server, index: number): void {
 }
 
 /**
- * Sends a new commit index to the peers that have the whole log, and to the peers that wait for it.
- * Called once per turn.
+ * Commits up to the entry that a response has reported as committed. Called once per turn on a
+ * follower, because the entries may arrive after that response.
  */
+export function commitReported(server: Server): void {
+  const { index, term } = server.commitNotices.reported;
+  // Only a log that ends in the term of that entry is certain to agree with the log that has it.
+  if (term === server.log.lastTerm) commitUpTo(server, Math.min(index, server.log.lastIndex));
+}
+
+/** Sends a new commit index to the peers that have the whole log. Called once per turn. */
 export function announceCommit(server: Server, leader: Leader): void {
-  const { id: from, term } = server;
-  const isDue =
-    server.commitIndex >= server.log.lastIndex && server.commitNotices.isDue(server.now);
+  const { id: from, term, commitIndex } = server;
+  if (commitIndex < server.log.lastIndex || !server.commitNotices.isDue(server.now)) return;
   for (const [to, progress] of leader.peers) {
-    const commitIndex = isDue ? server.commitIndex : progress.awaitedCommit;
     const lacksOnlyCommit = progress.sentCommit < commitIndex && progress.matchIndex >= commitIndex;
     if (!lacksOnlyCommit || isReplaced(progress)) continue;
     progress.sentCommit = commitIndex;

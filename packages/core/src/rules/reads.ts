@@ -17,7 +17,6 @@ import type { IgnoredReason, ReadIndexResult, RejectedRead } from "../data/ready
 import type { NodeId } from "../data/types.ts";
 import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
-import { commitUpTo } from "./commit.ts";
 
 /** A follower doubles its wait for a read index after each slow request, up to this time. */
 const MAX_WAIT_MS = 10_000;
@@ -184,20 +183,8 @@ export function onReadIndexResponse(
     return undefined;
   }
   for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
-  server.forwardedReads.committed = { index, term };
+  server.commitNotices.onReported(server, { index, term });
   return undefined;
-}
-
-/**
- * Commits up to the latest read index, which was the commit index of a leader. Otherwise the reads
- * would wait for a notice that the leader may hold back. Called once per turn, because the entries
- * may arrive after the response.
- */
-export function commitReadIndex(server: Server): void {
-  const { committed } = server.forwardedReads;
-  // Only a log that ends in the term of that leader is certain to agree with its log.
-  if (committed === undefined || committed.term !== server.log.lastTerm) return;
-  commitUpTo(server, Math.min(committed.index, server.log.lastIndex));
 }
 
 function reject(server: Server, readIds: readonly number[], reason: RejectedRead["reason"]): void {

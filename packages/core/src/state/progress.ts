@@ -35,8 +35,6 @@ export class Progress {
   nextIndex: number;
   /** The highest commit index that was sent to the peer. */
   sentCommit = 0;
-  /** The commit index that the peer waits for. Its notice is not held back. */
-  awaitedCommit = 0;
   /** The time of the peer's last response. */
   lastContact: number;
   /** True if the connection to the peer has closed since its last response. */

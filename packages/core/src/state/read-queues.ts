@@ -1,6 +1,6 @@
 // The reads that wait at a leader or at a follower. Their rules are in rules/reads.ts.
 
-import type { EntryId, NodeId } from "../data/types.ts";
+import type { NodeId } from "../data/types.ts";
 
 /** A read that waits at a leader. `from` is set if it is the request of a follower. */
 type QueuedRead = { readonly readId: number; readonly from?: NodeId };
@@ -80,8 +80,6 @@ export class ForwardedReads {
   lastRequestId: number | undefined;
   /** How long the previous request was pending. On a slow link, the next request takes as long. */
   lastWaitMs = 0;
-  /** The entry at the latest read index. This log may not have it yet. */
-  committed: EntryId | undefined;
 
   get size(): number {
     return this.waiting.length + (this.request?.readIds.length ?? 0);

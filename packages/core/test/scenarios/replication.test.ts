@@ -148,21 +148,29 @@ describe("S17 the commit index travels", () => {
     expect(said.map(({ type }) => type)).toEqual(["appendRequest", "appendRequest"]);
   });
 
-  test("S17 and once to a follower that waits for it, as soon as it has the entries", () => {
-    const server = new LoneServer();
-    const acknowledge = (from: string, matchIndex: number) =>
-      server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex });
-    server.elect();
-    for (const from of ["n2", "n3"]) acknowledge(from, 1);
-    for (const command of ["x", "y"]) server.raft.propose(bytes(command));
+  test("a follower commits a reported entry as far as it has the log, without a notice", () => {
+    const server = new LoneServer({ term: 1, log: [entryOf(1, 1, "a")] });
+    for (const index of [2, 1]) server.raft.reportCommitted({ index, term: 1 });
     server.messages();
-    acknowledge("n2", 2);
+    expect(server.raft.lastCommitted).toEqual({ index: 1, term: 1 });
 
-    server.raft.hurryCommit("n3");
+    server.tell(offer(1, 1, 1, [entryOf(2, 1, "b"), entryOf(3, 1, "c")]));
 
-    expect(server.messages()).toEqual([]);
-    expect(acknowledge("n3", 2)).toMatchObject([{ to: "n3", commitIndex: 2, round: 0 }]);
-    expect(server.messages()).toEqual([]);
+    expect(server.raft.lastCommitted).toEqual({ index: 2, term: 1 });
+  });
+
+  test("an empty server forgets a reported entry, because it may join another cluster", () => {
+    const server = new LoneServer();
+    server.raft.reportCommitted({ index: 9, term: 1 });
+    server.tell(offer(1, 0, 0, [entryOf(1, 1, "a")]));
+    expect(server.raft.status()).toMatchObject({ lastIndex: 1, commitIndex: 0 });
+  });
+
+  test.each([1, 3])("a reported entry of term %i commits no entry of term 2", (term) => {
+    const server = new LoneServer({ term: 3, log: [entryOf(1, 2, "a")] });
+    server.raft.reportCommitted({ index: 1, term });
+    server.messages();
+    expect(server.raft.lastCommitted).toEqual({ index: 0, term: 0 });
   });
 });
 

@@ -4,7 +4,7 @@
 
 import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
 import { RecentMap, type shape } from "@quorate/contracts/internal";
-import type { NodeId } from "@quorate/core";
+import type { NodeId, Raft } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
 import { busy, outcomeUnknown, stopped } from "../errors.ts";
 import { decodeJson, encodeJson } from "./json.ts";
@@ -14,6 +14,7 @@ import { Waiting } from "./waiting.ts";
 type PeerCallsParts = {
   readonly nodeId: NodeId;
   readonly send: (message: CallRequest | CallResponse) => void;
+  readonly raft: Pick<Raft, "lastCommitted" | "reportCommitted">;
   readonly clock: Clock;
   readonly random: Random;
   /** Answers the call of another member. Must not reject: errors are answers too. */
@@ -83,8 +84,15 @@ export class PeerCalls {
 
   /** Answers a request, or resolves the call to which a response belongs. The node calls it. */
   receive(message: CallRequest | CallResponse): void {
-    if (message.type === "callRequest") void this.#serve(message);
-    else this.#waiting.get(message.requestId)?.resolve(message.data);
+    if (message.type === "callRequest") {
+      void this.#serve(message);
+      return;
+    }
+    const caller = this.#waiting.get(message.requestId);
+    if (caller === undefined) return;
+    // The response may report a write, and its caller may wait until this member has applied it.
+    this.#parts.raft.reportCommitted({ index: message.commitIndex, term: message.commitTerm });
+    caller.resolve(message.data);
   }
 
   /** Rejects the pending calls. The node calls it when it stops. */
@@ -94,7 +102,7 @@ export class PeerCalls {
   }
 
   async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
-    const { nodeId, send, onCall } = this.#parts;
+    const { nodeId, raft, send, onCall } = this.#parts;
     // The call is dropped like a message in a full queue. The caller repeats it.
     if (this.#serving >= MAX_CALLS) return;
     if (!this.#received.add(from, requestId)) return;
@@ -102,7 +110,9 @@ export class PeerCalls {
     const data = await onCall(request);
     this.#serving -= 1;
     if (data === undefined) return;
-    send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
+    const { index: commitIndex, term: commitTerm } = raft.lastCommitted;
+    const header = { from: nodeId, to: from, term: 0 };
+    send({ type: "callResponse", ...header, requestId, commitIndex, commitTerm, data });
   }
 }
 

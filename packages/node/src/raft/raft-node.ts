@@ -647,11 +647,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #newPeerCalls(random: Random): PeerCalls {
     return new PeerCalls({
       nodeId: this.#identity.nodeId,
-      send: (message) => {
-        // The response may report a write, and its caller may wait until it has applied that write.
-        if (message.type === "callResponse") this.#resume(() => this.#raft.hurryCommit(message.to));
-        this.#members.send(message);
-      },
+      raft: this.#raft,
+      send: (message) => this.#members.send(message),
       onCall: (data) => this.#answerPeer(data),
       clock: this.#loop.clock,
       random,

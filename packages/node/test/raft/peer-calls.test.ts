@@ -13,7 +13,8 @@ test.each([
 ])("each call is handled once: $name", ({ ids, served }) => {
   const onCall = vi.fn<() => undefined>();
   const clock = new VirtualClock();
-  const peers = new PeerCalls({ nodeId: "a", send() {}, clock, random: () => 0, onCall });
+  const raft = { lastCommitted: { index: 0, term: 0 }, reportCommitted() {} };
+  const peers = new PeerCalls({ nodeId: "a", raft, send() {}, clock, random: () => 0, onCall });
   const data = new Uint8Array(1);
   for (const requestId of ids) {
     peers.receive({ type: "callRequest", from: "b", to: "a", term: 0, requestId, data });

@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { checksumsPath, databasePath } from "../../src/pages/file-names.ts";
 import { PAGE_BYTES, setJournalMode } from "../../src/pages/page.ts";
 import { DatabaseFiles, NewFrames } from "../../src/wal/database-files.ts";
@@ -118,6 +118,7 @@ it("keeps no slot of an undone frame, so that its hash table never fills", () =>
 
   for (let undos = 0; undos < 20; undos += 1) rows.add({ after: 10, upTo: 20 });
 
+  rows.read(20);
   const block = readFileSync(join(rows.files.name.directory, "open-shm"));
   const slots = new Uint16Array(Uint8Array.from(block.subarray(16_384, 32_768)).buffer);
   expect(slots.filter((slot) => slot !== 0)).toHaveLength(20);
@@ -145,4 +146,18 @@ it("finds the frames that have moved from later blocks to the front", () => {
   rows.frames = rows.frames.slice(4000);
 
   expect([rows.read(70), rows.read(4200)]).toEqual([rows.expected(70), rows.expected(4200)]);
+});
+
+it("writes the index once before a read, and at once if it needs a new block", () => {
+  const rows = new MarkedRows();
+  const write = vi.spyOn(rows.files.index.file, "write");
+  for (let after = 0; after < 10; after += 1) rows.add({ after, upTo: after + 1 });
+  expect(write).not.toHaveBeenCalled();
+
+  expect(rows.read(10)).toEqual(rows.expected(10));
+  expect(write).toHaveBeenCalledTimes(2); // the block and the header
+
+  rows.add({ after: 10, upTo: 4062 });
+  rows.add({ after: 4062, upTo: 4063 });
+  expect(rows.files.index.file.stats.size).toBe(2 * 32_768);
 });

@@ -95,6 +95,8 @@ module reads {
     val closed = { ...s, forwarded: { ...s.forwarded, sent: Set() } }
     if (s.forwarded.sent == Set() or request != s.lastRequest) s
     else if (index == 0) closed
+    else if (s.log.length() == 0 or index <= s.readEntry.index)
+      closed.confirm(s.forwarded.sent, index)
     else { ...closed, readEntry: { index: index, term: m.term } }.confirm(s.forwarded.sent, index)
   }
 

@@ -128,6 +128,16 @@ test("a sender that has restarted resumes, and its checksum covers the skipped b
   expect(link.chunks.length).toBeLessThanOrEqual(100 + WINDOW_CHUNKS + 1);
 });
 
+test("an empty node that has joined another cluster begins a new draft", async () => {
+  const link = await SnapshotLink.started();
+  await link.run(140);
+  link.clusterId = "c2";
+  await link.startSender();
+  await link.run();
+  expect(link.isComplete).toBe(true);
+  expect(link.chunks.filter(({ offsetBytes }) => offsetBytes === CHUNK_BYTES)).toHaveLength(2);
+});
+
 test("the snapshot of another sender starts at its first byte", async () => {
   const link = await SnapshotLink.started();
   await link.run(140);

@@ -297,8 +297,8 @@ export const codeMistakes: readonly CodeMistake[] = [
   },
   {
     name: "a read index commits the entries of an old leader",
-    file: `${CORE}/rules/reads.ts`,
-    correct: " || committed.term !== server.log.lastTerm",
+    file: `${CORE}/rules/commit.ts`,
+    correct: "if (term === server.log.lastTerm) ",
     wrong: "",
     differs: "commitIndex",
   },
