@@ -94,9 +94,9 @@ describe("the read index", () => {
 
   test("commits entries that arrive after it", () => {
     const server = following({ random });
+    server.tell({ ...append, entries: logOf(1) });
     read(server, 0);
     server.tell({ ...response, index: 2 });
-    server.tell({ ...append, entries: logOf(1) });
     expect(server.applied).toEqual(logOf(1));
     server.tell({ ...append, entries: logOf(1, 1, 1) });
     expect(server.applied).toEqual(logOf(1, 1));

@@ -52,7 +52,7 @@ export class Links {
         this.peers.set(event.peer, { lastError: errorOf(event, wallMs) });
         break;
       case "peerRefused":
-        this.#onPeerRefused(event.peer, errorOf(event, wallMs));
+        this.onPeerRefused(event.peer, errorOf(event, wallMs));
         break;
       case "messagesDropped":
         if (event.reason === "tooLarge" && event.lane === "append") {
@@ -78,7 +78,7 @@ export class Links {
     }
   }
 
-  #onPeerRefused(id: NodeId, error: LinkError): void {
+  onPeerRefused(id: NodeId, error: LinkError): void {
     const isBroken = this.peers.get(id)?.lastError?.current === true;
     if (isBroken || this.peers.size >= MAX_PEERS) return;
     // Any host can claim this id, so the refusal does not mark the connection as broken.
