@@ -166,7 +166,8 @@ function* nodeProblems(monitor: NodeMonitor, status: NodeStatus): Generator<Prob
   const { id } = status;
   const hasCause = status.warnings.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running") {
-    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; its log has the cause` };
+    const cause = status.state === "failed" ? "its log has the cause" : "it was closed";
+    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}` };
   } else if (status.leaderId === undefined && !hasCause) {
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   }

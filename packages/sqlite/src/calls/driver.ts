@@ -78,11 +78,14 @@ export class Driver {
   async readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
     const { link } = this;
     const minIndex = link.unappliedIndex;
+    const startMs = this.#clock.now();
     link.node.machine.noteRead();
     // The `await` is needed in any case: the caller may be a function inside a running statement.
     await (minIndex && link.untilApplied(minIndex, options));
     if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
-    return this.#readFile(statements, options);
+    const results = await this.#readFile(statements, options);
+    link.node.monitor.measurements.operations.stale.succeeded(startMs);
+    return results;
   }
 
   /** Resolves when this member has every write that was acknowledged before the call. */

@@ -148,3 +148,11 @@ describe("an empty member", () => {
     expect(reports()).toHaveLength(count);
   });
 });
+
+it("counts stale reads, although they pass no part of Raft", async () => {
+  const { leader } = await VirtualCluster.start(steps);
+  const { counts } = leader.node.monitor.measurements.operations.stale.durationsMs;
+  counts.fill(0);
+  await leader.stale.sql`select * from orders`;
+  expect(counts[0]).toBe(1);
+});
