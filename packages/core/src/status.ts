@@ -92,14 +92,20 @@ export function statusOf(server: Server): RaftStatus {
     firstIndex: log.firstIndex,
     durableIndex: server.durability.durableIndex,
     leaderHeardMsAgo: leaderHeardMsAgo(server),
-    stateAgeMs:
-      role.name === "leader" ? server.now - quorumContact(server, role) : leaderHeardMsAgo(server),
+    stateAgeMs: stateAgeOf(server),
     contactTimeoutMs: contactTimeoutOf(server),
     electionBackoffMs: server.backoff.ms,
     slowWriteMs: server.disk.slowWriteMs(server.now),
     transferringTo: role.name === "leader" ? role.transfer?.to : undefined,
     peers: role.name === "leader" ? peersOf(server, role) : [],
   };
+}
+
+function stateAgeOf(server: Server): number | undefined {
+  const { role, now, forwardedReads } = server;
+  if (role.name === "leader") return now - quorumContact(server, role);
+  const heardMs = leaderHeardMsAgo(server);
+  return heardMs === undefined ? undefined : Math.min(heardMs, now - forwardedReads.confirmedAt);
 }
 
 function contactTimeoutOf(server: Server): number {

@@ -183,6 +183,7 @@ export function onReadIndexResponse(
     return undefined;
   }
   for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
+  server.forwardedReads.confirmedAt = server.now;
   server.commitNotices.onReported(server, { index, term });
   return undefined;
 }

@@ -80,6 +80,8 @@ export class ForwardedReads {
   lastRequestId: number | undefined;
   /** How long the previous request was pending. On a slow link, the next request takes as long. */
   lastWaitMs = 0;
+  /** When a leader last sent a read index. No heartbeat needs to precede that response. */
+  confirmedAt: number = Number.NEGATIVE_INFINITY;
 
   get size(): number {
     return this.waiting.length + (this.request?.readIds.length ?? 0);
