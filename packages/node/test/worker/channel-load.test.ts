@@ -15,10 +15,10 @@ async function start() {
 }
 
 /** Writes once in each millisecond. Returns the methods in each batch of one member. */
-async function batchesOfStream(cluster: ThreadedCluster, id: string): Promise<string[][]> {
+async function batchesOfStream(cluster: ThreadedCluster, id: string, writes = WRITES) {
   const { batches } = cluster.thread(id);
   batches.length = 0;
-  for (let done = 0; done < WRITES; done += 1) {
+  for (let done = 0; done < writes; done += 1) {
     const adding = cluster.node(cluster.leader).call.counters.add(hit);
     await cluster.clock.run(1);
     await adding;
@@ -46,17 +46,20 @@ test("a follower that nobody reads applies a stream in batches, up to its end", 
   const { cluster, leader, follower } = await start();
   const batches = await batchesOfStream(cluster, follower.id);
   expect(countWith(batches, "apply")).toBeLessThanOrEqual(WRITES / UNREAD_INTERVAL_MS + 2);
-  await cluster.clock.run(UNREAD_INTERVAL_MS + 5);
-  expect(follower.machine.stateHash()).toBe(leader.machine.stateHash());
+  // A ping may take the last entries of one stream along, but not those of each.
+  for (const writes of [2, 3, 4, 5]) {
+    await batchesOfStream(cluster, follower.id, writes);
+    await cluster.clock.run(UNREAD_INTERVAL_MS + 5);
+    expect(follower.machine.stateHash()).toBe(leader.machine.stateHash());
+  }
 });
 
 test("a read at that follower takes no time", async () => {
   const { cluster, follower } = await start();
   await batchesOfStream(cluster, follower.id);
-  await cluster.settle(cluster.node(cluster.leader).call.counters.add(hit));
   const startMs = cluster.clock.now();
   const reading = follower.read.counters.get("hits").then((hits) => [hits, cluster.clock.now()]);
-  expect(await cluster.settle(reading)).toEqual([WRITES + 1, startMs]);
+  expect(await cluster.settle(reading)).toEqual([WRITES, startMs]);
 });
 
 test("a follower with a watch gets each entry at once, even after a quiet time", async () => {
