@@ -91,13 +91,21 @@ export class LocalReplica {
     this.#stopError ??= error;
     for (const task of this.#tasks) task.onStop?.(error);
     this.#tasks.clear();
+    await this.#untilBatchEnds();
+  }
+
+  async #untilBatchEnds(): Promise<void> {
     await this.#applying?.catch(() => {});
   }
 
   #inOrder<Value>(work: () => Promise<Value>): Promise<Value> {
     if (this.isCurrent) return work();
     return new Promise((resolve, reject) => {
-      this.add({ run: () => resolve(work()), onStop: (error) => reject(error("none")) });
+      this.add({
+        run: () => resolve(work()),
+        // The error must not reach the worker before `close`, or its node would fail instead.
+        onStop: (stopped) => void this.#untilBatchEnds().then(() => reject(stopped("none"))),
+      });
     });
   }
 

@@ -56,7 +56,6 @@ export class Mirror {
 
   /** Called when this thread has applied all entries that a report counts as applied. */
   onApplied(index: number): void {
-    if (index === this.#reachedIndex) return;
     this.#reachedIndex = index;
     this.statuses.onChange();
   }

@@ -96,7 +96,7 @@ export type ApplicationMethods = {
   readonly apply: (batch: readonly CommittedCommand[]) => Promise<void>;
   readonly persist: (position: SnapshotPosition) => Promise<StoredSnapshot>;
   readonly install: (snapshot: StoredSnapshot) => Promise<void>;
-  /** All commands up to this index precede this message. It ends each batch with a report. */
+  /** All commands up to this index precede this message. It follows a report of a new index. */
   readonly sentUpTo: (index: number) => void;
   readonly answerPeer: (data: Uint8Array) => Promise<Uint8Array>;
   readonly report: (report: Report) => void;

@@ -50,6 +50,9 @@ export class RaftHost {
   readonly #channel: Channel<protocol.ApplicationMethods>;
   readonly #machine: RemoteMachine;
   #running: Running | undefined;
+  /** The other thread may fail during the start, because it already gets entries and events. */
+  #failure: QuorateError | undefined;
+  #reportedIndex = 0;
 
   /** Listens on the port. The node starts when the application's thread calls `start`. */
   constructor(parts: HostParts) {
@@ -137,6 +140,7 @@ export class RaftHost {
     });
     this.#machine.hasStarted = true;
     this.#running = { raft, reporter, watchdog };
+    if (this.#failure !== undefined) raft.fail(this.#failure);
     const timing = { electionTimeoutMs, heartbeatMs };
     return { limits: raft.limits, timing };
   }
@@ -170,11 +174,17 @@ export class RaftHost {
       readings: reporter.readings(),
       hasEvents: due.hasEvents,
     };
-    return [["notify", "report", report], ...batch, ["notify", "sentUpTo", status.lastApplied]];
+    const completed: Message[] = [["notify", "report", report], ...batch];
+    // Repetitions would pile up behind an entry that waits for days on a full disk.
+    const { lastApplied } = status;
+    if (lastApplied !== this.#reportedIndex) completed.push(["notify", "sentUpTo", lastApplied]);
+    this.#reportedIndex = lastApplied;
+    return completed;
   }
 
   #fail(error: unknown): void {
-    this.#raft.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED"));
+    this.#failure ??= failureOf(error, "QUORATE_INVARIANT_VIOLATED");
+    this.#running?.raft.fail(this.#failure);
   }
 
   #stopTimers(): void {

@@ -7,7 +7,7 @@
 import type { Clock, Outcome } from "@quorate/contracts";
 import { type Call, emptyQuery } from "@quorate/state/internal";
 import type { CallOptions, Proposed, Queried, QueryOptions } from "../api.ts";
-import { aborted, outcomeUnknown, readTimeout, tooOld } from "../errors.ts";
+import { aborted, busy, outcomeUnknown, readTimeout, tooOld } from "../errors.ts";
 import { Waiting } from "../raft/waiting.ts";
 import { type Channel, scalarsOf, withOwnBuffer } from "./channel.ts";
 import type { LocalReplica, Task } from "./local-replica.ts";
@@ -15,6 +15,7 @@ import type { Confirmed, WorkerMethods } from "./protocol.ts";
 
 type CallsParts = {
   readonly id: () => string;
+  readonly maxPendingReads: () => number;
   readonly replica: LocalReplica;
   readonly channel: Channel<WorkerMethods>;
   readonly clock: Clock;
@@ -32,6 +33,7 @@ type Decided<Value> = {
 /** Its methods are like those of `RaftNode`, with checked arguments. */
 export class RemoteCalls {
   readonly #parts: CallsParts;
+  #waitingCalls = 0;
 
   constructor(parts: CallsParts) {
     this.#parts = parts;
@@ -71,6 +73,8 @@ export class RemoteCalls {
     // An empty query already stands for all SQL reads of a turn, so it waits for no others.
     if (query.path === emptyQuery.path && minIndex === 0) channel.flush();
     const confirmed = await confirming;
+    // The worker no longer counts this read, so its limit does not protect a replica that is stuck.
+    if (this.#waitingCalls >= this.#parts.maxPendingReads()) throw busy("reads");
     return this.#whenApplied({
       startMs,
       options,
@@ -119,7 +123,9 @@ export class RemoteCalls {
       onStop: (error) => caller.reject(error(call.outcome)),
     };
     replica.add(task);
+    this.#waitingCalls += 1;
     return caller.promise.finally(() => {
+      this.#waitingCalls -= 1;
       cancelTimer?.();
       replica.remove(task);
     });

@@ -68,7 +68,13 @@ export class RemoteRaft implements StateRaft {
       onApplied: () => this.#mirror.statuses.onChange(),
       onFailed: (error) => this.fail(failureOf(error, "QUORATE_APPLY_FAILED")),
     });
-    this.#calls = new RemoteCalls({ id: () => this.#id, replica: this.#replica, channel, clock });
+    this.#calls = new RemoteCalls({
+      id: () => this.#id,
+      maxPendingReads: () => this.limits.maxPendingReads,
+      replica: this.#replica,
+      channel,
+      clock,
+    });
     this.#mirror = new Mirror({ clock, hangMs, lastApplied: () => this.#replica.last.index });
     this.#activeTime = new ActiveTime(clock);
     this.peerCalls = { call: (to, data, options) => this.#callPeer(to, data, options) };

@@ -2,8 +2,9 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { memoryLogStorage } from "@quorate/memory";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { healthOf, metricsOf } from "../../src/index.ts";
+import { ReplicatedState } from "../../src/state/replicated-state.ts";
 import { decodeError, encodeError } from "../../src/worker/thrown.ts";
 import { counters, hit, members } from "../support/state-cluster.ts";
 import { ThreadedCluster } from "../support/threads.ts";
@@ -224,4 +225,32 @@ test("closing ends the threads, and leaves no timer", async () => {
   expect(await adding).toMatchObject(members.map(() => ({ reason: { code: "QUORATE_CLOSED" } })));
   expect(members.map((id) => cluster.thread(id).hasEnded)).toEqual([true, true, true]);
   expect(cluster.clock.dueTimesMs).toEqual([]);
+});
+
+test("a stale read that an idle leader has confirmed needs no heartbeat", async () => {
+  const cluster = await ThreadedCluster.start();
+  const { raft } = cluster.node(cluster.roles[1]);
+  await cluster.clock.run(3000);
+  cluster.isLost = ({ type }) => type === "heartbeatRequest";
+  await cluster.clock.run(30);
+  await cluster.settle(raft.query(getHits, { consistency: "stale", maxAgeMs: 20 }));
+  expect(raft.currentStatus().stateAgeMs).toBeLessThanOrEqual(20);
+});
+
+test("an entry that fails while the transport starts does not crash the worker", async () => {
+  const cluster = await ThreadedCluster.start();
+  const [leader, id] = cluster.roles;
+  await cluster.settle(cluster.node(leader).call.counters.add(hit));
+  await cluster.settle(cluster.node(id).close());
+  const transport = cluster.network.transport(id);
+  const start = transport.start.bind(transport);
+  transport.start = async (receiver) => {
+    await start(receiver);
+    await new Promise<void>((end) => void cluster.clock.schedule(cluster.clock.now() + 500, end));
+  };
+  using _ = vi.spyOn(ReplicatedState.prototype, "apply").mockImplementationOnce(() => {
+    throw new Error("the disk has gone");
+  });
+  const ready = cluster.start(id, counters, { transport }).then((node) => node.ready());
+  await expect(ready).rejects.toMatchObject({ code: "QUORATE_APPLY_FAILED" });
 });

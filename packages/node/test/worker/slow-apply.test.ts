@@ -1,6 +1,9 @@
 // The worker does not wait until an entry is applied. No result may overtake a slow entry.
 
+import { codeOf } from "@quorate/contracts";
 import { expect, test, vi } from "vitest";
+import { RaftNode } from "../../src/raft/raft-node.ts";
+import { LocalReplica } from "../../src/worker/local-replica.ts";
 import { hit } from "../support/state-cluster.ts";
 import { ThreadedCluster } from "../support/threads.ts";
 
@@ -8,7 +11,7 @@ const getHits = { path: "counters.get", input: "hits" };
 
 /** The next entry of one member waits for `obstacle`. */
 async function startWithObstacle(role: "leader" | "follower") {
-  const cluster = await ThreadedCluster.start();
+  const cluster = await ThreadedCluster.start({ limits: { maxPendingReads: 2 } });
   await cluster.clock.run(200);
   const leader = cluster.node(cluster.leader);
   const node = cluster.node(cluster.roles[role === "leader" ? 0 : 1]);
@@ -98,4 +101,37 @@ test("closing rejects a waiting read, and keeps the stores until the entry has e
   expect(cluster.thread(node.id).hasEnded).toBe(false);
   obstacle.resolve();
   await cluster.settle(closing);
+});
+
+test("the reads that wait for an entry are limited", async () => {
+  const { cluster, node, obstacle } = await startBehind();
+  const read = (timeoutMs: number) => node.raft.query(getHits, { forward: true, timeoutMs });
+  const ends = [];
+  for (const timeoutMs of [1, 1000, 1000, 1000]) {
+    ends.push(read(timeoutMs).then(({ answer }) => answer, codeOf));
+    await cluster.clock.run(5);
+  }
+  obstacle.resolve();
+  expect(await Promise.all(ends)).toEqual(["QUORATE_READ_TIMEOUT", 3, 3, "QUORATE_BUSY"]);
+});
+
+test("nothing piles up while an entry waits, which may take days", async () => {
+  const { cluster } = await startBehind();
+  using add = vi.spyOn(LocalReplica.prototype, "add");
+  await cluster.clock.run(1000);
+  expect(add).not.toHaveBeenCalled();
+});
+
+test("closing behind many entries is no failure of the worker's node", async () => {
+  const { cluster, leader, node, obstacle } = await startBehind();
+  const large = new Uint8Array(600_000);
+  for (const _ of [1, 2]) await cluster.settle(leader.raft.propose(large));
+  await cluster.clock.run(50);
+  using fail = vi.spyOn(RaftNode.prototype, "fail");
+  const closing = node.close({ timeoutMs: 0 });
+  await cluster.clock.run(50);
+  obstacle.resolve();
+  await cluster.settle(closing);
+  // A failed node does not note its commit index, by which the next start detects a cut log.
+  expect(fail).not.toHaveBeenCalled();
 });
