@@ -2,6 +2,7 @@
 
 import type { DatabaseSync } from "node:sqlite";
 import { type NodeEvent, startNode } from "@quorate/node";
+import { VirtualThread } from "@quorate/node/test/support/threads.ts";
 import type { PageLimits } from "../../src/replication/replicated-pages.ts";
 import type { SqlExtension } from "../../src/start/extension.ts";
 import { startDatabase } from "../../src/start/start-database.ts";
@@ -22,6 +23,8 @@ export type Profile = {
   readonly weights: Readonly<Record<Operation, number>>;
   /** The longest pause of a caller between two operations. */
   readonly idleMs: number;
+  /** True if Raft runs behind a port, as it does in production. */
+  readonly hasWorker: boolean;
 };
 
 type Parts = { readonly world: World; readonly history: History; readonly profile: Profile };
@@ -127,6 +130,7 @@ export class Member {
 
   #startNode(extension: SqlExtension, process: Process): Promise<Node> {
     const { world, profile } = this.#parts;
+    const thread = profile.hasWorker ? new VirtualThread(process) : undefined;
     return startNode({
       cluster: "bank",
       id: this.id,
@@ -142,7 +146,11 @@ export class Member {
       clock: process,
       wallClock: () => process.wallTime(),
       random: world.chance.next,
-      host: { extension, timeLimit: (run) => run() },
+      host: {
+        extension,
+        timeLimit: (run) => run(),
+        ...(thread && { startRaft: (setup) => thread.start(setup) }),
+      },
     });
   }
 

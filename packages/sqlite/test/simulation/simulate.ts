@@ -14,7 +14,6 @@ import { join } from "node:path";
 import { databasePath } from "../../src/pages/file-names.ts";
 import type { Bank, Entry } from "./bank.ts";
 import { operationWeights } from "./callers.ts";
-import type { Chance } from "./chance.ts";
 import { History } from "./history.ts";
 import { Member, memberIds, type Profile } from "./member.ts";
 import { Nemesis } from "./nemesis.ts";
@@ -32,7 +31,7 @@ export async function simulate(seed: number): Promise<Run> {
   const world = new World(seed, mkdtempSync(join(parent, "quorate-simulation-")));
   const stopCounting = countSituations(world);
   const history = new History(world);
-  const parts = { world, history, profile: drawProfile(world.chance) };
+  const parts = { world, history, profile: drawProfile(world) };
   const members = memberIds.map((id) => new Member(id, parts));
   try {
     await world.clock.settle(live(world, members, history));
@@ -46,7 +45,7 @@ export async function simulate(seed: number): Promise<Run> {
   return world;
 }
 
-function drawProfile(chance: Chance): Profile {
+function drawProfile({ chance, seed }: World): Profile {
   const limits = {
     checkpointFrames: chance.pick([12, 40, 150]),
     largeFrames: chance.pick([6, 16]),
@@ -54,7 +53,13 @@ function drawProfile(chance: Chance): Profile {
   };
   const weights = { ...operationWeights, schema: chance.pick([1, 3, 20]) };
   const retainEntries = chance.pick([0, 20, 500]);
-  return { limits, weights, retainEntries, idleMs: chance.pick([60, 250]) };
+  return {
+    limits,
+    weights,
+    retainEntries,
+    idleMs: chance.pick([60, 250]),
+    hasWorker: seed % 2 === 0,
+  };
 }
 
 async function live(world: World, members: readonly Member[], history: History): Promise<void> {
