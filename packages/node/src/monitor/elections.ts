@@ -157,8 +157,9 @@ export class Elections {
     if (this.#isHeartbeatOverdue(nowMs)) this.#lateMs = nowMs;
     this.contactMs = nowMs;
     this.#disconnectedMs = undefined;
-    if (type === "heartbeatRequest")
+    if (type === "heartbeatRequest") {
       this.#nextWithinMs = message.nextWithinMs ?? this.#nextWithinMs;
+    }
     if (type === "timeoutNow") this.#reason = "transfer";
   }
 

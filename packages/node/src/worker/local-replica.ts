@@ -87,9 +87,9 @@ export class LocalReplica {
   }
 
   /** Begins no more work. Resolves when a batch in progress no longer uses the files. */
-  async stop(error: StopError): Promise<void> {
-    this.#stopError ??= error;
-    for (const task of this.#tasks) task.onStop?.(error);
+  async stop(errorOf: StopError): Promise<void> {
+    this.#stopError ??= errorOf;
+    for (const task of this.#tasks) task.onStop?.(errorOf);
     this.#tasks.clear();
     await this.#untilBatchEnds();
   }
