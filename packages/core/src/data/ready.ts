@@ -115,7 +115,7 @@ export type ChangeResult =
 type ChangeRefusal =
   | "notLeader"
   | "transferring"
-  /** The leader has not committed an entry of its own term yet; retry soon. */
+  /** The leader has committed no entry of its term, or has yet to hear the voters; retry soon. */
   | "notYetCommitted"
   | "changeInProgress"
   /** `expectedIndex` is not the log index of the configuration in use. */

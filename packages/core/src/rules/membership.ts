@@ -68,7 +68,11 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
     if (lagging !== undefined) return refuse(server, "notCaughtUp", lagging);
-    if (!hasLiveMajority(server, leader, target)) return refuse(server, "wouldLoseQuorum");
+    const live = liveVoters(server, leader, target);
+    if (live.length < majorityOf(target.voters)) return refuse(server, "wouldLoseQuorum");
+    // A new leader takes every peer for live at first, even one that has been dead for days.
+    const proven = live.filter((voter) => leader.peers.get(voter)?.hasResponded !== false);
+    if (proven.length < majorityOf(target.voters)) return refuse(server, "notYetCommitted");
   }
 
   const next = firstStep(configuration, target);
@@ -206,11 +210,10 @@ function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
   return matchIndex + server.options.limits.maxPromotionLag < server.log.lastIndex;
 }
 
-function hasLiveMajority(server: Server, leader: Leader, { voters }: Configuration): boolean {
+function liveVoters(server: Server, leader: Leader, { voters }: Configuration): NodeId[] {
   const isConnected = (peer: NodeId) =>
     isLive(server, leader, peer) && leader.peers.get(peer)?.isDisconnected !== true;
-  const live = voters.filter((voter) => voter === server.id || isConnected(voter));
-  return live.length >= majorityOf(voters);
+  return voters.filter((voter) => voter === server.id || isConnected(voter));
 }
 
 /** True if the peer has responded from its expected store within the maximum election timeout. */

@@ -37,6 +37,8 @@ export class Progress {
   sentCommit = 0;
   /** The time of the peer's last response. */
   lastContact: number;
+  /** False while `lastContact` is only the time at which this record began. */
+  hasResponded = false;
   /** True if the connection to the peer has closed since its last response. */
   isDisconnected = false;
   /** Responses to rounds up to this number belong to an earlier membership of the peer. */
@@ -83,6 +85,7 @@ export class Progress {
   /** Records a response of any type. */
   onContact(now: number): void {
     this.lastContact = now;
+    this.hasResponded = true;
     this.isDisconnected = false;
     this.silence.onResponse();
   }

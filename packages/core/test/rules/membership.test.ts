@@ -48,6 +48,16 @@ describe("a change", () => {
     });
   });
 
+  test("does not count on a voter that has never responded to this leader", () => {
+    const server = new LoneServer();
+    server.elect();
+    server.tell(acknowledgement(server, "n3"));
+    const result = server.raft.proposeConfiguration(removeN3);
+    expect(result).toEqual({ ...refused, reason: "notYetCommitted" });
+    server.tell(acknowledgement(server, "n2"));
+    expect(server.raft.proposeConfiguration(removeN3)).toMatchObject({ accepted: true });
+  });
+
   test("does not count on voters that it adds", () => {
     const result = leading().raft.proposeConfiguration(addVoters("n4", "n5", "n6"));
     expect(result).toEqual({ ...refused, reason: "wouldLoseQuorum" });

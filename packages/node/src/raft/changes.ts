@@ -160,7 +160,7 @@ type ChangeRefusal = {
 
 const changeRefusals: Readonly<Record<Refusal<ChangeResult>, ChangeRefusal>> = {
   notYetCommitted: {
-    problem: "the leader has not committed an entry of its own term yet",
+    problem: "the leader has not committed an entry of its own term yet, or not heard all voters",
     hint: "retry in a moment",
   },
   changeInProgress: {
