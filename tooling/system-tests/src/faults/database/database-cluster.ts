@@ -27,6 +27,7 @@ const usualCodes = [
   /^ended$/,
   /^QUORATE_(TRANSACTION_LOST|COMMAND_ABANDONED|NO_LEADER|NOT_LEADER)$/,
   /^QUORATE_(INDEX_NOT_REACHED|\w+_TIMEOUT)$/,
+  /^QUORATE_BUSY$/, // a call has timed out in the leader's queue
 ];
 
 type Options = {
