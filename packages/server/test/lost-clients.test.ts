@@ -1,6 +1,8 @@
 // A command that waits in the queue of the leader does not outlive its client.
 
+import { Hono } from "hono";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { callCommand } from "../src/http/state.ts";
 import { serve } from "../src/index.ts";
 import { Cluster, hit } from "./support/cluster.ts";
 
@@ -37,23 +39,56 @@ test.each(["tcp", "http"] as const)("a client that leaves over %s", async (wire)
   expect(await cluster.settle(node.call.counters.add(hit))).toBe(2);
 });
 
-test("a request to /v1/call that is aborted", async () => {
+test("a client that gives up, and keeps its connection", async () => {
+  const { cluster, pause } = await start();
+  const client = cluster.connect("tcp", [cluster.leader]);
+  await cluster.settle(client.call.counters.add(hit));
+  const resume = pause();
+  const patient = client.call.counters.add(hit);
+  const adding = client.call.counters.add(hit, { timeoutMs: 50 });
+  await expect(cluster.settle(adding)).rejects.toMatchObject({ outcome: "unknown" });
+
+  await cluster.clock.run(10);
+  resume();
+
+  expect(await cluster.settle(patient)).toBe(2);
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(3);
+});
+
+const add = { path: "counters.add", input: hit };
+const routes = new Hono()
+  .post("/once", async (c) => c.json({ value: await callCommand(c, add) }))
+  .post("/twice", async (c) =>
+    c.json(await Promise.all([callCommand(c, add), callCommand(c, add)])),
+  )
+  .post("/insist", async (c) => {
+    const value = await callCommand(c, add).catch(() => callCommand(c, add));
+    return c.json({ value });
+  });
+
+test.each([
+  ["/v1/call/counters/add", 0, { code: "QUORATE_ABORTED" }],
+  ["/once", 0, { code: "QUORATE_ABORTED" }],
+  ["/twice", 2, [1, 2]],
+  ["/insist", 1, { value: 1 }],
+])("an aborted request to %s has %i effects", async (path, effects, body) => {
   const { cluster, node, pause } = await start();
-  const service = await serve(node, { access: "open" });
+  const service = await serve(node, { access: "open", routes });
   const leaving = new AbortController();
-  const request = new Request("http://localhost/v1/call/counters/add", {
+  const request = new Request(`http://localhost${path}`, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify(hit),
     signal: leaving.signal,
   });
   const resume = pause();
-  const response = service.handle(request);
+  const responding = Promise.resolve(service.handle(request));
   await cluster.clock.run(50);
 
   leaving.abort();
   resume();
 
-  expect(await cluster.settle(node.call.counters.add(hit))).toBe(1);
-  expect(await (await response).json()).toMatchObject({ code: "QUORATE_ABORTED" });
+  const response = await cluster.settle(responding);
+  expect(await response.json()).toMatchObject(body);
+  expect(await cluster.settle(node.call.counters.add(hit))).toBe(effects + 1);
 });

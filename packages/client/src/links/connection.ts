@@ -127,13 +127,12 @@ export class Connection {
   }
 
   /**
-   * Abandons a request that was sent, which makes room for the next. A watch also ends at the node.
+   * Abandons a request that was sent, which makes room for the next. The node ends a watch, and
+   * drops a command that still waits in its queue.
    */
   cancel(id: number): void {
-    if (this.#open.get(id)?.request.kind === watchKind) {
-      this.#watches -= 1;
-      this.#frames.add(id, cancellation.kind, cancellation.content);
-    }
+    if (this.#open.get(id)?.request.kind === watchKind) this.#watches -= 1;
+    this.#frames.add(id, cancellation.kind, cancellation.content);
     this.#open.delete(id);
     this.#scheduleFlush();
   }

@@ -35,7 +35,7 @@ export type ClientRequest =
   | { readonly type: "query"; readonly call: Uint8Array; readonly conditions: ReadConditions }
   /** The answer of a query as of `minIndex` or later, then every answer that differs. */
   | { readonly type: "watch"; readonly call: Uint8Array; readonly minIndex: number }
-  /** Ends the watch with the same id. */
+  /** Ends the watch with the same id, or drops that write if it is still queued. */
   | { readonly type: "cancel" }
   /** The status of the node that is asked. */
   | { readonly type: "status" }

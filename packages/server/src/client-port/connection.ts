@@ -26,6 +26,7 @@ import {
   refusalFrame,
 } from "@quorate/connection/internal";
 import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { RecentMap } from "@quorate/contracts/internal";
 import { encodeFailure, isBundleRequest } from "@quorate/state/internal";
 import type { AccessControl, Caller, ClientRefusal, Remote } from "../access/access-control.ts";
 import type { Permissions } from "../access/authorization.ts";
@@ -80,7 +81,8 @@ export class ClientConnection {
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("answers");
   readonly #watches = new Map<number, Watch>();
-  readonly #hasLeft = (): boolean => this.#state === "ended";
+  /** The requests in flight that the client has not cancelled, by id. */
+  readonly #awaited = new RecentMap<SingleRequest>();
   /** Frames with requests that are not processed yet. */
   #unprocessed: MessageReader[] = [];
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
@@ -305,6 +307,7 @@ export class ClientConnection {
     if (request.type === "cancel") {
       this.#watches.get(id)?.end();
       this.#watches.delete(id);
+      this.#awaited.delete(id);
       return;
     }
     if (request.type === "cluster") {
@@ -325,9 +328,11 @@ export class ClientConnection {
         return;
       }
       this.#inFlight += 1;
+      this.#awaited.set(id, request);
+      const hasLeft = () => this.#state === "ended" || this.#awaited.get(id) === undefined;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
-      const answering = answers.answer(asked, { audit, expectedClusterId, hasLeft: this.#hasLeft });
+      const answering = answers.answer(asked, { audit, expectedClusterId, hasLeft });
       void answering.then((answer) => this.#onAnswer(id, answer));
     } catch (error) {
       this.#send(id, encodeFailure(error));
@@ -345,6 +350,7 @@ export class ClientConnection {
 
   #onAnswer(id: number, answer: Uint8Array): void {
     this.#inFlight -= 1;
+    this.#awaited.delete(id);
     this.#send(id, answer);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
     if (this.#state === "ending") this.#endIfDone();

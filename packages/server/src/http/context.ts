@@ -50,11 +50,6 @@ export type RequestScope = {
   facts: AnswerFacts | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
-  /**
-   * If a route sets it, the queued calls are dropped when it returns true. The routes of an
-   * application do not: a handler continues without its client, and may have to record its work.
-   */
-  hasLeft: (() => boolean) | undefined;
   /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
   readonly start: CallStart | undefined;
   readonly writes: RequestWrites;
@@ -73,7 +68,6 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     streamedActions: [],
     facts: undefined,
     isAdminRoute: false,
-    hasLeft: undefined,
     start: hasKey ? service.node.machine.layer.noteStart() : undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
     errorWithoutEffect: undefined,

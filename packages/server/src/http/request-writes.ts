@@ -20,6 +20,11 @@ export class RequestWrites {
     return this.#count > 0 || this.unattributed?.hasSeenAny === true;
   }
 
+  /** True if more than one tracked write may have an effect. */
+  get areSeveral(): boolean {
+    return this.#count > 1;
+  }
+
   /** Begins a write, and returns its promise. Throws `QUORATE_ABORTED` after `close`. */
   track<Result>(write: () => Promise<Result>): Promise<Result> {
     if (this.#isClosed) throw tooLate();

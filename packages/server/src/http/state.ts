@@ -30,7 +30,7 @@ import {
 } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
-import { type AnswerFacts, checkRequestCluster, scopeOf } from "./context.ts";
+import { type AnswerFacts, checkRequestCluster, hasClientLeft, scopeOf } from "./context.ts";
 import { callNameOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
 import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
 import type { Service } from "./service.ts";
@@ -196,7 +196,10 @@ function withContextLast(run: (c: Context, call: Call) => Promise<unknown>) {
 
 async function runRequest(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
   const scope = scopeOf(c);
-  const { hasLeft } = scope;
+  // A queued command is dropped when its client leaves. But a client must not be able to cut a
+  // series of writes in half, or to keep a handler that continues alone from recording its work.
+  const hadClient = !hasClientLeft(c);
+  const hasLeft = () => hadClient && !scope.writes.areSeveral && hasClientLeft(c);
   const { node } = scope.service;
   const { permissions } = scope.caller;
   const calls = "path" in call ? [call] : call;

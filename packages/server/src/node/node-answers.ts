@@ -38,7 +38,7 @@ export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call
 
 type AnswerOptions = Pick<WatchRequest, "expectedClusterId"> & {
   readonly audit?: Audit | undefined;
-  /** Returns true once the client has disconnected. Its queued commands are dropped then. */
+  /** Returns true once the client no longer waits. Its queued command is dropped then. */
   readonly hasLeft?: (() => boolean) | undefined;
 };
 

@@ -11,7 +11,7 @@ import { callsIn, type Destination, type EncodedResult, type Submission } from "
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 
 export type ClientOptions = CallOptions & {
-  /** Returns true once the client has disconnected. A signal for each request would cost more. */
+  /** Returns true once the client no longer waits. A signal for each request would cost more. */
   readonly hasLeft?: (() => boolean) | undefined;
 };
 

@@ -5,7 +5,6 @@ import type { Call } from "@quorate/state/internal";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { plainJson } from "../../json/json-value.ts";
-import { hasClientLeft, scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { jsonInQuery, readJson } from "../requests/body.ts";
@@ -33,7 +32,6 @@ export function callRoutes(): Hono {
     }),
     async (c) => {
       const call = { path: callPathOf(c, "command"), input: await readJson(c) };
-      scopeOf(c).hasLeft = () => hasClientLeft(c);
       return answer(c, resultOf(await callCommand(c, call)));
     },
   );
