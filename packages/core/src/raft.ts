@@ -193,6 +193,9 @@ export class Raft {
    * send it with each response, so that a follower waits for no notice to apply its own write.
    */
   reportCommitted(entry: EntryId): void {
+    if (!Number.isInteger(entry?.index) || !Number.isInteger(entry.term)) {
+      throw invalid("a committed entry lacks its index or term", "pass a server's lastCommitted");
+    }
     this.#input(undefined, (server) => server.commitNotices.onReported(server, entry));
   }
 

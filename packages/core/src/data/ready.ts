@@ -115,8 +115,10 @@ export type ChangeResult =
 type ChangeRefusal =
   | "notLeader"
   | "transferring"
-  /** The leader has committed no entry of its term, or has yet to hear the voters; retry soon. */
+  /** The leader has not committed an entry of its own term yet; retry soon. */
   | "notYetCommitted"
+  /** Too few of the future voters have responded to this new leader so far; retry soon. */
+  | "awaitingVoters"
   | "changeInProgress"
   /** `expectedIndex` is not the log index of the configuration in use. */
   | "configurationChanged"

@@ -72,7 +72,7 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
     if (live.length < majorityOf(target.voters)) return refuse(server, "wouldLoseQuorum");
     // A new leader takes every peer for live at first, even one that has been dead for days.
     const proven = live.filter((voter) => leader.peers.get(voter)?.hasResponded !== false);
-    if (proven.length < majorityOf(target.voters)) return refuse(server, "notYetCommitted");
+    if (proven.length < majorityOf(target.voters)) return refuse(server, "awaitingVoters");
   }
 
   const next = firstStep(configuration, target);

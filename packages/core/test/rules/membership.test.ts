@@ -53,7 +53,7 @@ describe("a change", () => {
     server.elect();
     server.tell(acknowledgement(server, "n3"));
     const result = server.raft.proposeConfiguration(removeN3);
-    expect(result).toEqual({ ...refused, reason: "notYetCommitted" });
+    expect(result).toEqual({ ...refused, reason: "awaitingVoters" });
     server.tell(acknowledgement(server, "n2"));
     expect(server.raft.proposeConfiguration(removeN3)).toMatchObject({ accepted: true });
   });

@@ -150,6 +150,8 @@ describe("S17 the commit index travels", () => {
 
   test("a follower commits a reported entry as far as it has the log, without a notice", () => {
     const server = new LoneServer({ term: 1, log: [entryOf(1, 1, "a")] });
+    expect(() => server.raft.reportCommitted({ index: Infinity, term: 1 })).toThrow("its index");
+    expect(() => server.raft.reportCommitted({ index: 9, term: Number.NaN })).toThrow("or term");
     for (const index of [2, 1]) server.raft.reportCommitted({ index, term: 1 });
     server.messages();
     expect(server.raft.lastCommitted).toEqual({ index: 1, term: 1 });

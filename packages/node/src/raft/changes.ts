@@ -160,7 +160,11 @@ type ChangeRefusal = {
 
 const changeRefusals: Readonly<Record<Refusal<ChangeResult>, ChangeRefusal>> = {
   notYetCommitted: {
-    problem: "the leader has not committed an entry of its own term yet, or not heard all voters",
+    problem: "the leader has not committed an entry of its own term yet",
+    hint: "retry in a moment",
+  },
+  awaitingVoters: {
+    problem: "the leader is new, and too few of the future voters have responded to it",
     hint: "retry in a moment",
   },
   changeInProgress: {
@@ -220,7 +224,7 @@ function changeRefused(
     code: code ?? "QUORATE_CHANGE_REFUSED",
     message: `the membership was not changed: ${cause}`,
     hint: hint ?? "compare the change with the members that the status shows",
-    retryable: reason === "notYetCommitted" || reason === "changeInProgress",
+    retryable: ["notYetCommitted", "awaitingVoters", "changeInProgress"].includes(reason),
     details: ids === undefined ? { reason, id } : { reason, id, ids },
   });
 }
