@@ -10,6 +10,7 @@ export { secureRandom } from "./members/identity/random-id.ts";
 export { clusterIdInNotes } from "./members/identity/notes.ts";
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { describeProgress } from "./monitor/health.ts";
+export { measure } from "./monitor/measurements.ts";
 export { printProblem } from "./raft/events.ts";
 export { optionNames } from "./start-node.ts";
 export type { Extension, Inspection } from "./state/extension.ts";

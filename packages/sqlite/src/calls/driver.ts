@@ -4,7 +4,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { CallOptions, StateCallOptions } from "@quorate/node";
-import { stoppedBy } from "@quorate/node/internal";
+import { measure, stoppedBy } from "@quorate/node/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
@@ -75,17 +75,16 @@ export class Driver {
   }
 
   /** Reads this member's committed state, which includes its own writes. */
-  async readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+  readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
     const { link } = this;
-    const minIndex = link.unappliedIndex;
-    const startMs = this.#clock.now();
-    link.node.machine.noteRead();
-    // The `await` is needed in any case: the caller may be a function inside a running statement.
-    await (minIndex && link.untilApplied(minIndex, options));
-    if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
-    const results = await this.#readFile(statements, options);
-    link.node.monitor.measurements.operations.stale.succeeded(startMs);
-    return results;
+    return measure(link.node.monitor.measurements.operations.stale, async () => {
+      const minIndex = link.unappliedIndex;
+      link.node.machine.noteRead();
+      // The `await` is needed in any case: the caller may be a function inside a running statement.
+      await (minIndex && link.untilApplied(minIndex, options));
+      if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
+      return this.#readFile(statements, options);
+    });
   }
 
   /** Resolves when this member has every write that was acknowledged before the call. */
