@@ -27,7 +27,6 @@ const usualCodes = [
   /^ended$/,
   /^QUORATE_(TRANSACTION_LOST|COMMAND_ABANDONED|NO_LEADER|NOT_LEADER)$/,
   /^QUORATE_(INDEX_NOT_REACHED|\w+_TIMEOUT)$/,
-  /^QUORATE_BUSY$/, // a call has timed out in the leader's queue
 ];
 
 type Options = {
@@ -207,8 +206,12 @@ export class DatabaseCluster implements AsyncDisposable {
     }
     problems.push(...checker.problems(files[0]?.history ?? []));
     for (const { code, message } of failures) {
+      const isQueueTimeout =
+        code === "QUORATE_BUSY" && message.includes("waited behind other work");
       const isExpected =
-        usualCodes.some((usual) => usual.test(code)) || expectedCodes.includes(code);
+        isQueueTimeout ||
+        usualCodes.some((usual) => usual.test(code)) ||
+        expectedCodes.includes(code);
       if (!isExpected) problems.push(`a client has received ${code}: ${message}`);
     }
     const { acknowledged, reads } = checker;
