@@ -456,7 +456,7 @@ const descriptions = {
   ),
   QUORATE_STATE_DIVERGED: permanent(
     "The checksum of the state differs from that of the leader",
-    "Compare stateHash of all members. Stop the one that differs, and move its directory aside.",
+    "Start all voters. The member that differs from a majority then stops, and names the remedy.",
   ),
   QUORATE_STATE_CORRUPT: permanent(
     "A record or a database page of this member does not match its checksum",

@@ -53,6 +53,7 @@ import { ChecksumReader } from "./raft/snapshots/checksum.ts";
 import { DEFAULT_TIMEOUT_MS } from "./raft/waiting.ts";
 import type { SnapshotSource } from "./restore/new-cluster.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
+import { DivergenceCheck } from "./state/divergence.ts";
 import type { Member } from "./state/member.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import type { StateRaft } from "./state/state-raft.ts";
@@ -134,6 +135,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** Recent events, connection errors and measurements. See `healthOf` and `registerMetrics`. */
   readonly monitor: NodeMonitor;
   readonly #reports: LeaderReports;
+  readonly #divergence: DivergenceCheck;
   readonly #leaderChanges = new LeaderChanges();
   readonly #parts: Member;
   readonly #calls: NodeCalls;
@@ -193,6 +195,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.changes = changeFollowers(state, watch);
     parts.machine.clusterId = () => parts.raft.clusterId;
     stepAsideIfOutdated(parts, this.#leaderChanges);
+    this.#divergence = new DivergenceCheck(parts, this.#leaderChanges);
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
@@ -282,6 +285,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     if (data[0] === callTypes.requests) return this.#calls.answer(data);
     if (data[0] === callTypes.keepAlive) return this.#calls.answerKeepAlive(data);
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
+    if (data[0] === callTypes.stateHash) return this.#divergence.answer(data);
     const { extension, hangNotices } = this.machine;
     if (data[0] === callTypes.hangNotice) hangNotices.receive(data, this.#parts.onWarning);
     if (data[0] === callTypes.extension && extension) return extension.answer(data.subarray(1));

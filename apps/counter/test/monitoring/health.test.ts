@@ -228,11 +228,12 @@ test.each<Fault>([
   expect((await cluster.get("n2", "/readyz")).status).toBe(200);
 });
 
-test("a state that differs from the leader's is reported as long as it does", async () => {
+test("a state that differs from the leader's is reported while no majority can decide", async () => {
   await using cluster = await VirtualCluster.start();
+  cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
   await cluster.damage("n3", "damaged");
   await cluster.write();
-  await cluster.clock.run(200);
+  await cluster.clock.run(3000);
   expect((await cluster.status("n3")).problems).toMatchObject([{ code: "QUORATE_STATE_DIVERGED" }]);
   expect((await cluster.cli(["status"])).stdout).toMatch(/^n3 .*state differs$/m);
   expect(await cluster.cli(["doctor"])).toMatchObject({
@@ -265,4 +266,29 @@ test("doctor and /readyz name the step that ends a fork", async () => {
   expect((await cluster.cli(["status"])).stderr).toContain(step);
   const ofOne = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
   expect(ofOne.stdout.split("\n")[0]).toContain(step);
+});
+
+test.each([
+  { role: "follower", wrong: "n3", healthy: "n1", lostMs: 0 },
+  { role: "leader", wrong: "n1", healthy: "n3", lostMs: 0 },
+  { role: "follower", wrong: "n3", healthy: "n1", lostMs: 3000 },
+  { role: "leader", wrong: "n1", healthy: "n3", lostMs: 3000 },
+])("a $role that differs from a majority stops, after $lostMs ms without it", async (scenario) => {
+  await using cluster = await VirtualCluster.start();
+  const nodeOf = (id: string) => cluster.service(id).node;
+  cluster.loses = ({ type }) => type === "callResponse";
+  await cluster.damage(scenario.wrong, "damaged");
+  await cluster.clock.run(scenario.lostMs);
+  cluster.loses = () => false;
+
+  // The members must compare an earlier revision, because the writes continue.
+  for (let value = 0; value < 30; value += 1) {
+    await cluster.settle(nodeOf("n2").call.registers.set({ key: "key", value }));
+    await cluster.clock.run(100);
+  }
+
+  expect(nodeOf(scenario.wrong).signal.reason).toMatchObject({ code: "QUORATE_STATE_CORRUPT" });
+  for (const { signal, machine } of ["n2", scenario.healthy].map(nodeOf)) {
+    expect([signal.reason, machine.divergence]).toEqual([undefined, undefined]);
+  }
 });

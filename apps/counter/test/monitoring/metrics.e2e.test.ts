@@ -210,7 +210,14 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
         return cluster.settle(run.catch(() => {}));
       },
     ],
-    ["a state differs", ["StateDiverged"], (cluster) => cluster.damage("n3", "other")],
+    [
+      "a state differs, and no majority can decide",
+      ["StateDiverged"],
+      (cluster) => {
+        cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
+        return cluster.damage("n3", "other");
+      },
+    ],
     ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
     [
       "the leader's disk is full",

@@ -72,8 +72,8 @@ const systemHints: Readonly<Record<string, string>> = {
 const hints: Readonly<Record<string, string>> = {
   QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_STATE_DIVERGED:
-    "Compare stateHash in quorate status -o json. Stop the node that differs from the majority, " +
-    "which may be the leader. Move its data directory aside, and start it again.",
+    "Start all voters. The node that differs from the majority, which may be the leader, " +
+    "then stops. Move its data directory aside, and start it again.",
   QUORATE_STATE_CORRUPT:
     "Check the memory of the machine. Then start the node again: it reads its state from disk.",
   QUORATE_STATE_FULL: "Delete data from the state, or raise limits.maxStateBytes on every node.",

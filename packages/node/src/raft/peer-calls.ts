@@ -38,6 +38,7 @@ export const callTypes = {
   extension: 0x05,
   keepAlive: 0x06,
   hangNotice: 0x07,
+  stateHash: 0x08,
 } as const;
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */

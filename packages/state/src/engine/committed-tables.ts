@@ -5,10 +5,12 @@ import { DataReader } from "../data/reader.ts";
 import { type Checksum, RecordStore } from "../store/record-store.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { readRevision, readTrailer, readWrite } from "./effects.ts";
+import { RecentHashes } from "./recent-hashes.ts";
 
 export class CommittedTables {
   readonly store: RecordStore = new RecordStore();
   readonly feed: ChangeFeed = new ChangeFeed();
+  readonly hashes: RecentHashes = new RecentHashes();
 
   /** Commits effects that are not empty. Returns the checksum that the leader had after them. */
   commit(effects: Uint8Array, onWrite: (table: string, key: string) => void): Checksum {
@@ -32,6 +34,7 @@ export class CommittedTables {
     }
     const { checksum, feedBytes } = readTrailer(reader);
     this.feed.trim(feedBytes);
+    this.hashes.add(this.feed.lastRevision, this.store.checksum);
     return checksum;
   }
 }

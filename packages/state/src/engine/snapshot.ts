@@ -110,7 +110,7 @@ class Loader {
   }
 
   #loadEnd(reader: DataReader): void {
-    const { store, feed } = this.#state;
+    const { store, feed, hashes } = this.#state;
     feed.loadSummary(reader);
     const expected = readChecksum(reader);
     reader.end();
@@ -118,6 +118,7 @@ class Loader {
       const actual = describeChecksum(store.checksum);
       throw corrupt(`its records have the checksum ${actual}, not ${describeChecksum(expected)}`);
     }
+    hashes.add(feed.lastRevision, expected);
     this.hasEnded = true;
   }
 }

@@ -5,7 +5,7 @@
 import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
-import { type Call, emptyQuery } from "../protocol/call.ts";
+import type { Call } from "../protocol/call.ts";
 import { rejection } from "../protocol/outcome.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -137,7 +137,6 @@ export class TableEngine implements Engine<Call> {
    * query's own error.
    */
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
-    if (path === emptyQuery.path) return undefined;
     this.#checkRelease();
     const { queries, tables } = this.#release;
     const { store } = this.#committed;
@@ -167,6 +166,11 @@ export class TableEngine implements Engine<Call> {
 
   get hash(): string {
     return describeChecksum(this.#committed.store.checksum);
+  }
+
+  /** Returns `hash` as it was when `lastRevision` had this value, if that was recently. */
+  hashAt(revision: number): string | undefined {
+    return this.#committed.hashes.at(revision);
   }
 
   /**
@@ -274,7 +278,7 @@ export class TableEngine implements Engine<Call> {
     }
   };
 
-  /** The member continues after a mismatch, because the damaged state may be the leader's. */
+  /** A mismatch alone stops nothing, because the damaged state may be the leader's. */
   #compareChecksum(leaderChecksum: Checksum): void {
     if (isSameChecksum(this.#committed.store.checksum, leaderChecksum)) {
       this.#divergence = undefined;

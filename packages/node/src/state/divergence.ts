@@ -1,0 +1,91 @@
+// Stops a member whose records differ from those of a majority.
+//
+// A follower notices that its hash differs from the leader's, but either of the two may be wrong.
+// So it asks all voters for their hashes at one revision. The question has its own hash, so that a
+// wrong leader learns of the difference, and asks too. A member stops only itself.
+
+import { QuorateError } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import { decodeJson, encodeJson } from "../raft/json.ts";
+import type { LeaderChanges } from "../raft/leader-changes.ts";
+import { ask, callTypes } from "../raft/peer-calls.ts";
+import type { Member } from "./member.ts";
+
+type Sample = { readonly revision: number; readonly hash: string };
+
+/** The time that the other voters get to apply a revision, before they are asked about it. */
+const CATCH_UP_MS = 250;
+const TIMEOUT_MS = 1000;
+const sampleShape = shape.object<Sample>({ revision: shape.count, hash: shape.text });
+
+export class DivergenceCheck {
+  readonly #member: Member;
+  readonly #leaderChanges: LeaderChanges;
+  #isRunning = false;
+
+  constructor(member: Member, leaderChanges: LeaderChanges) {
+    this.#member = member;
+    this.#leaderChanges = leaderChanges;
+    const { tables } = member.machine;
+    const onCommit = (): void => {
+      if (tables.divergence !== undefined) void this.#run();
+    };
+    tables.subscribe({ onCommit });
+    onCommit();
+  }
+
+  /** Responds with this member's hash at the revision of a sample, or with null. */
+  answer(question: Uint8Array): Uint8Array {
+    // `decodeJson` checks the shape.
+    const sample = decodeJson(question.subarray(1), sampleShape) as Sample | undefined;
+    const hash = sample && this.#member.machine.tables.hashAt(sample.revision);
+    if (hash !== undefined && hash !== sample?.hash) void this.#run();
+    return encodeJson(hash ?? null);
+  }
+
+  /** Repeats while the difference lasts, because the deciding voter may be down at first. */
+  async #run(): Promise<void> {
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    const { machine, clock, ending } = this.#member;
+    const { tables } = machine;
+    do {
+      const sample = { revision: tables.lastRevision, hash: tables.hash };
+      await this.#leaderChanges.pause(clock, CATCH_UP_MS, ending.signal);
+      if (ending.signal.aborted) return;
+      await this.#stopIfOutvoted(sample);
+    } while (tables.divergence !== undefined && !ending.signal.aborted);
+    this.#isRunning = false;
+  }
+
+  async #stopIfOutvoted(sample: Sample): Promise<void> {
+    const { id, raft, peers, machine } = this.#member;
+    const { voters } = raft.currentStatus().configuration;
+    const others = voters.filter((voter) => voter !== id);
+    const question = { type: callTypes.stateHash, about: sample, timeoutMs: TIMEOUT_MS };
+    const hashes = await Promise.all(
+      others.map((to) => ask<string>(peers, { ...question, to, expected: shape.text })),
+    );
+    // A snapshot may have replaced the state meanwhile.
+    if (machine.tables.hashAt(sample.revision) !== sample.hash) return;
+    for (const hash of new Set(hashes)) {
+      if (hash === undefined || hash === sample.hash) continue;
+      const witnesses = others.filter((_, at) => hashes[at] === hash);
+      // A single voter is a majority, but it is no more credible than its learner.
+      const isMajority = witnesses.length > Math.max(1, voters.length / 2);
+      if (isMajority) raft.fail(outvoted(id, sample, witnesses));
+    }
+  }
+}
+
+function outvoted(id: NodeId, sample: Sample, witnesses: readonly NodeId[]): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STATE_CORRUPT",
+    message:
+      `at revision ${sample.revision}, the records of ${id} differ from those of ` +
+      `${witnesses.join(" and ")}, which agree and are a majority`,
+    hint: "check the memory of the machine; then move the data directory aside, and start again",
+    details: { ...sample, witnesses },
+  });
+}

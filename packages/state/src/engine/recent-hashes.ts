@@ -1,0 +1,31 @@
+// The hashes of the state after the latest commits. Under load, two members are rarely at the same
+// revision, so they compare an earlier one.
+
+import type { Checksum } from "../store/checksum.ts";
+import { describeChecksum } from "./effects.ts";
+
+/** Enough for several seconds of a busy leader. */
+const CAPACITY = 16_384;
+
+export class RecentHashes {
+  // A ring of plain numbers. An object for each commit would reach the old generation of the heap.
+  readonly #revisions: number[] = [];
+  readonly #firstLanes: number[] = [];
+  readonly #secondLanes: number[] = [];
+  #next = 0;
+
+  add(revision: number, checksum: Checksum): void {
+    this.#revisions[this.#next] = revision;
+    this.#firstLanes[this.#next] = checksum[0];
+    this.#secondLanes[this.#next] = checksum[1];
+    this.#next = (this.#next + 1) % CAPACITY;
+  }
+
+  at(revision: number): string | undefined {
+    const slot = this.#revisions.lastIndexOf(revision);
+    const first = this.#firstLanes[slot];
+    const second = this.#secondLanes[slot];
+    if (first === undefined || second === undefined) return undefined;
+    return describeChecksum([first, second]);
+  }
+}
