@@ -5,7 +5,7 @@
 // under the time limit of retried commands.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { type Call, emptyQuery } from "@quorate/state/internal";
+import type { Call } from "@quorate/state/internal";
 import { TIME_LIMIT_MS, type TimeLimit } from "../calls/leader/time-limit.ts";
 import { blockWarning, READ_LIMIT_MS } from "../worker/block.ts";
 import type { LongWork } from "../worker/long-work.ts";
@@ -28,7 +28,6 @@ export class QueryGuard {
 
   /** Returns the result of `read`. Throws its error, or `QUORATE_COMMAND_ABANDONED`. */
   run(call: Call, read: () => unknown): unknown {
-    if (call.path === emptyQuery.path) return undefined;
     const { clock, longWork } = this.#parts;
     const isSuspect = call.isRetry === true && !this.#proven.has(call);
     const startMs = clock.now();

@@ -5,7 +5,7 @@
 import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
-import type { Call } from "../protocol/call.ts";
+import { type Call, emptyQuery } from "../protocol/call.ts";
 import { rejection } from "../protocol/outcome.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -137,6 +137,7 @@ export class TableEngine implements Engine<Call> {
    * query's own error.
    */
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
+    if (path === emptyQuery.path) return undefined;
     this.#checkRelease();
     const { queries, tables } = this.#release;
     const { store } = this.#committed;
