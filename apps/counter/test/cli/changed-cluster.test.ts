@@ -77,10 +77,16 @@ test.each([
     isWatching ||= kind === openStreamKind;
     return response;
   };
-  const running = run(argv, {}, { fetch, env: { QUORATE_ENDPOINTS: "n1.test" } });
+  const printed = Promise.withResolvers<string>();
+  const running = run(
+    argv,
+    {},
+    { fetch, stdout: printed.resolve, env: { QUORATE_ENDPOINTS: "n1.test" } },
+  );
   await eventually("a watch", async () => isWatching || undefined);
-  // The first answer of the watch precedes the answer of this write.
   await lost.request("n1", "POST", "/v1/counters/hits/increments");
+  // A watch without any answer has no cluster yet, and would rightly follow the next one.
+  if (argv[0] === "counter") await printed.promise;
   present = next;
   await lost.stopNode("n1");
   const { exitCode, stderr } = await running;
