@@ -41,3 +41,9 @@ test("an empty node with a part of a replaced cluster's snapshot joins the new o
   const { operations } = await simulate({ seed: 143, nodes: 5, ...registers() });
   expect(operations.ok).toBeGreaterThan(0);
 });
+
+test("a candidate that fails in the turn of its campaign still counts as a candidate", async () => {
+  const long = { durationMs: 300_000, thinkMs: 4000 };
+  const { operations } = await simulate({ seed: 2_000_042, nodes: 7, ...long, ...registers() });
+  expect(operations.ok).toBeGreaterThan(0);
+});

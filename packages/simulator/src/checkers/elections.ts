@@ -122,9 +122,11 @@ export const electionCheckers: Checkers = {
           `${id} voted for ${votedFor} in term ${term}, but ${votedFor} is no candidate there`,
         );
       },
-      onTurn: ({ id, status: before }, { role, term }) => {
+      onTurn: ({ id, status: before }, { role, term, state, votedFor }) => {
         if (term === (before?.term ?? 0)) return;
-        if (role === "candidate" || role === "leader") campaigned(term, id);
+        // A candidate that fails before its first write reports no role, but still its own vote.
+        const wasCandidate = state === "failed" && votedFor === id;
+        if (role === "candidate" || role === "leader" || wasCandidate) campaigned(term, id);
         if (!candidatesOf.has(term)) {
           report(`${id} is in term ${term}, in which no server has campaigned`);
         }
