@@ -307,6 +307,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -517,6 +520,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../packages/node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../packages/raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../tooling/repo
@@ -583,6 +589,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/server':
         specifier: workspace:^
         version: link:../server
@@ -679,6 +688,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -695,6 +707,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -707,6 +722,25 @@ importers:
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/conformance:
+    dependencies:
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../contracts
+      '@quorate/core':
+        specifier: workspace:^
+        version: link:../core
+    devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
@@ -782,6 +816,9 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../codec-msgpack
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/demo':
         specifier: workspace:^
         version: link:../../apps/demo
@@ -873,6 +910,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -901,6 +941,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -922,6 +965,9 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/state':
         specifier: workspace:^
         version: link:../state
@@ -953,6 +999,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/server':
         specifier: workspace:^
         version: link:../server
@@ -975,6 +1024,9 @@ importers:
       '@quorate/codec-json':
         specifier: workspace:^
         version: link:../codec-json
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
@@ -1000,6 +1052,31 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/raft:
+    dependencies:
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../contracts
+      '@quorate/core':
+        specifier: workspace:^
+        version: link:../core
+    devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/server:
     dependencies:
       '@hono/node-server':
@@ -1020,6 +1097,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/state':
         specifier: workspace:^
         version: link:../state
@@ -1072,10 +1152,16 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/state':
         specifier: workspace:^
         version: link:../state
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/linearizability':
         specifier: workspace:^
         version: link:../linearizability
@@ -1097,6 +1183,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
       '@quorate/server':
         specifier: workspace:^
         version: link:../server
@@ -1178,6 +1267,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -1194,6 +1286,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -1216,6 +1311,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
@@ -1238,6 +1336,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
@@ -1349,6 +1450,9 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../../packages/conformance
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
@@ -1358,6 +1462,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../repo
@@ -1466,6 +1573,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@quorate/repo':
         specifier: workspace:^
         version: link:../repo

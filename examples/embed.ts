@@ -2,7 +2,7 @@
 // each server starts one node, with a durable storage and a transport over the network.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { RaftNode } from "@quorate/node";
+import { RaftNode } from "@quorate/raft";
 import { add, Counter } from "./counter.ts";
 
 const voters = ["n1", "n2", "n3"];

@@ -1,13 +1,13 @@
 // An embedded node is removed from its cluster while it is down. The nodes use real TCP
 // connections.
 
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { PeerDirectory } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage } from "@quorate/memory";
-import { RaftNode } from "@quorate/node";
+import { RaftNode } from "@quorate/raft";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
-import { eventually } from "@quorate/cli/test/support/eventually.ts";
 
 const ids = ["n1", "n2", "n3"];
 

@@ -1,5 +1,5 @@
 // Runs the conformance suite for codecs.
-import { codecConformance } from "@quorate/contracts/conformance";
+import { codecConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { jsonCodec } from "../src/index.ts";
 

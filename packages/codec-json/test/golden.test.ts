@@ -1,7 +1,7 @@
 // Detects accidental changes of the format. golden.txt has the encoding of every sample message,
 // and `vitest run -u` records it again.
 
-import { sampleEnvelopes } from "@quorate/contracts/conformance";
+import { sampleEnvelopes } from "@quorate/conformance";
 import { expect, test } from "vitest";
 import { jsonCodec } from "../src/index.ts";
 

@@ -1,8 +1,8 @@
 // Input from a broken or hostile peer is rejected with the reason and the field, even if
 // `JSON.parse` accepts it.
 
+import { sampleEnvelopes } from "@quorate/conformance";
 import { type Message, QuorateError } from "@quorate/contracts";
-import { sampleEnvelopes } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
 import { jsonCodec } from "../src/index.ts";
 

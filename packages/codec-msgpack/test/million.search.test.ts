@@ -2,7 +2,7 @@
 
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { fuzzCodec } from "@quorate/contracts/conformance";
+import { fuzzCodec } from "@quorate/conformance";
 import { byDepth } from "@quorate/repo/depth";
 import { beforeAll, expect, test } from "vitest";
 import { msgpackCodec } from "../src/index.ts";

@@ -2,13 +2,13 @@
 // member.
 
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import { restoreCommand, startNode } from "@quorate/node";
 import {
   type ClusterData,
   clusterDataFromSnapshot,
   readClusterData,
-  startNode,
   writeNewCluster,
-} from "@quorate/node";
+} from "@quorate/raft";
 import { beforeEach, expect, test, vi } from "vitest";
 import { locks } from "../src/index.ts";
 import { definition } from "../src/state/definition.ts";
@@ -28,7 +28,13 @@ async function startAt(now: number, beginning?: ClusterData) {
   const disk = memoryDisk();
   const stores = () => ({ storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) });
   if (beginning !== undefined) {
-    await settle(writeNewCluster(beginning, { clusterName: "test", nodeId: "a" }, stores()));
+    await settle(
+      writeNewCluster(
+        beginning,
+        { clusterName: "test", nodeId: "a", commands: [restoreCommand()] },
+        stores(),
+      ),
+    );
   }
   const { storage, snapshots: store } = stores();
   const place = {

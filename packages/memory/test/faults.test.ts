@@ -1,6 +1,6 @@
 // Tests each fault of the faulty network, and that it changes nothing while no fault is set.
 
-import { transportConformance } from "@quorate/contracts/conformance";
+import { transportConformance } from "@quorate/conformance";
 import { describe, expect, test } from "vitest";
 import {
   faultyNetwork,

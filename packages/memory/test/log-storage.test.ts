@@ -5,7 +5,7 @@ import {
   logStorageConformance,
   type StorageCall,
   type StorageCrash,
-} from "@quorate/contracts/conformance";
+} from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { type MemoryDisk, memoryDisk, memoryLogStorage } from "../src/index.ts";
 

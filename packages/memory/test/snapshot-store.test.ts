@@ -1,6 +1,6 @@
 // Runs the conformance suite on the snapshot store in memory.
 
-import { snapshotStoreConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { memoryDisk, memorySnapshotStore } from "../src/index.ts";
 

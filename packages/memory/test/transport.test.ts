@@ -1,6 +1,6 @@
 // The transport in memory keeps the contract of all transports, and its links can be cut.
 
-import { transportConformance } from "@quorate/contracts/conformance";
+import { transportConformance } from "@quorate/conformance";
 import { systemClock } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
 import { faultyNetwork, memoryNetwork } from "../src/index.ts";

@@ -1,7 +1,7 @@
 // The virtual clock passes the clock suite, and each of its methods moves time as documented.
 
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { clockConformance } from "@quorate/contracts/conformance";
+import { clockConformance } from "@quorate/conformance";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../src/index.ts";
 

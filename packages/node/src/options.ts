@@ -4,13 +4,16 @@
 import type { Transport } from "@quorate/contracts";
 import { check, idShape, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
+import type { MemberAddress, NodeMonitor, PeersOptions } from "@quorate/raft";
+import {
+  type AnyNodeOptions,
+  exactAddressShape,
+  listenShape,
+  sharedFields,
+  transportShape,
+} from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import type { TimeLimit } from "./calls/leader/time-limit.ts";
-import { exactAddressShape, type MemberAddress } from "./members/peers/addresses.ts";
-import { listenShape, type PeersOptions } from "./members/peers/peer-options.ts";
-import type { NodeMonitor } from "./monitor/monitor.ts";
-import { transportShape } from "./raft/arguments.ts";
-import { type AnyNodeOptions, sharedFields } from "./raft/options.ts";
 import type { Extension } from "./state/extension.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 

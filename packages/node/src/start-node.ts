@@ -4,28 +4,35 @@
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { check, inEmptyContext } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
-import type { State } from "@quorate/state";
+import {
+  encodeAddress,
+  type MemberAddress,
+  type NodeEvent,
+  NodeMonitor,
+  type NodeWarning,
+  RaftNode,
+} from "@quorate/raft";
+import {
+  AddressBook,
+  checkCoreOptions,
+  checkOptionNames,
+  checkPeerOptions,
+  coreRules,
+  listenAddress,
+  noTransport,
+  peerAddressIn,
+  printProblem,
+  secureRandom,
+  transportShape,
+  tuningFields,
+} from "@quorate/raft/internal";
+import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import type { NodeEvent, NodeWarning } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
 import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
 import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
-import { secureRandom } from "./members/identity/random-id.ts";
-import {
-  AddressBook,
-  encodeAddress,
-  type MemberAddress,
-  peerAddressIn,
-} from "./members/peers/addresses.ts";
-import { checkPeerOptions, listenAddress, noTransport } from "./members/peers/peer-options.ts";
-import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
-import { transportShape } from "./raft/arguments.ts";
-import { checkCoreOptions, coreRules } from "./raft/core-options.ts";
-import { printCommandFailure, printProblem } from "./raft/events.ts";
-import { checkOptionNames, tuningFields } from "./raft/options.ts";
-import { RaftNode } from "./raft/raft-node.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
@@ -223,6 +230,13 @@ function newMachine<S extends State>(
     onWarning: ({ code, message, hint }) =>
       onWarning({ type: "nodeWarning", code, detail: message, hint }),
   });
+}
+
+/**
+ * The default of `onCommandFailed`. It prints the stack, which the command's caller does not get.
+ */
+function printCommandFailure({ path, error }: CommandFailure): void {
+  console.error(`QUORATE_COMMAND_FAILED: ${path} threw an error, and has no effect:`, error);
 }
 
 async function startHere<S extends State>(

@@ -11,6 +11,25 @@ import {
 } from "@quorate/contracts";
 import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
+import type {
+  AddressBook,
+  CallOptions,
+  NodeMonitor,
+  Proposed,
+  Queried,
+  QueryOptions,
+  SnapshotSource,
+} from "@quorate/raft";
+import {
+  callTypes,
+  ChecksumReader,
+  chunksOf,
+  DEFAULT_TIMEOUT_MS,
+  LeaderChanges,
+  optionsOf,
+  repeat,
+  untilInPlace,
+} from "@quorate/raft/internal";
 import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/state";
 import {
   answerOf,
@@ -31,27 +50,15 @@ import {
   queryWatchers,
   TABLES,
 } from "@quorate/state/internal";
-import type { CallOptions, Proposed, Queried, QueryOptions } from "./api.ts";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
 import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
-import { commitUnlessBlocked } from "./members/changes/blocked-leader.ts";
-import { untilInPlace } from "./members/changes/readiness.ts";
-import type { AddressBook } from "./members/peers/addresses.ts";
+import { commitUnlessBlocked } from "./state/blocked-leader.ts";
 import { migrate } from "./migrations/migrate.ts";
 import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
 import { ownSteps } from "./migrations/releases.ts";
-import { LeaderReports, type LeaderView } from "./monitor/leader-report.ts";
-import type { NodeMonitor } from "./monitor/monitor.ts";
-import { optionsOf } from "./raft/arguments.ts";
-import { LeaderChanges } from "./raft/leader-changes.ts";
-import { callTypes } from "./raft/peer-calls.ts";
-import { repeat } from "./raft/repeat.ts";
-import { chunksOf } from "./raft/snapshots/bytes.ts";
-import { ChecksumReader } from "./raft/snapshots/checksum.ts";
-import { DEFAULT_TIMEOUT_MS } from "./raft/waiting.ts";
-import type { SnapshotSource } from "./restore/new-cluster.ts";
+import { LeaderReports, type LeaderView } from "./state/leader-report.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
 import { DivergenceCheck } from "./state/divergence.ts";
 import type { Member } from "./state/member.ts";

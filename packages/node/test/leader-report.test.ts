@@ -1,7 +1,7 @@
 // A follower requests the facts that only its leader has.
 
 import { expect, onTestFinished, test } from "vitest";
-import { callTypes } from "../src/raft/peer-calls.ts";
+import { callTypes } from "@quorate/raft/internal";
 import { Site } from "./support/site.ts";
 
 async function startCluster() {

@@ -1,11 +1,11 @@
 // A replicated state in a cluster: every member takes calls, and each call takes effect once, even
 // if leaders fail and messages are lost.
 import { memorySnapshotStore } from "@quorate/memory";
+import { encodeAddress } from "@quorate/raft";
+import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { refusalOf } from "@quorate/state";
 import { encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
-import { encodeAddress } from "../src/index.ts";
-import { rejectionOf } from "./support/cluster.ts";
 import { Cluster, counters, hit, members, newState } from "./support/state-cluster.ts";
 
 let cluster = new Cluster();

@@ -1,13 +1,8 @@
 // The options of `start`. Many come from the environment, so each of them may be undefined.
 
 import type { Codec, LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
-import type {
-  AdapterModule,
-  MemberAddress,
-  SnapshotTuning,
-  StartNodeOptions,
-  WorkerOptions,
-} from "@quorate/node";
+import type { AdapterModule, StartNodeOptions, WorkerOptions } from "@quorate/node";
+import type { MemberAddress, SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
 
 /** A log storage and a snapshot store, as `files` and `sqlite` return them. */

@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import { errorCatalogue } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
-import { printProblem } from "@quorate/node/internal";
+import { printProblem } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { storesOf, transportOf } from "./adapters.ts";
 import { checkOptions } from "./check-options.ts";

@@ -21,6 +21,13 @@ test("the main entry point loads no HTTP server and no scheduler", () => {
   expect(modules.filter((url) => /\/packages\/server\/|hono|cron|nestjs/.test(url))).toEqual([]);
 });
 
+test("Raft with a storage and a transport loads nothing of tables, server or SQLite", () => {
+  const names = ["raft", "storage-file", "transport-tcp", "codec-msgpack"];
+  const modules = names.flatMap((name) => modulesOf(`@quorate/${name}`));
+  const loaded = modules.flatMap((url) => /\/packages\/([\w-]+)\/src/.exec(url)?.[1] ?? []);
+  expect(new Set(loaded)).toEqual(new Set([...names, "core", "contracts", "connection"]));
+});
+
 test("the entry point for browsers loads no module of Node and no member", () => {
   const modules = modulesOf("quorate/client");
   expect(modules).toContainEqual(expect.stringContaining("/quorate/src/state.ts"));

@@ -2,7 +2,7 @@
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, shape } from "@quorate/contracts/internal";
-import type { MetricTable, Notice } from "@quorate/node";
+import type { MetricTable, Notice } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import type { AccessOptions } from "./access/access-control.ts";
 import { type Authorization, authorizationShape, type User } from "./access/authorization.ts";

@@ -5,7 +5,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { codeOf, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
-import type { SnapshotSource } from "@quorate/node";
+import type { SnapshotSource } from "@quorate/raft";
 
 /** The metadata in the first line. */
 export type SavedSnapshot = ChecksummedSnapshot & {

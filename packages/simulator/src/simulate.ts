@@ -1,7 +1,7 @@
 // `simulate`: runs a cluster from one seed and checks all properties.
 
 import { check, shape } from "@quorate/contracts/internal";
-import { asStreaming } from "@quorate/node";
+import { asStreaming } from "@quorate/raft";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
 import { Nemesis } from "./faults/nemesis.ts";

@@ -1,6 +1,5 @@
 // The simulated disk passes the conformance suites. Further tests cover its crashes and failures.
-import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
-import { describe, expect, test } from "vitest";
+import { snapshotStoreConformance, logStorageConformance } from "@quorate/conformance";
 import type {
   Entry,
   LogStorage,
@@ -8,6 +7,7 @@ import type {
   SnapshotStore,
   SnapshotWriter,
 } from "@quorate/contracts";
+import { describe, expect, test } from "vitest";
 import { Disk } from "../src/ports/disk.ts";
 import { Process } from "../src/ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "../src/ports/storage.ts";

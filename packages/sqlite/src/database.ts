@@ -4,7 +4,8 @@
 import { isPromise } from "node:util/types";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { CallOptions, StateCallOptions, StateNode } from "@quorate/node";
+import type { StateCallOptions, StateNode } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { keyShape } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";

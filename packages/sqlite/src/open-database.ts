@@ -5,7 +5,7 @@ import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { AdapterModule } from "@quorate/node";
-import { secureRandom } from "@quorate/node/internal";
+import { secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { DATABASE_FOLDER, markDatabaseIn } from "@quorate/storage-file/internal";
 import { start } from "quorate";

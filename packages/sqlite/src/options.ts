@@ -3,14 +3,9 @@
 import type { DatabaseSync } from "node:sqlite";
 import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import type {
-  AdapterModule,
-  SnapshotTuning,
-  StartNodeOptions,
-  StateNode,
-  WorkerOptions,
-} from "@quorate/node";
+import type { AdapterModule, StartNodeOptions, StateNode, WorkerOptions } from "@quorate/node";
 import { optionNames } from "@quorate/node/internal";
+import type { SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import type { PageLimits } from "./replication/replicated-pages.ts";

@@ -8,7 +8,7 @@ import {
   type StorageCall,
   logStorageConformance,
   type StorageCrash,
-} from "@quorate/contracts/conformance";
+} from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";

@@ -1,6 +1,6 @@
 // Runs the conformance suites of both stores. The segments are small, so that a log spans many.
 
-import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance, logStorageConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { directoryFiles } from "./directory-files.ts";

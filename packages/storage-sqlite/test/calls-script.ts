@@ -3,7 +3,7 @@
 
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
-import { callStorage, type StorageCall } from "@quorate/contracts/conformance";
+import { callStorage, type StorageCall } from "@quorate/conformance";
 import { sqliteLogStorage } from "../src/index.ts";
 
 const [directory = "", file = ""] = process.argv.slice(2);

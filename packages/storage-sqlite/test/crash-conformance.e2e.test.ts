@@ -8,7 +8,7 @@ import {
   snapshotStoreConformance,
   type StorageCrash,
   type TestFramework,
-} from "@quorate/contracts/conformance";
+} from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { crashImages } from "./crash-images.ts";

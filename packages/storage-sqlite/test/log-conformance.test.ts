@@ -1,6 +1,6 @@
 // Runs the conformance suite of `LogStorage`. crash-conformance.e2e.test.ts adds the crashes.
 
-import { logStorageConformance } from "@quorate/contracts/conformance";
+import { logStorageConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log/log-storage.ts";

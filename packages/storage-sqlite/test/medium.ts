@@ -2,7 +2,7 @@
 
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { StoreFiles } from "@quorate/contracts/conformance";
+import type { StoreFiles } from "@quorate/conformance";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 /** The files of a directory. */

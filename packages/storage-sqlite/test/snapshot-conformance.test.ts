@@ -1,6 +1,6 @@
 // Runs the conformance suite of `SnapshotStore`. crash-conformance.e2e.test.ts adds the crashes.
 
-import { snapshotStoreConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
 import { sqliteSnapshotStore } from "../src/index.ts";
 import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";

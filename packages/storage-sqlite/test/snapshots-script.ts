@@ -3,7 +3,7 @@
 
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
-import type { SnapshotToWrite } from "@quorate/contracts/conformance";
+import type { SnapshotToWrite } from "@quorate/conformance";
 import { sqliteSnapshotStore } from "../src/index.ts";
 
 const [directory = "", file = ""] = process.argv.slice(2);

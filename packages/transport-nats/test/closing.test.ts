@@ -3,7 +3,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "@nats-io/transport-node";
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { natsTransport } from "../src/index.ts";

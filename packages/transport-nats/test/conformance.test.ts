@@ -6,7 +6,7 @@ import {
   type TestServer,
   transportConformance,
   type TransportNetwork,
-} from "@quorate/contracts/conformance";
+} from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, describe, test } from "vitest";
 import { type NatsTransport, natsTransport } from "../src/index.ts";

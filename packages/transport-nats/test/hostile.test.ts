@@ -1,7 +1,7 @@
 // Other users of the same broker: another cluster, a forged sender, and a sender of garbage.
 
 import { connect, type NatsConnection } from "@nats-io/transport-node";
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, test } from "vitest";
 import { eventually } from "./eventually.ts";

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { eventually } from "./eventually.ts";

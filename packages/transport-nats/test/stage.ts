@@ -1,7 +1,7 @@
 // A broker, servers connected to it, and everything that they report.
 
+import { plainCodec } from "@quorate/conformance";
 import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
-import { plainCodec } from "@quorate/contracts/conformance";
 import {
   type NatsTransport,
   natsTransport,

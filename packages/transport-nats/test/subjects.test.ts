@@ -1,6 +1,6 @@
 // Every name becomes exactly one token of a subject, and different names get different tokens.
 
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { expect, test } from "vitest";
 import { natsTransport, subjectToken } from "../src/index.ts";
 import { readOwnConnection } from "../src/options.ts";

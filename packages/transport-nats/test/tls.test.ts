@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@nats-io/transport-node";
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { Authority } from "@quorate/testkit/certificates";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";

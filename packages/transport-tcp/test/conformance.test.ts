@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
-import { plainCodec, type TestServer, transportConformance } from "@quorate/contracts/conformance";
+import { plainCodec, type TestServer, transportConformance } from "@quorate/conformance";
 import { afterAll, describe, test } from "vitest";
 import { type TcpTransport, tcpTransport, type TcpTransportOptions } from "../src/index.ts";
 import { Authority, Files } from "./authority.ts";

@@ -1,12 +1,12 @@
 // Resets connections after each byte of each kind of frame, with and without TLS. The servers must
 // reconnect, and must deliver only messages that were sent.
 
+import { plainCodec } from "@quorate/conformance";
+import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection/internal";
 import type { Lane } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
-import { plainCodec } from "@quorate/contracts/conformance";
 import { byDepth } from "@quorate/repo/depth";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection/internal";
 import { Authority, Files } from "./authority.ts";
 import { type Cut, Cutter, type CutPolicy } from "./cutter.ts";
 import {

@@ -1,10 +1,10 @@
 // Both sides of a handshake detect each mistake in the settings, and report it once.
 
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
+import { encodeFrame } from "@quorate/connection";
 import { expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
-import { encodeFrame } from "@quorate/connection";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 
 test("servers of two clusters refuse each other, and both report it", async () => {

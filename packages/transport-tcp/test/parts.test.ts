@@ -1,6 +1,6 @@
 // Unit tests of the outbox, the log of refusals and the options.
 
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { describe, expect, test } from "vitest";
 import { tcpTransport } from "../src/index.ts";
 import { Outbox } from "../src/lane-link.ts";

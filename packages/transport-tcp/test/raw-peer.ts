@@ -2,10 +2,10 @@
 // frames that they receive.
 
 import { createServer, connect, type Server, type Socket } from "node:net";
-import type { Lane } from "@quorate/contracts";
-import { plainCodec } from "@quorate/contracts/conformance";
-import type { TcpAddress } from "../src/index.ts";
+import { plainCodec } from "@quorate/conformance";
 import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
+import type { Lane } from "@quorate/contracts";
+import type { TcpAddress } from "../src/index.ts";
 import type { Message } from "./stage.ts";
 
 const everything = {

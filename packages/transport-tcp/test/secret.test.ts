@@ -4,7 +4,7 @@
 import { once } from "node:events";
 import { connect, createServer } from "node:tls";
 import { inspect } from "node:util";
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { describe, expect, test } from "vitest";
 import { tcp, type TcpSecret } from "../src/index.ts";
 import { Authority } from "./authority.ts";

@@ -1,5 +1,5 @@
 // `tcp()`, which takes its address from the list of members.
-import { plainCodec } from "@quorate/contracts/conformance";
+import { plainCodec } from "@quorate/conformance";
 import { expect, test } from "vitest";
 import { tcp } from "../src/index.ts";
 

@@ -1,7 +1,7 @@
 // Transports that find each other on ports the system chose, and everything that they report.
 
+import { plainCodec } from "@quorate/conformance";
 import type { Discovery, TransportEvent, TransportIdentity } from "@quorate/contracts";
-import { plainCodec } from "@quorate/contracts/conformance";
 import {
   type TcpAddress,
   type TcpTransport,

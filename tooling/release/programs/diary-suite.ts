@@ -3,13 +3,13 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import type { LogStorage } from "@quorate/contracts";
 import {
   callStorage,
   logStorageConformance,
   type StorageCall,
   type StorageCrash,
-} from "@quorate/contracts/conformance";
+} from "@quorate/conformance";
+import type { LogStorage } from "@quorate/contracts";
 import { diaryStorage, type Mistake } from "./diary-storage.ts";
 
 const mistake = (process.env["DIARY_MISTAKE"] ?? "none") as Mistake;

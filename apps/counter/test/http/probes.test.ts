@@ -1,7 +1,7 @@
 // Whether a node is alive and ready, at every moment of its life.
 
-import type { NodeStatus } from "@quorate/node";
 import { QuorateError } from "@quorate/contracts";
+import type { NodeStatus } from "@quorate/raft";
 import { beforeEach, expect, test } from "vitest";
 import { FakeService } from "./fake-node.ts";
 

@@ -5,12 +5,12 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { LogOutput } from "@quorate/cli/src/service/log-output.ts";
 import { locks } from "@quorate/locks";
-import { metricsOf } from "@quorate/node";
+import { metricsOf } from "@quorate/raft";
 import { provideProgram } from "@quorate/testkit/debian-package";
 import { programs } from "@quorate/testkit/programs";
 import { expect, onTestFinished, test, type TestContext } from "vitest";
-import { LogOutput } from "@quorate/cli/src/service/log-output.ts";
 import { brokerDown, dropped, epochMs, ids, VirtualCluster } from "./virtual-cluster.ts";
 
 const folder = join(import.meta.dirname, "../../../../deploy/monitoring");

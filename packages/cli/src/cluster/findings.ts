@@ -1,7 +1,7 @@
 // The problems that `doctor` lists. One fault causes problems on several nodes, so they are ordered
 // from the likely cause to its symptoms.
 
-import type { Problem } from "@quorate/node";
+import type { Problem } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
 import {
   ADDRESS_HINT,

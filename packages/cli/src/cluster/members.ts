@@ -1,7 +1,7 @@
 // Reads and changes the list of members, and waits until members have caught up.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import type { MemberWarning } from "@quorate/node";
+import type { MemberWarning } from "@quorate/raft";
 import type { ListedMember } from "@quorate/server/http";
 import { type Cli, UsageError } from "../program/cli.ts";
 import type { Body } from "./http.ts";

@@ -120,7 +120,7 @@ async function inspectLogIn(directory: string) {
     const hint = "Use the data directory of a node: the value of `data` in its configuration.";
     throw new UsageError(`${directory} contains no log of the file storage`, hint);
   }
-  const { clusterIdInNotes } = await import("@quorate/node/internal");
+  const { clusterIdInNotes } = await import("@quorate/raft/internal");
   const report: Log = { ...found, clusterId: clusterIdInNotes({ identity, notes }) };
   return { ...inspection, report };
 }

@@ -2,7 +2,7 @@
 // recover starts from one stopped node after the loss of a majority.
 
 import { randomBytes } from "node:crypto";
-import type { Founder } from "@quorate/node";
+import type { Founder } from "@quorate/raft";
 import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { storageTypes } from "../config/schema.ts";
@@ -91,7 +91,7 @@ async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "addr
     }
     otherAddresses[purpose] = address;
   }
-  const { encodeAddress } = await import("@quorate/node");
+  const { encodeAddress } = await import("@quorate/raft");
   return { nodeId: id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 

@@ -1,7 +1,7 @@
 // Checks `formUntil`, and describes whether it lets empty nodes form a cluster now.
 
 import { isRemoteAddress } from "@quorate/contracts/internal";
-import { formingPermission, type Permission } from "@quorate/node/internal";
+import { formingPermission, type Permission } from "@quorate/raft/internal";
 import { isLoopback } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";

@@ -11,8 +11,8 @@
 //    `limits` need no such step: those sections reach the node whole.
 // 4. Run `vitest run documents -u` in this package, which updates the table of keys in docs/.
 
-import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import { optionRules } from "@quorate/node/internal";
+import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/raft";
 import type { ClientLimits } from "@quorate/server";
 import {
   defaultClientLimits,

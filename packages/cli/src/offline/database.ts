@@ -4,7 +4,7 @@
 import { cp, open } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
-import type { ClusterData, SnapshotSource } from "@quorate/node";
+import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { syncDirectory } from "../files/output-file.ts";
 import {

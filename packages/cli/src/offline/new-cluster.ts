@@ -7,13 +7,14 @@
 import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { restoreCommand } from "@quorate/node";
 import {
   type ClusterData,
   clusterDataFromSnapshot,
   type Founder,
   readClusterData,
   writeNewCluster,
-} from "@quorate/node";
+} from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { renameDurably } from "../files/output-file.ts";
@@ -98,7 +99,11 @@ async function write(
   const target = join(scratch, "new");
   await mkdir(target, { recursive: true, mode: 0o700 });
   await using stores = storesIn(founder.type, target);
-  const written = await writeNewCluster(clusterData, founder, stores);
+  const written = await writeNewCluster(
+    clusterData,
+    { ...founder, commands: [restoreCommand()] },
+    stores,
+  );
   return { from: originOf(clusterData), ...written };
 }
 

@@ -10,7 +10,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterPredecessor, type PredecessorOptions } from "@quorate/contracts/internal";
-import { copyStores } from "@quorate/node";
+import { copyStores } from "@quorate/raft";
 import { filesOfStorage, type StorageType, storesIn } from "./compose.ts";
 import { storageTypes } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";

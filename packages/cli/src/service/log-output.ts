@@ -2,7 +2,7 @@
 // cannot stop the node.
 
 import { constants, fstatSync, openSync, writeSync } from "node:fs";
-import type { MetricTable } from "@quorate/node";
+import type { MetricTable } from "@quorate/raft";
 
 /**
  * Returns the number of bytes that were written. Throws if none were, with `EAGAIN` for a full

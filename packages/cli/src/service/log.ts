@@ -1,6 +1,6 @@
 // The log of a node: one line for each event, as JSON for programs or as text for people.
 
-import type { RecordedEvent } from "@quorate/node";
+import type { RecordedEvent } from "@quorate/raft";
 import { type DestinationStream, type Logger, pino } from "pino";
 import type { Config } from "../config/types.ts";
 

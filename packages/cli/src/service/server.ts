@@ -3,7 +3,7 @@
 
 import type { Transport } from "@quorate/contracts";
 import { isInUse } from "@quorate/contracts/internal";
-import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/node";
+import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/raft";
 import { formatHostPort, urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";

@@ -1,6 +1,6 @@
 // Which events of a node the service logs, and how.
 
-import { type NodeEvent, NodeMonitor } from "@quorate/node";
+import { type NodeEvent, NodeMonitor } from "@quorate/raft";
 import { expect, test } from "vitest";
 import { createLogger, logEvent, prettyLine } from "../../src/service/log.ts";
 

@@ -7,6 +7,7 @@ import {
   QuorateError,
   systemClock,
 } from "@quorate/contracts";
+import { InstantState } from "@quorate/node/test/support/instant-state.ts";
 import {
   type CallOptions,
   type MembershipChange,
@@ -14,18 +15,17 @@ import {
   type NodeStatus,
   type QueryOptions,
   type SnapshotSource,
-} from "@quorate/node";
-import { AddressBook } from "@quorate/node/internal";
-import { InstantState } from "@quorate/node/test/support/instant-state.ts";
-import type { State, StateLimits } from "@quorate/state";
-import type { Call } from "@quorate/state/internal";
-import { NodeAnswers, type ServedNode } from "@quorate/server/src/node/node-answers.ts";
-import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
+} from "@quorate/raft";
+import { AddressBook } from "@quorate/raft/internal";
 import { createHttpApp, type HttpApp, type HttpOptions } from "@quorate/server/src/http/app.ts";
+import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
+import type { Service } from "@quorate/server/src/http/service.ts";
 import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
 import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
-import type { Service } from "@quorate/server/src/http/service.ts";
+import { NodeAnswers, type ServedNode } from "@quorate/server/src/node/node-answers.ts";
 import type { ServiceNode } from "@quorate/server/src/node/service-node.ts";
+import type { State, StateLimits } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
 import type { ServiceDefinition } from "../../src/service/start-service.ts";
 import { locksService } from "./locks-service.ts";
 

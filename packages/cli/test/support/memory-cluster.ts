@@ -3,7 +3,7 @@
 
 import type { LogStorage, Transport } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
-import type { NodeEvent, RaftTuning } from "@quorate/node";
+import type { NodeEvent, RaftTuning } from "@quorate/raft";
 import type { Notice } from "@quorate/server";
 import type { State } from "@quorate/state";
 import {

@@ -5,6 +5,7 @@ export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
 export { idShape } from "./id-shape.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
+export { findMalformed } from "../adapter-kit/message-fields.ts";
 export { isRemoteAddress } from "./remote-address.ts";
 export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
@@ -19,7 +20,7 @@ export { LeaseClock } from "./lease-clock.ts";
 
 // Bytes, and containers that reduce garbage collection under load
 export { BytePool } from "./byte-pool.ts";
-export { concatBytes } from "./bytes.ts";
+export { concatBytes, hex } from "./bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
 // Stores that wrap other stores

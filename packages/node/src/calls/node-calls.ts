@@ -6,11 +6,17 @@
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
+import type { CallOptions, NodeMonitor, Proposed } from "@quorate/raft";
+import {
+  aborted,
+  failureOf,
+  mayHaveRun,
+  notLeader,
+  type Operation,
+  stopped,
+  stoppedBy,
+} from "@quorate/raft/internal";
 import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/internal";
-import type { CallOptions, Proposed } from "../api.ts";
-import { aborted, failureOf, mayHaveRun, notLeader, stopped, stoppedBy } from "../errors.ts";
-import type { Operation } from "../monitor/measurements.ts";
-import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { type ClientOptions, ClientRequests } from "./callers/client-requests.ts";

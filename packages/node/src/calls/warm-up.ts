@@ -5,6 +5,7 @@
 // runs a few calls on a scratch state that is then discarded. No code of the user runs.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
+import { Operation } from "@quorate/raft/internal";
 import { defineState, table } from "@quorate/state";
 import {
   answerOf,
@@ -13,7 +14,6 @@ import {
   resolveLimits,
   TABLES,
 } from "@quorate/state/internal";
-import { Operation } from "../monitor/measurements.ts";
 import { ReplicatedState } from "../state/replicated-state.ts";
 import { ClientRequests } from "./callers/client-requests.ts";
 import type { TimeLimit } from "./leader/time-limit.ts";

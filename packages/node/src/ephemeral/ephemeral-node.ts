@@ -9,10 +9,10 @@
 //   options.ts      the options that differ from those of a node with a disk
 
 import { QuorateError, systemClock } from "@quorate/contracts";
+import type { CallOptions, NodeEvent, NodeStatus } from "@quorate/raft";
+import { Broadcast } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import type { Call, Watcher } from "@quorate/state/internal";
-import type { CallOptions, NodeEvent, NodeStatus } from "../api.ts";
-import { Broadcast } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";
 import { forwardEachTo, forwardTo } from "./forward.ts";
 import { checkEphemeralOptions, type EphemeralNodeOptions } from "./options.ts";

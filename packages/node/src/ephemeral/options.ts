@@ -2,10 +2,10 @@
 
 import type { Transport } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
+import type { SnapshotTuning } from "@quorate/raft";
+import { tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import type { SnapshotTuning } from "../api.ts";
 import type { StartNodeOptions } from "../options.ts";
-import { tuningFields } from "../raft/options.ts";
 
 type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "formUntil";
 /** `Omit` for each variant of a union. */

@@ -10,13 +10,10 @@
 import { type Clock, QuorateError, systemClock, type Transport } from "@quorate/contracts";
 import { checkArgument } from "@quorate/contracts/internal";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
+import type { NodeEvent, NodeMonitor } from "@quorate/raft";
+import { closeAll, failureOf, optionsOf, printProblem } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import type { NodeEvent } from "../api.ts";
-import { closeAll, failureOf } from "../errors.ts";
-import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { StartNodeOptions } from "../options.ts";
-import { optionsOf } from "../raft/arguments.ts";
-import { printProblem } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";
 import type { CloseHook, CloseOptions } from "../state/closing.ts";
 import type { EphemeralNodeOptions } from "./options.ts";

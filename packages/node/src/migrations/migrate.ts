@@ -10,10 +10,9 @@
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
+import type { CallOptions } from "@quorate/raft";
+import { DEFAULT_TIMEOUT_MS, type LeaderChanges } from "@quorate/raft/internal";
 import { type Call, emptyQuery, migratePath, type MigrationStatus } from "@quorate/state/internal";
-import type { CallOptions } from "../api.ts";
-import type { LeaderChanges } from "../raft/leader-changes.ts";
-import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
 import type { Member } from "../state/member.ts";
 import { stepsOf } from "./releases.ts";
 

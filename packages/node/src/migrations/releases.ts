@@ -2,8 +2,7 @@
 
 import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../raft/json.ts";
-import { callTypes } from "../raft/peer-calls.ts";
+import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { Member } from "../state/member.ts";
 
 const TIMEOUT_MS = 1000;

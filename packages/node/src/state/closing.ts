@@ -7,7 +7,7 @@
 // One time limit covers all steps, because a supervisor kills a slow process.
 
 import { type Clock, messageOf } from "@quorate/contracts";
-import type { NodeWarning } from "../api.ts";
+import type { NodeWarning } from "@quorate/raft";
 import type { Extension } from "./extension.ts";
 import type { StateRaft } from "./state-raft.ts";
 

@@ -9,8 +9,8 @@
 // heartbeats.
 
 import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import type { RaftNode } from "@quorate/raft";
 import { type Call, emptyQuery, type Watcher } from "@quorate/state/internal";
-import type { RaftNode } from "../raft/raft-node.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 export type CurrentWatchesParts = {

@@ -7,9 +7,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../raft/json.ts";
-import type { LeaderChanges } from "../raft/leader-changes.ts";
-import { ask, callTypes } from "../raft/peer-calls.ts";
+import { ask, callTypes, decodeJson, encodeJson, type LeaderChanges } from "@quorate/raft/internal";
 import type { Member } from "./member.ts";
 
 type Sample = { readonly revision: number; readonly hash: string };

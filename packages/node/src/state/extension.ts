@@ -2,10 +2,9 @@
 // sessions and the snapshots of the tables.
 
 import type { DurableStateMachine, Engine } from "@quorate/contracts";
+import type { Problem, SnapshotParts, StreamingStateMachine } from "@quorate/raft";
 import type { Call } from "@quorate/state/internal";
-import type { DatabaseStatus } from "../monitor/database-status.ts";
-import type { Problem } from "../monitor/problem.ts";
-import type { SnapshotParts, StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
+import type { DatabaseStatus } from "./database-status.ts";
 import type { HangNotices } from "../worker/hang-notices.ts";
 import type { LongWork } from "../worker/long-work.ts";
 

@@ -3,9 +3,7 @@
 
 import type { Clock, SnapshotStore } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { NodeWarning } from "../api.ts";
-import type { AddressBook } from "../members/peers/addresses.ts";
-import type { NodeMonitor } from "../monitor/monitor.ts";
+import type { AddressBook, NodeMonitor, NodeWarning } from "@quorate/raft";
 import type { ReplicatedState } from "./replicated-state.ts";
 import type { StateRaft } from "./state-raft.ts";
 

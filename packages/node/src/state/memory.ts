@@ -1,8 +1,8 @@
 // Finds out how much memory this process may use. The default limits of a member depend on it.
 
 import { defaultLimits } from "@quorate/core/internal";
+import type { NodeLimits } from "@quorate/raft";
 import type { Memory } from "@quorate/state/internal";
-import type { NodeLimits } from "../raft/core-options.ts";
 
 type NodeProcess = {
   constrainedMemory?(): number | undefined;

@@ -9,6 +9,7 @@ import {
   type Random,
   type StoredSnapshot,
 } from "@quorate/contracts";
+import { type SnapshotParts, type StreamingStateMachine, withSnapshots } from "@quorate/raft";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import {
   type Call,
@@ -22,13 +23,9 @@ import {
 import { CallLayer } from "../calls/call-layer.ts";
 import type { AnswersSize } from "../calls/committed/answer-cache.ts";
 import type { TimeLimit } from "../calls/leader/time-limit.ts";
-import {
-  type SnapshotParts,
-  type StreamingStateMachine,
-  withSnapshots,
-} from "../raft/snapshots/streaming-machine.ts";
 import { HangNotices } from "../worker/hang-notices.ts";
 import { LongWork } from "../worker/long-work.ts";
+import { diagnosticsOf, type StateDiagnostics } from "./diagnostics.ts";
 import type { Extension } from "./extension.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
 import { QueryGuard } from "./query-guard.ts";
@@ -64,6 +61,7 @@ type Hashes = { readonly tables: string; readonly extension: string | undefined 
 export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;
+  readonly diagnostics: StateDiagnostics = diagnosticsOf(this);
   readonly tables: TableEngine;
   /** The name of `locks.state` among the definitions, if the state has it. */
   readonly nameOfLocks: string | undefined;

@@ -1,10 +1,9 @@
 // The Raft node under a replicated state, and the options from which it starts. Both are the same
 // whether Raft runs in the application's thread or in a worker thread.
 
+import type { RaftNode, RaftNodeOptions } from "@quorate/raft";
+import type { PeerCalls } from "@quorate/raft/internal";
 import type { Call } from "@quorate/state/internal";
-import type { RaftNodeOptions } from "../raft/options.ts";
-import type { PeerCalls } from "../raft/peer-calls.ts";
-import type { RaftNode } from "../raft/raft-node.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 /**

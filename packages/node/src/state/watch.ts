@@ -1,9 +1,9 @@
 // Presents a watch as an async iterable. A slow reader misses answers, but never the latest answer.
 
 import { isQuorateError } from "@quorate/contracts";
+import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
 import type { WatchOptions } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
-import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
 import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
 
 type WatchParts = CurrentWatchesParts & {

@@ -10,8 +10,12 @@ import {
   type Transport,
 } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import { noTransport } from "../members/peers/peer-options.ts";
-import { snapshotStoreShape, storageShape, transportShape } from "../raft/arguments.ts";
+import {
+  noTransport,
+  snapshotStoreShape,
+  storageShape,
+  transportShape,
+} from "@quorate/raft/internal";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
 

@@ -6,7 +6,7 @@
 //   a write of SQL    its own limit    a transfer discards the write
 //   other code        `worker.hangMs`
 
-import type { NodeWarning } from "../api.ts";
+import type { NodeWarning } from "@quorate/raft";
 import type { RunningWork } from "./long-work.ts";
 
 export const READ_LIMIT_MS = 1500;

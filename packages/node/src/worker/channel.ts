@@ -3,7 +3,7 @@
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
-import { Waiting } from "../raft/waiting.ts";
+import { Waiting } from "@quorate/raft/internal";
 import { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 
 /** One end of the boundary between two threads. It delivers copies, in order and without loss. */

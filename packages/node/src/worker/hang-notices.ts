@@ -9,9 +9,8 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { concatBytes, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import type { NodeWarning } from "../api.ts";
-import { decodeJson, encodeJson } from "../raft/json.ts";
-import { callTypes } from "../raft/peer-calls.ts";
+import type { NodeWarning } from "@quorate/raft";
+import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { Culprit } from "./block.ts";
 
 type Notice = Pick<NodeWarning, "detail" | "hint"> & {

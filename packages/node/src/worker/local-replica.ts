@@ -12,8 +12,8 @@ import type {
   StoredSnapshot,
 } from "@quorate/contracts";
 import { startBatch } from "@quorate/contracts/internal";
+import type { LogPosition } from "@quorate/raft";
 import type { Call } from "@quorate/state/internal";
-import type { LogPosition } from "../api.ts";
 
 /** Work that waits for the machine. Exactly one of its functions is called. */
 export type Task = { readonly run: () => void; readonly onStop?: (error: StopError) => void };

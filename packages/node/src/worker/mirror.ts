@@ -2,9 +2,8 @@
 // and cannot ask the worker, so it rests on the latest report: see reporter.ts.
 
 import type { Clock, QuorateError } from "@quorate/contracts";
-import type { NodeStatus } from "../api.ts";
-import { stopped } from "../errors.ts";
-import { StatusFeed, withoutLeader } from "../raft/status.ts";
+import type { NodeStatus } from "@quorate/raft";
+import { StatusFeed, stopped, withoutLeader } from "@quorate/raft/internal";
 import type { Report } from "./protocol.ts";
 
 type MirrorParts = {

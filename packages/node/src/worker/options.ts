@@ -2,11 +2,10 @@
 // the options name the modules of the adapters, and the worker creates the adapters.
 
 import { check, shape } from "@quorate/contracts/internal";
+import type { SnapshotTuning } from "@quorate/raft";
+import { peersFields, tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import type { SnapshotTuning } from "../api.ts";
-import { peersFields } from "../members/peers/peer-options.ts";
 import { startFields, type StartNodeOptions } from "../options.ts";
-import { tuningFields } from "../raft/options.ts";
 
 /** Names a function that makes an adapter. The worker imports it and calls it with `options`. */
 export type AdapterModule = {

@@ -11,13 +11,15 @@
 
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import type { MembershipChange, NodeId } from "@quorate/core";
-import type * as api from "../api.ts";
-import type { Leaving } from "../members/hellos/hello.ts";
-import type { PeersOptions } from "../members/peers/peer-options.ts";
-import type { ElectionCompleted } from "../monitor/elections.ts";
-import type { NodeMonitor, Readings } from "../monitor/monitor.ts";
-import type { AnyNodeOptions } from "../raft/options.ts";
-import type { NodeLimits } from "../raft/core-options.ts";
+import type {
+  ElectionCompleted,
+  Leaving,
+  NodeLimits,
+  NodeMonitor,
+  PeersOptions,
+} from "@quorate/raft";
+import type { AnyNodeOptions, Readings } from "@quorate/raft/internal";
+import type * as api from "@quorate/raft";
 import type { SharedLongWork } from "./long-work.ts";
 import type { StoreMethods } from "./remote-store.ts";
 import type { EncodedError } from "./thrown.ts";

@@ -9,10 +9,8 @@ import {
   type Transport,
 } from "@quorate/contracts";
 import { needsLeader } from "@quorate/contracts/internal";
-import type { QueryOptions } from "../api.ts";
-import { failureOf } from "../errors.ts";
-import { peerAddressIn } from "../members/peers/addresses.ts";
-import { RaftNode } from "../raft/raft-node.ts";
+import { type QueryOptions, RaftNode } from "@quorate/raft";
+import { failureOf, peerAddressIn } from "@quorate/raft/internal";
 import { Channel, type Message, type Port, withOwnBuffer } from "./channel.ts";
 import type * as protocol from "./protocol.ts";
 import { RemoteMachine } from "./remote-machine.ts";

@@ -5,10 +5,16 @@
 // ends before its batch is applied for a skipped batch, and report that its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
+import type { CallOptions, Proposed, Queried, QueryOptions } from "@quorate/raft";
+import {
+  aborted,
+  busy,
+  outcomeUnknown,
+  readTimeout,
+  tooOld,
+  Waiting,
+} from "@quorate/raft/internal";
 import { type Call, emptyQuery } from "@quorate/state/internal";
-import type { CallOptions, Proposed, Queried, QueryOptions } from "../api.ts";
-import { aborted, busy, outcomeUnknown, readTimeout, tooOld } from "../errors.ts";
-import { Waiting } from "../raft/waiting.ts";
 import { type Channel, scalarsOf, withOwnBuffer } from "./channel.ts";
 import type { LocalReplica, Task } from "./local-replica.ts";
 import type { Confirmed, WorkerMethods } from "./protocol.ts";

@@ -4,14 +4,21 @@
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
+import type { Leaving, NodeLimits } from "@quorate/raft";
+import {
+  aborted,
+  Broadcast,
+  changesShape,
+  checkCommand,
+  failedEvent,
+  failureOf,
+  leavingShape,
+  measure,
+  optionsOf,
+  stopped,
+} from "@quorate/raft/internal";
 import type { Call } from "@quorate/state/internal";
-import type * as api from "../api.ts";
-import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";
-import type { Leaving } from "../members/hellos/hello.ts";
-import { measure } from "../monitor/measurements.ts";
-import { changesShape, checkCommand, leavingShape, optionsOf } from "../raft/arguments.ts";
-import { Broadcast } from "../raft/events.ts";
-import type { NodeLimits } from "../raft/core-options.ts";
+import type * as api from "@quorate/raft";
 import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";
 import { Channel, type Port, scalarsOf, withOwnBuffer } from "./channel.ts";

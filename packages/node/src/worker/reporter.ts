@@ -5,10 +5,8 @@
 // and each ping, and follows a moment after the log has changed.
 
 import type { Clock } from "@quorate/contracts";
-import type { NodeEvent } from "../api.ts";
-import type { ElectionCompleted } from "../monitor/elections.ts";
-import { NodeMonitor } from "../monitor/monitor.ts";
-import type { Input } from "../raft/loop.ts";
+import { type ElectionCompleted, type NodeEvent, NodeMonitor } from "@quorate/raft";
+import type { Input } from "@quorate/raft/internal";
 import type { Channel } from "./channel.ts";
 import type { ApplicationMethods, TimedEvent } from "./protocol.ts";
 

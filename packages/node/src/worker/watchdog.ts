@@ -7,8 +7,7 @@
 
 import type { Clock, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { NodeWarning } from "../api.ts";
-import type { RaftNode } from "../raft/raft-node.ts";
+import type { NodeWarning, RaftNode } from "@quorate/raft";
 import { Block, blockWarning, type Culprit, type Sample } from "./block.ts";
 import { encodeNotice } from "./hang-notices.ts";
 import { runningWork, type SharedLongWork } from "./long-work.ts";

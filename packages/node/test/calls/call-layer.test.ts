@@ -3,7 +3,7 @@ import { defineState } from "@quorate/state";
 import { decodeOutcome } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { encodeEntry } from "../../src/calls/format/entries.ts";
-import { encodeRestore } from "../../src/restore/new-cluster.ts";
+import { restoreCommand } from "../../src/calls/format/entries.ts";
 import { task } from "../support/scripted-caller.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 import { LOCK, Tape } from "../support/tape.ts";
@@ -47,7 +47,7 @@ test("only a leader reports that it refuses writes", async () => {
       throw new Error("oops");
     },
   });
-  await log.append(encodeRestore(0));
+  await log.append(restoreCommand(0));
   const { layer } = await log.addLeader({ state: { bank: broken } });
   expect(layer.refusal).toMatchObject({ code: "QUORATE_RESTORE_FAILED" });
   layer.setRole(undefined);
@@ -156,7 +156,7 @@ test("the entries after that of a slow engine wait for it", async () => {
 
 test("the entries before that of a slow engine are applied once", async () => {
   const log = new ScriptedLog();
-  await log.append(encodeRestore(0));
+  await log.append(restoreCommand(0));
   const leader = await log.addLeader({ moreEngines: [new Tape()] });
   await leader.submit(toTape(1));
   await log.commitAll();

@@ -1,8 +1,8 @@
 // The calls of members to a second engine, on the leader and through forwarding.
+import { withSnapshots } from "@quorate/raft";
 import { encodeRequest } from "@quorate/state/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
-import { withSnapshots } from "../../src/index.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
 

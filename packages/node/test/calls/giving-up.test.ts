@@ -1,7 +1,7 @@
 // A caller gives up in each phase of its call. The outcome is `none` only before the call begins.
+import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { defineState } from "@quorate/state";
 import { describe, expect, test } from "vitest";
-import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
 describe.each(["leader", "follower"])("on a %s", (role) => {

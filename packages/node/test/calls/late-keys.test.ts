@@ -1,7 +1,7 @@
 // A retry with an idempotency key begins within the window of that key, and is then delayed.
 import type { Message } from "@quorate/contracts";
+import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { expect, test } from "vitest";
-import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
 const stateLimits = { keyWindowMs: 4000 };

@@ -1,11 +1,11 @@
 // The calls that a member makes itself: how they are forwarded and repeated, and which outcome they
 // report.
 import { codeOf, type Message } from "@quorate/contracts";
+import { callTypes } from "@quorate/raft/internal";
+import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { type Calls, defineState } from "@quorate/state";
 import { encodeCall, encodeRequest } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
-import { callTypes } from "../../src/raft/peer-calls.ts";
-import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
 let cluster = new Cluster();

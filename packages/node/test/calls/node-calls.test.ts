@@ -1,13 +1,11 @@
 // The connection between the call layer and a Raft node, with the test in the role of that node.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { callTypes, Measurements, stopped } from "@quorate/raft/internal";
 import { bytesOf, DataReader, decodeResult, encodeRequest } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
-import { stopped } from "../../src/errors.ts";
-import { Measurements } from "../../src/monitor/measurements.ts";
-import { callTypes } from "../../src/raft/peer-calls.ts";
 import { endOf, task } from "../support/scripted-caller.ts";
 import { bank } from "../support/scripted-log.ts";
 import { newState } from "../support/state-cluster.ts";

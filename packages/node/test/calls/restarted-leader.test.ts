@@ -1,8 +1,8 @@
 // A leader runs a forwarded request, and stops before it responds. A duplicate of the request then
 // reaches its next process, which must not claim that the request has no effect.
 import type { Message } from "@quorate/contracts";
+import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
 import { expect, test } from "vitest";
-import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 
 /** Returns the error of `send` on a follower, and that follower after the cluster has recovered. */

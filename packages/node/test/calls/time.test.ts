@@ -1,7 +1,7 @@
 // How `elapsedMs` and revisions behave in elections, outages and restores.
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
-import { encodeRestore } from "../../src/restore/new-cluster.ts";
+import { restoreCommand } from "../../src/calls/format/entries.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
@@ -88,7 +88,7 @@ test("a restore ends all sessions and raises the revision, and onRestore runs on
   const old = await log.addLeader();
   const numbered = (await old.openSession()).next();
   old.layer.setRole(undefined);
-  await log.append(encodeRestore(1_700_000_000_000));
+  await log.append(restoreCommand(1_700_000_000_000));
   await log.addLeader({ state: { bank: onRestore } });
   const leader = await log.addLeader({ state: { bank: onRestore } });
   expect(await leader.call(add(1), { numbered })).toMatchObject({
@@ -106,7 +106,7 @@ test("if onRestore throws, writes are refused until a leader has a correction", 
     },
   });
   const log = new ScriptedLog();
-  await log.append(encodeRestore(0));
+  await log.append(restoreCommand(0));
   const first = await log.addLeader({ state: { bank: broken } });
   expect(await first.send(add(1))).toMatchObject({
     error: { code: "QUORATE_RESTORE_FAILED", outcome: "none" },

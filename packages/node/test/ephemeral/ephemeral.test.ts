@@ -1,8 +1,9 @@
 // Nodes without disks drop their data after 20 s without a leader, and continue as new members.
 
 import { memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import { metricsOf, type NodeEvent } from "@quorate/raft";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { metricsOf, type NodeEvent, startNode } from "../../src/index.ts";
+import { startNode } from "../../src/index.ts";
 import { seededRandom } from "../support/seeded-random.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 

@@ -1,7 +1,7 @@
 // Members find each other through their hellos, even if their lists and their logs are outdated.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { encodeAddress } from "../../src/index.ts";
+import { encodeAddress } from "@quorate/raft";
 import { closeAll, failureOf, listOf, Site, votersOf, warningsOf } from "../support/site.ts";
 
 let site: Site;

@@ -2,8 +2,9 @@
 // match by index and term, so only the cluster id keeps them apart.
 
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
+import { healthOf, readClusterData, writeNewCluster } from "@quorate/raft";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { healthOf, readClusterData, writeNewCluster } from "../../src/index.ts";
+import { restoreCommand } from "../../src/index.ts";
 import { closeAll, failureOf, listOf, type Process, Site, warningsOf } from "../support/site.ts";
 import { hit } from "../support/state-cluster.ts";
 
@@ -31,7 +32,11 @@ async function recovered({ id: nodeId, disk: from }: Process) {
   const disk = memoryDisk();
   const beginning = await readClusterData(storesOn(structuredClone(from)));
   const stores = storesOn(disk);
-  await writeNewCluster(beginning, { clusterName: "app", nodeId }, stores);
+  await writeNewCluster(
+    beginning,
+    { clusterName: "app", nodeId, commands: [restoreCommand()] },
+    stores,
+  );
   await Promise.all([stores.storage.close(), stores.snapshots.close()]);
   return disk;
 }

@@ -2,8 +2,8 @@
 
 import type { Message } from "@quorate/contracts";
 import { memoryDisk, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import type { MembershipChange } from "@quorate/raft";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { MembershipChange } from "../../src/index.ts";
 import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
 import { hit } from "../support/state-cluster.ts";
 

@@ -1,8 +1,8 @@
 // Nodes with random ids: their identity, their addresses, their options and their warnings.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
+import { healthOf } from "@quorate/raft";
 import { describe, expect, test, vi } from "vitest";
-import { healthOf } from "../../src/index.ts";
 import {
   addressOf,
   idsOf,

@@ -1,8 +1,8 @@
 // Migrations in a cluster whose members have different releases.
 
+import { healthOf } from "@quorate/raft";
 import { defineState } from "@quorate/state";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { healthOf } from "../../src/index.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
 type Release = typeof counters;

@@ -3,6 +3,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import type { CallOptions } from "@quorate/raft";
+import { Operation } from "@quorate/raft/internal";
 import {
   type CallOutcome,
   type CallRequest,
@@ -13,11 +15,9 @@ import {
   rejection,
   TABLES,
 } from "@quorate/state/internal";
-import type { CallOptions } from "../../src/api.ts";
 import type { ForwardedSubmission } from "../../src/calls/callers/forwarding.ts";
 import { MemberCalls } from "../../src/calls/callers/member-calls.ts";
 import type { EncodedResult } from "../../src/calls/submission.ts";
-import { Operation } from "../../src/monitor/measurements.ts";
 
 export const task = { type: "call", engine: TABLES, body: Uint8Array.of(3) } as const;
 export const done: CallOutcome = { type: "answered", answer: "done" };

@@ -2,7 +2,8 @@
 // blocked test can see it.
 
 import { workerData } from "node:worker_threads";
-import { type NodeEvent, startNode } from "../../src/index.ts";
+import type { NodeEvent } from "@quorate/raft";
+import { startNode } from "../../src/index.ts";
 import { counters } from "./state-cluster.ts";
 
 const { options, ledTerm }: { options: string; ledTerm: Int32Array } = workerData;

@@ -15,7 +15,8 @@ import {
   memorySnapshotStore,
   VirtualClock,
 } from "@quorate/memory";
-import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
+import type { NodeEvent } from "@quorate/raft";
+import { startNode, type StartNodeOptions } from "../../src/index.ts";
 import { seededRandom } from "./seeded-random.ts";
 import { counters, hit, type Node } from "./state-cluster.ts";
 

@@ -8,15 +8,10 @@ import {
   memoryNetwork,
   VirtualClock,
 } from "@quorate/memory";
+import type { NodeFailed, NodeWarning } from "@quorate/raft";
 import { defineState, refusal, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import {
-  type NodeFailed,
-  type NodeWarning,
-  startNode,
-  type StartNodeOptions,
-  type StateNode,
-} from "../../src/index.ts";
+import { startNode, type StartNodeOptions, type StateNode } from "../../src/index.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 
 export const counters = defineState({

@@ -2,8 +2,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { memoryLogStorage } from "@quorate/memory";
+import { healthOf, metricsOf } from "@quorate/raft";
 import { expect, test, vi } from "vitest";
-import { healthOf, metricsOf } from "../../src/index.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 import { decodeError, encodeError } from "../../src/worker/thrown.ts";
 import { counters, hit, members } from "../support/state-cluster.ts";

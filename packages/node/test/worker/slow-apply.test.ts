@@ -1,8 +1,8 @@
 // The worker does not wait until an entry is applied. No result may overtake a slow entry.
 
 import { codeOf } from "@quorate/contracts";
+import { RaftNode } from "@quorate/raft";
 import { expect, test, vi } from "vitest";
-import { RaftNode } from "../../src/raft/raft-node.ts";
 import { LocalReplica } from "../../src/worker/local-replica.ts";
 import { hit } from "../support/state-cluster.ts";
 import { ThreadedCluster } from "../support/threads.ts";

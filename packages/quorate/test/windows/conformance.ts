@@ -2,7 +2,7 @@
 
 import { mkdtempSync } from "node:fs";
 import { describe, test } from "node:test";
-import { logStorageConformance, snapshotStoreConformance } from "@quorate/contracts/conformance";
+import { logStorageConformance, snapshotStoreConformance } from "@quorate/conformance";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 
 const newLocation = (): string => mkdtempSync("store-");

@@ -1,8 +1,8 @@
 // The values that the service keeps in Hono's context during a request.
 
 import type { HttpBindings } from "@hono/node-server";
-import type { Consistency, LogPosition } from "@quorate/node";
 import { QuorateError } from "@quorate/contracts";
+import type { Consistency, LogPosition } from "@quorate/raft";
 import type { CallStart } from "@quorate/state/internal";
 import type { Context } from "hono";
 import type { Caller, Remote } from "../access/access-control.ts";

@@ -2,7 +2,8 @@
 // watches, feeds, and the monitor of the node's membership.
 
 import { systemClock as clock } from "@quorate/contracts";
-import type { MetricTable, Notice, StateNode } from "@quorate/node";
+import type { StateNode } from "@quorate/node";
+import type { MetricTable, Notice } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { LastMinute } from "../node/last-minute.ts";
 import { NodeAnswers } from "../node/node-answers.ts";

@@ -1,7 +1,7 @@
 // Records the last minute of a node, so that a cluster page can show it as soon as it opens.
 
 import type { Clock } from "@quorate/contracts";
-import { healthOf, type MemberHealth, type MonitoredNode } from "@quorate/node";
+import { healthOf, type MemberHealth, type MonitoredNode } from "@quorate/raft";
 
 /** The view of one node at one moment. */
 export type Sample = {

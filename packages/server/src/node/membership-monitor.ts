@@ -9,7 +9,7 @@ import type {
   NodeStatus,
   Notice,
   RaftNode,
-} from "@quorate/node";
+} from "@quorate/raft";
 import { CommitHistory } from "./commit-history.ts";
 
 export type MonitorParts = {

@@ -1,7 +1,7 @@
 // The status that `client.status()` returns. `GET /v1/status` extends it.
 
 import type { ServerStatus } from "@quorate/client";
-import { decodeAddress } from "@quorate/node/internal";
+import { decodeAddress } from "@quorate/raft/internal";
 import type { ServiceNode } from "./service-node.ts";
 
 export function serverStatus({

@@ -1,7 +1,7 @@
 // `GET /metrics` has the same format as the output of the Prometheus library.
 
 import { Registry } from "@prometheus-io/client";
-import type { MetricValues } from "@quorate/node";
+import type { MetricValues } from "@quorate/raft";
 import { expect, test } from "vitest";
 import { metricsText } from "../../src/http/routes/metrics.ts";
 

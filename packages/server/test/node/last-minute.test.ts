@@ -1,7 +1,7 @@
 // The samples of the last minute: their times, and their bounds.
 
 import { VirtualClock } from "@quorate/memory";
-import { NodeMonitor, type NodeStatus } from "@quorate/node";
+import { NodeMonitor, type NodeStatus } from "@quorate/raft";
 import { expect, test } from "vitest";
 import { LastMinute } from "../../src/node/last-minute.ts";
 

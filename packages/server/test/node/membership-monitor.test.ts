@@ -1,7 +1,8 @@
 // The notices about a node's place in its cluster, from real nodes in virtual time.
 
 import { memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
-import { type Notice, startNode } from "@quorate/node";
+import { startNode } from "@quorate/node";
+import type { Notice } from "@quorate/raft";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { MembershipMonitor } from "../../src/node/membership-monitor.ts";
 import { shop } from "../support/cluster.ts";

@@ -11,7 +11,8 @@ import {
   memorySnapshotStore,
   VirtualClock,
 } from "@quorate/memory";
-import { readClusterData, startNode, type StateNode, writeNewCluster } from "@quorate/node";
+import { restoreCommand, startNode, type StateNode } from "@quorate/node";
+import { readClusterData, writeNewCluster } from "@quorate/raft";
 import { defineState, refusal, type StateLimits, table } from "@quorate/state";
 import { Hono } from "hono";
 import { ClientPort } from "../../src/client-port/client-port.ts";
@@ -183,7 +184,11 @@ export class Cluster {
     for (const id of this.#ids) await this.kill(id);
     const disk = memoryDisk();
     const beginning = await readClusterData(storesOf(structuredClone(backup)));
-    await writeNewCluster(beginning, { clusterName: "counting", nodeId: "a" }, storesOf(disk));
+    await writeNewCluster(
+      beginning,
+      { clusterName: "counting", nodeId: "a", commands: [restoreCommand()] },
+      storesOf(disk),
+    );
     this.#network = memoryNetwork();
     await this.#add("a", { disk, ids: ["a"] });
     await this.settle(this.member("a").node.ready());

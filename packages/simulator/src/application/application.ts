@@ -1,7 +1,7 @@
 // Starts the user's program in each process of a simulated cluster. A program crashes, pauses and
 // restarts together with its process.
 
-import type { RaftNodeOptions } from "@quorate/node";
+import type { RaftNodeOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import type { Host } from "../builds/build.ts";
 import type { Cluster } from "../cluster/cluster.ts";

@@ -2,7 +2,8 @@
 
 import type { Clock, Random } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import type { NodeLimits, StateNode } from "@quorate/node";
+import type { StateNode } from "@quorate/node";
+import type { NodeLimits } from "@quorate/raft";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import { checkState } from "@quorate/state/internal";
 import { checkOption, invalidOption } from "../options/invalid-option.ts";

@@ -1,15 +1,9 @@
 // Starts the node of one process of an application: a real `startNode` on simulated ports.
 
 import type { Clock } from "@quorate/contracts";
-import {
-  type NodeEvent,
-  RaftNode,
-  type RaftNodeOptions,
-  startNode,
-  type StateNode,
-  withSnapshots,
-} from "@quorate/node";
+import { startNode, type StateNode } from "@quorate/node";
 import type { RaftSetup } from "@quorate/node/internal";
+import { type NodeEvent, RaftNode, type RaftNodeOptions, withSnapshots } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { type Call, resolveLimits } from "@quorate/state/internal";
 import type { Host } from "../builds/build.ts";

@@ -2,7 +2,7 @@
 // builds during a run.
 
 import type { Codec, Random } from "@quorate/contracts";
-import { RaftNode, type RaftNodeOptions, type StreamingStateMachine } from "@quorate/node";
+import { RaftNode, type RaftNodeOptions, type StreamingStateMachine } from "@quorate/raft";
 import { invalidOption } from "../options/invalid-option.ts";
 import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";

@@ -2,7 +2,7 @@
 // builds.
 
 import type { NodeId } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
+import type { NodeStatus } from "@quorate/raft";
 import { isElected, type ObservedNode } from "../checkers/checker.ts";
 import { isQuorum } from "../checkers/configurations.ts";
 import type { SeededRandom } from "../world/random.ts";

@@ -11,7 +11,7 @@ import type {
   Message,
   NodeId,
 } from "@quorate/contracts";
-import type { Consistency, NodeStatus } from "@quorate/node";
+import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { MemberSettings } from "../options/member-settings.ts";
 import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
 import type { Repeatable } from "../workload/operation.ts";

@@ -3,7 +3,7 @@
 // clusters use the same indexes and terms.
 
 import type { NodeId } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
+import type { NodeStatus } from "@quorate/raft";
 import type { LogImage } from "../ports/log-image.ts";
 import type { CommittedEntry, Hooks, ObservedNode, Observer, CheckerContext } from "./checker.ts";
 import { clientCheckers } from "./clients.ts";

@@ -2,7 +2,7 @@
 // act on a cluster from outside.
 
 import type { Configuration } from "@quorate/contracts";
-import type { StreamingStateMachine } from "@quorate/node";
+import type { StreamingStateMachine } from "@quorate/raft";
 import type { Build } from "../builds/build.ts";
 import { Rollout } from "../builds/rollout.ts";
 import {

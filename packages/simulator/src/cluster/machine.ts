@@ -8,7 +8,7 @@ import {
   type RaftNodeOptions,
   type StreamingStateMachine,
   withSnapshots,
-} from "@quorate/node";
+} from "@quorate/raft";
 import type { SimulatedNode } from "../builds/build.ts";
 import type { Rollout } from "../builds/rollout.ts";
 import type { ObservedNode } from "../checkers/checker.ts";

@@ -7,7 +7,7 @@
 
 import type { CommittedCommand, SnapshotContent, StoredSnapshot } from "@quorate/contracts";
 import { snapshotBytes, snapshotPieces, startBatch } from "@quorate/contracts/internal";
-import type { StreamingStateMachine } from "@quorate/node";
+import type { StreamingStateMachine } from "@quorate/raft";
 
 /** The size of the applied index at the start of a snapshot's header. */
 const INDEX_BYTES = 8;

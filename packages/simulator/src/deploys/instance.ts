@@ -1,7 +1,8 @@
 // One process of a deployed application: a real `startNode` with `peers`, and a loop that writes.
 
 import { codeOf } from "@quorate/contracts";
-import { type NodeEvent, startNode, type StateNode } from "@quorate/node";
+import { startNode, type StateNode } from "@quorate/node";
+import type { NodeEvent } from "@quorate/raft";
 import { ProcessClock } from "../ports/clock.ts";
 import type { Disk } from "../ports/disk.ts";
 import { Process } from "../ports/process.ts";

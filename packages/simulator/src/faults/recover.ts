@@ -1,6 +1,6 @@
 // Runs the tool behind `quorate recover` and `quorate snapshot restore` on simulated disks.
 
-import { clusterDataFromSnapshot, readClusterData, writeNewCluster } from "@quorate/node";
+import { clusterDataFromSnapshot, readClusterData, writeNewCluster } from "@quorate/raft";
 import { Disk } from "../ports/disk.ts";
 import type { LogImage } from "../ports/log-image.ts";
 import { Process } from "../ports/process.ts";

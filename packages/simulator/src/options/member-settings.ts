@@ -1,7 +1,7 @@
 // Chooses the settings of single members. Operators change a setting member by member, so a cluster
 // must be safe and make progress while its members have different settings.
 
-import type { NodeLimits, RaftTuning } from "@quorate/node";
+import type { NodeLimits, RaftTuning } from "@quorate/raft";
 import type { FaultOptions } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";
 

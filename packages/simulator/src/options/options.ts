@@ -1,8 +1,8 @@
 // The options of `simulate`, and the settings that result from them. defaults.ts converts the
 // options to the settings.
 
-import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
+import type { RaftTuning } from "@quorate/raft";
 import type { Build } from "../builds/build.ts";
 import type { TimedAction } from "../faults/action.ts";
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";

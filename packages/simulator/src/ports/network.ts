@@ -2,7 +2,7 @@
 // messages. Each direction of a link can be cut or slowed down.
 
 import type { Codec, Message, NodeId, Transport, TransportReceiver } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
+import type { NodeStatus } from "@quorate/raft";
 import type { ActionOf, LinkName } from "../faults/action.ts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";

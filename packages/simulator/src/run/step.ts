@@ -2,7 +2,7 @@
 // node after them.
 
 import type { EntryId, Message, NodeId, TermRun } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
+import type { NodeStatus } from "@quorate/raft";
 import type { Action } from "../faults/action.ts";
 
 /** One moment of a run at which an event occurred or a node changed. */

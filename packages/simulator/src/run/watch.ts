@@ -3,7 +3,7 @@
 
 import type { Message } from "@quorate/contracts";
 import { storedStateOf } from "@quorate/contracts/adapter-kit";
-import type { NodeStatus } from "@quorate/node";
+import type { NodeStatus } from "@quorate/raft";
 import type { Machine } from "../cluster/machine.ts";
 import type { Action } from "../faults/action.ts";
 import { describeNote, type Note } from "../world/trace.ts";

@@ -6,7 +6,7 @@
 // and its session, and a client with a new number replaces it.
 
 import { isQuorateError } from "@quorate/contracts";
-import type { Proposed, Queried } from "@quorate/node";
+import type { Proposed, Queried } from "@quorate/raft";
 import type { ClientCommand } from "../checkers/checker.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";

@@ -1,46 +1,53 @@
 // Mistakes in the rules by which instances without names form a cluster, join it and leave it.
 import type { Edit, Mutant } from "./mutant.ts";
 
-function inNode(file: string, find: string, replace: string): Edit {
-  return { package: "node", file, find, replace };
+function inRaft(file: string, find: string, replace: string): Edit {
+  return { package: "raft", file, find, replace };
 }
 
 const inPolicy = (find: string, replace: string) =>
-  inNode("members/changes/policy.ts", find, replace);
+  inRaft("members/changes/policy.ts", find, replace);
 
 const mistakes: readonly Mutant[] = [
   {
     name: "forms a cluster although some addresses do not answer",
-    edits: [inNode("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
+    edits: [inRaft("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
     deploys: { steps: ["partition"], voters: 3, ephemeral: true },
   },
   {
     name: "forms a cluster on the first answer of DNS",
-    edits: [inNode("members/forming/founders.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0")],
+    edits: [inRaft("members/forming/founders.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0")],
     deploys: { steps: [], voters: 1 },
   },
   {
     name: "keeps the founders of an interrupted first start for ever",
     edits: [
-      inNode("members/forming/founders.ts", "FIRST_START_MS = 20_000", "FIRST_START_MS = 1e12"),
+      inRaft("members/forming/founders.ts", "FIRST_START_MS = 20_000", "FIRST_START_MS = 1e12"),
     ],
     deploys: { steps: [], voters: 3, ephemeral: false },
   },
   {
     name: "keeps the data of a lost ephemeral cluster",
-    edits: [inNode("ephemeral/supervisor.ts", "LEADERLESS_MS = 20_000", "LEADERLESS_MS = 1e9")],
+    edits: [
+      {
+        package: "node",
+        file: "ephemeral/supervisor.ts",
+        find: "LEADERLESS_MS = 20_000",
+        replace: "LEADERLESS_MS = 1e9",
+      },
+    ],
     deploys: { steps: ["killMajority"], voters: 3, ephemeral: true },
   },
   {
     name: "takes the addresses of members only from the log",
     edits: [
-      inNode(
+      inRaft(
         "members/peers/route.ts",
         "    this.#known.set(source, address);\n",
         "    this.#known.set(source, address);\n" +
           '    if (source === "logged") this.#address = address;\n',
       ),
-      inNode(
+      inRaft(
         "members/peers/route.ts",
         "    this.#tried.add(this.#address);\n",
         '    if (this.#known.get("logged") !== undefined) return;\n',
@@ -51,7 +58,7 @@ const mistakes: readonly Mutant[] = [
   {
     name: "adds only empty nodes as learners",
     edits: [
-      inNode(
+      inRaft(
         "members/changes/cluster-view.ts",
         "!members.includes(nodeId) &&",
         '!members.includes(nodeId) && hello.stage !== "member" &&',
@@ -85,7 +92,7 @@ const mistakes: readonly Mutant[] = [
   {
     name: "is ready as a learner while a voter is missing",
     edits: [
-      inNode("members/changes/readiness.ts", "if (status.isAwaitingVoters) return false;", ""),
+      inRaft("members/changes/readiness.ts", "if (status.isAwaitingVoters) return false;", ""),
     ],
     deploys: { steps: ["stopFirst", "restartAll"], voters: 3, ephemeral: false },
   },

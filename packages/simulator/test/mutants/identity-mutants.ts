@@ -7,13 +7,13 @@ export const identityMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        package: "node",
+        package: "raft",
         file: "members/problems/other-clusters.ts",
         find: 'return hello.stage === "member" && hello.clusterId !== clusterId;',
         replace: "return false;",
       },
       {
-        package: "node",
+        package: "raft",
         file: "members/hellos/admission.ts",
         find: "if (sender.hello.clusterId !== clusterId && ",
         replace: "if (!identity.hasData && sender.hello.clusterId !== clusterId && ",
@@ -34,7 +34,7 @@ export const identityMutants: readonly Mutant[] = [
     name: "forms a cluster after formUntil",
     edits: [
       {
-        package: "node",
+        package: "raft",
         file: "members/forming/forming.ts",
         find: 'return node.permission === "granted" ? undefined : { type: "notPermitted" };',
         replace: "return undefined;",
@@ -45,13 +45,13 @@ export const identityMutants: readonly Mutant[] = [
     name: "trusts a peer that was set back with its memory",
     edits: [
       {
-        package: "node",
+        package: "raft",
         file: "members/hellos/contacts.ts",
         find: "if (contact.stamp === stamp) return contact;",
         replace: "if (stamp !== undefined) return contact;",
       },
       {
-        package: "node",
+        package: "raft",
         file: "members/members.ts",
         find: "this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);",
         replace: "",

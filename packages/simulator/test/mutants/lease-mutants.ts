@@ -38,8 +38,8 @@ export const leaseMutants: readonly Mutant[] = [
     name: "forgets a promise when it restarts with a shorter timeout",
     edits: [
       {
-        package: "node",
-        file: "raft/vote-promise.ts",
+        package: "raft",
+        file: "driver/vote-promise.ts",
         find: "if (earlierPromiseMs > promiseMs) {",
         replace: "if (false) {",
       },

@@ -26,7 +26,7 @@ export type DirectedMutant = Pick<Mutant, "name" | "edits"> & {
 /** One replacement. `find` must occur exactly once in the file. */
 export type Edit = {
   /** Default: core. */
-  readonly package?: "core" | "contracts" | "node" | "state" | "simulator";
+  readonly package?: "core" | "contracts" | "raft" | "node" | "state" | "simulator";
   /** A path within the package's `src`. */
   readonly file: string;
   readonly find: string;

@@ -7,8 +7,8 @@ export const stateMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        package: "node",
-        file: "raft/snapshots/snapshots.ts",
+        package: "raft",
+        file: "snapshots/snapshots.ts",
         find: "const configuration = raft.configurationAt(index);",
         replace: "const { configuration } = raft.options;",
       },
@@ -19,8 +19,8 @@ export const stateMutants: readonly Mutant[] = [
     faults: { slowApply: 0.5 },
     edits: [
       {
-        package: "node",
-        file: "raft/reads.ts",
+        package: "raft",
+        file: "driver/reads.ts",
         find: " || this.#replica.isBusy) return;",
         replace: ") return;",
       },
@@ -31,8 +31,8 @@ export const stateMutants: readonly Mutant[] = [
     faults: { slowInstall: 1, isolate: 30 },
     edits: [
       {
-        package: "node",
-        file: "raft/replica.ts",
+        package: "raft",
+        file: "driver/replica.ts",
         find: "if (entries.length === 0 || this.isBusy) return;",
         replace: "if (entries.length === 0) return;",
       },
@@ -73,8 +73,8 @@ export const stateMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        package: "node",
-        file: "raft/snapshots/snapshots.ts",
+        package: "raft",
+        file: "snapshots/snapshots.ts",
         find: "const stored = await taken;",
         replace:
           "const { raft, replica, scheduleTurn } = this.#parts;\n" +
@@ -87,8 +87,8 @@ export const stateMutants: readonly Mutant[] = [
     name: "continues after a batch in which its state machine has thrown",
     edits: [
       {
-        package: "node",
-        file: "raft/replica.ts",
+        package: "raft",
+        file: "driver/replica.ts",
         find: "const results = commands.length === 0 ? [] : startBatch(this.machine, commands);",
         replace:
           "let results = []; " +
@@ -102,8 +102,8 @@ export const stateMutants: readonly Mutant[] = [
     faults: { lostSnapshot: 30 },
     edits: [
       {
-        package: "node",
-        file: "raft/recovery.ts",
+        package: "raft",
+        file: "driver/recovery.ts",
         find: "checkNoGap(stored.log.base.index, snapshot?.index ?? 0);",
         replace: "if (snapshot !== undefined) checkNoGap(stored.log.base.index, snapshot.index);",
       },
@@ -116,7 +116,7 @@ export const stateMutants: readonly Mutant[] = [
     faults: { oldCopy: 60, crash: 60, isolate: 40 },
     edits: [
       {
-        package: "node",
+        package: "raft",
         file: "members/identity/store-history.ts",
         find: "  if (known.generation > history.generation) return false;\n",
         replace: "  if (known.generation > 0) return true;\n",

@@ -1,6 +1,6 @@
 // A node for the tests of checkers. The test writes its log, its disk and its status directly.
 import type { Configuration, LogWrite } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
+import type { NodeStatus } from "@quorate/raft";
 import type { ObservedNode } from "../../src/checkers/checker.ts";
 import { LogImage } from "../../src/ports/log-image.ts";
 

@@ -3,8 +3,9 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { CallOptions, StateCallOptions } from "@quorate/node";
-import { measure, stoppedBy } from "@quorate/node/internal";
+import type { StateCallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
+import { measure, stoppedBy } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";

@@ -1,7 +1,8 @@
 // Sends requests to the engine on the leader. The node forwards and repeats them, so that each
 // takes effect once.
 
-import type { CallOptions, StateCallOptions, StateNode } from "@quorate/node";
+import type { StateCallOptions, StateNode } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import type { CallResult } from "@quorate/state/internal";
 import { answerOf } from "../engine/outcomes.ts";

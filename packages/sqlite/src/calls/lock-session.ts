@@ -3,8 +3,9 @@
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/internal";
-import type { CallOptions, StateCallOptions } from "@quorate/node";
-import { aborted } from "@quorate/node/internal";
+import type { StateCallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
+import { aborted } from "@quorate/raft/internal";
 import type { RequestType, Step, Ticket } from "../engine/requests.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { LeaderLink } from "./leader-link.ts";

@@ -2,7 +2,7 @@
 // write lock. Their rows are provisional: they may rest on writes that are not committed yet.
 
 import { QuorateError } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import { decodeOutcome } from "@quorate/state/internal";
 import { answerOf } from "../engine/outcomes.ts";
 import { encodePayload } from "../engine/requests.ts";

@@ -7,7 +7,7 @@
 import { crc32 } from "node:zlib";
 import { QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect } from "@quorate/contracts/internal";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import { checkUnchanged, inStep } from "../engine/migration.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { tokensOf } from "../sessions/script.ts";

@@ -9,8 +9,8 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
-import type { CallOptions } from "@quorate/node";
-import { aborted, stoppedBy } from "@quorate/node/internal";
+import type { CallOptions } from "@quorate/raft";
+import { aborted, stoppedBy } from "@quorate/raft/internal";
 import { IDLE_LIMIT_MS } from "../engine/write-lock.ts";
 import type { LeaderLink } from "./leader-link.ts";
 

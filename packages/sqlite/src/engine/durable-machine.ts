@@ -3,7 +3,7 @@
 
 import type { DurableStateMachine, SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import { snapshotPieces } from "@quorate/contracts/internal";
-import { type SnapshotParts, type StreamingStateMachine, withSnapshots } from "@quorate/node";
+import { type SnapshotParts, type StreamingStateMachine, withSnapshots } from "@quorate/raft";
 import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { concatenated } from "../replication/pieces.ts";

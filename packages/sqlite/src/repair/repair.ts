@@ -10,8 +10,8 @@
 // A member with a damaged page runs no SQL, but it continues to vote and to apply its log.
 
 import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
-import { stoppedBy } from "@quorate/node/internal";
+import type { CallOptions } from "@quorate/raft";
+import { stoppedBy } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { isDamageReport } from "../sql/errors.ts";

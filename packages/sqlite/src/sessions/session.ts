@@ -2,7 +2,7 @@
 // statements belong to it. A transaction of the libsql client and a stream of Hrana are sessions.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import { OpenTransaction } from "../calls/open-transaction.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";

@@ -6,7 +6,7 @@
 
 import { existsSync } from "node:fs";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { ExtensionSettings, SqlExtension } from "./extension.ts";

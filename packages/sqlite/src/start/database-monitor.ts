@@ -2,7 +2,8 @@
 // that `healthOf`, `quorate doctor` and the cluster page report. It never influences the engine.
 
 import { type Clock, codeOf, type QuorateError, type StoredSnapshot } from "@quorate/contracts";
-import type { DatabaseStatus, Problem } from "@quorate/node";
+import type { DatabaseStatus } from "@quorate/node";
+import type { Problem } from "@quorate/raft";
 import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";

@@ -11,8 +11,9 @@ import {
   type SnapshotReader,
   type SnapshotStore,
 } from "@quorate/contracts";
-import type { DatabaseStatus, Problem } from "@quorate/node";
+import type { DatabaseStatus } from "@quorate/node";
 import { type Extension, HangNotices, type Inspection, LongWork } from "@quorate/node/internal";
+import type { Problem } from "@quorate/raft";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";

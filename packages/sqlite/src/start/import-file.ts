@@ -6,7 +6,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import { PAGE_BYTES } from "../pages/page.ts";
 import { checkImportFits } from "../space/import-space.ts";
 import type { Setup } from "../sql/connection.ts";

@@ -2,7 +2,7 @@
 // database takes minutes, and a silent start looks like a hung process.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { describeProgress } from "@quorate/node/internal";
+import { describeProgress } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";

@@ -2,7 +2,7 @@
 // cluster already has. Otherwise a large file would arrive only if no election happens for long.
 
 import { type Clock, codeOf } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import { encodePayload, type ImportedPages } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";

@@ -1,7 +1,7 @@
 // The status, the metrics and the problems of members with a database.
 
 import { readFileSync } from "node:fs";
-import { healthOf, metricsOf } from "@quorate/node";
+import { healthOf, metricsOf } from "@quorate/raft";
 import { serve } from "@quorate/server";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "../../src/database.ts";

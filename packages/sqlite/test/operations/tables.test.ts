@@ -1,7 +1,7 @@
 // Tables and locks in the same cluster as a database, and members that have only those.
 
 import { locks } from "@quorate/locks";
-import { healthOf } from "@quorate/node";
+import { healthOf } from "@quorate/raft";
 import { describe, expect, it } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";

@@ -1,8 +1,9 @@
 // One member of the cluster through all its lives. It starts again by itself after each crash.
 
 import type { DatabaseSync } from "node:sqlite";
-import { type NodeEvent, startNode } from "@quorate/node";
+import { startNode } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/test/support/threads.ts";
+import type { NodeEvent } from "@quorate/raft";
 import type { PageLimits } from "../../src/replication/replicated-pages.ts";
 import type { SqlExtension } from "../../src/start/extension.ts";
 import { startDatabase } from "../../src/start/start-database.ts";

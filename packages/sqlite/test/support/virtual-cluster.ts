@@ -12,14 +12,9 @@ import {
   memorySnapshotStore,
   VirtualClock,
 } from "@quorate/memory";
-import {
-  type NodeEvent,
-  type SnapshotTuning,
-  startNode,
-  type StartNodeOptions,
-  type StateNode,
-} from "@quorate/node";
+import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/test/support/threads.ts";
+import type { NodeEvent, SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { onTestFinished } from "vitest";
 import type { Database } from "../../src/database.ts";

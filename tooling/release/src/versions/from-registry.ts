@@ -19,7 +19,7 @@ export async function installPublished(versions: string, folder: string): Promis
   if (exitCode !== 0) {
     throw new Error(
       `npm cannot install ${versions}:\n${output.trim()}\n` +
-        'Run "npm view @quorate/node versions". If the codec has another version, name it too: ' +
+        'Run "npm view @quorate/raft versions". If the codec has another version, name it too: ' +
         "npm:0.2.0,codec-msgpack@0.1.3.",
     );
   }
@@ -32,7 +32,7 @@ export async function installPublished(versions: string, folder: string): Promis
  */
 export function dependenciesOf(versions: string): Readonly<Record<string, string>> {
   const [first = "", ...further] = versions.split(",");
-  const items = [`node@${first}`, `codec-msgpack@${first}`, ...further];
+  const items = [`raft@${first}`, `codec-msgpack@${first}`, ...further];
   const entries = items.map((item) => {
     const [, name, version] = /^([a-z-]+)@([\w.+-]+)$/.exec(item) ?? [];
     if (name === undefined || version === undefined) {

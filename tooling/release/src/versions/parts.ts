@@ -3,7 +3,7 @@
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec } from "@quorate/contracts";
-import { RaftNode } from "@quorate/node";
+import { RaftNode } from "@quorate/raft";
 import type { Build } from "@quorate/simulator";
 
 export const start: Build["start"] = (options) => RaftNode.start(options);

@@ -46,7 +46,7 @@ test.each([
     reason: "open",
   },
 ])("a commit that fails for the lack of $lacks is refused", async ({ index, reason }) => {
-  await expect(buildsWithCommit({ package: "node", index })).rejects.toThrow(
+  await expect(buildsWithCommit({ package: "raft", index })).rejects.toThrow(
     new RegExp(`does not run in the current simulator.*${reason}.*Choose a later version`, "s"),
   );
 });
@@ -62,7 +62,7 @@ test.each([
 
 test("a published version applies to node and codec, unless a package has its own", () => {
   expect(dependenciesOf("0.2.0,codec-msgpack@0.1.3,core@0.2.1")).toEqual({
-    "@quorate/node": "0.2.0",
+    "@quorate/raft": "0.2.0",
     "@quorate/codec-msgpack": "0.1.3",
     "@quorate/core": "0.2.1",
   });

@@ -18,6 +18,7 @@ export interface Arrows {
 
 const adapter: Arrows = {
   mayImport: ["contracts"],
+  testsMayImport: ["conformance"],
   outsideLibraries: 1,
 };
 
@@ -25,16 +26,18 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/core": { mayImport: [] },
   "packages/linearizability": { mayImport: [] },
   "packages/contracts": { mayImport: ["core"] },
-  "packages/memory": { mayImport: ["contracts"] },
+  "packages/conformance": { mayImport: ["core", "contracts"] },
+  "packages/memory": { mayImport: ["contracts"], testsMayImport: ["conformance"] },
+  "packages/raft": { mayImport: ["core", "contracts"], testsMayImport: ["conformance", "memory"] },
   "packages/state": { mayImport: ["contracts"], testsMayImport: ["memory"] },
   "packages/locks": {
     mayImport: ["contracts", "state"],
-    testsMayImport: ["node", "memory", "simulator", "linearizability"],
+    testsMayImport: ["node", "raft", "memory", "simulator", "linearizability"],
     // Optional peers: the calendars of node-cron and NestJS, each for its own entry point.
     outsideLibraries: 2,
   },
   "packages/node": {
-    mayImport: ["core", "contracts", "memory", "state"],
+    mayImport: ["core", "contracts", "raft", "memory", "state"],
     outsideLibraries: Infinity,
   },
   "packages/connection": { mayImport: ["contracts"] },
@@ -44,7 +47,7 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: Infinity,
   },
   "packages/server": {
-    mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
+    mayImport: ["contracts", "connection", "state", "node", "raft", "client", "dashboard"],
     testsMayImport: ["locks", "memory"],
     outsideLibraries: 5,
   },
@@ -56,6 +59,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "contracts",
       "locks",
       "node",
+      "raft",
       "server",
       "state",
       "storage-file",
@@ -73,17 +77,18 @@ const table: Readonly<Record<string, Arrows>> = {
       "contracts",
       "locks",
       "node",
+      "raft",
       "server",
       "state",
       "storage-file",
       "transport-tcp",
     ],
-    testsMayImport: ["codec-json", "memory", "storage-sqlite", "transport-nats"],
+    testsMayImport: ["codec-json", "conformance", "memory", "storage-sqlite", "transport-nats"],
     // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
     outsideLibraries: 2,
   },
   "packages/sqlite": {
-    mayImport: ["contracts", "node", "quorate", "server", "state", "storage-file"],
+    mayImport: ["contracts", "node", "raft", "quorate", "server", "state", "storage-file"],
     testsMayImport: ["cli", "locks", "memory"],
     // Hono and valibot, which the server uses too. Only the entry point for Hrana loads them.
     outsideLibraries: 2,
@@ -91,11 +96,11 @@ const table: Readonly<Record<string, Arrows>> = {
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
-    testsMayImport: ["codec-msgpack", "demo", "quorate", "sqlite"],
+    testsMayImport: ["codec-msgpack", "conformance", "demo", "quorate", "sqlite"],
   },
   "packages/simulator": {
-    mayImport: ["core", "contracts", "node", "memory", "state"],
-    testsMayImport: ["linearizability"],
+    mayImport: ["core", "contracts", "node", "raft", "memory", "state"],
+    testsMayImport: ["conformance", "linearizability"],
     outsideLibraries: Infinity,
   },
   "apps/demo": {
@@ -138,7 +143,11 @@ const table: Readonly<Record<string, Arrows>> = {
  */
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
   if (folder === "packages/transport-tcp") {
-    return { ...adapter, mayImport: ["contracts", "connection"], testsMayImport: ["memory"] };
+    return {
+      ...adapter,
+      mayImport: ["contracts", "connection"],
+      testsMayImport: ["conformance", "memory"],
+    };
   }
   if (folder === "packages/codec-msgpack") return { ...adapter, bundles: ["msgpackr", "rolldown"] };
   if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;

@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { codeOf } from "@quorate/contracts";
-import type { NodeEvent } from "@quorate/node";
+import type { NodeEvent } from "@quorate/raft";
 import { openDatabase } from "@quorate/sqlite";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { locks, start } from "quorate";

@@ -1,5 +1,5 @@
 // Promised leases: packages/core/src/state/lease.ts, the leader lease in rules/election.ts,
-// rules/transfer.ts, and packages/node/src/raft/vote-promise.ts.
+// rules/transfer.ts, and packages/raft/src/driver/vote-promise.ts.
 //
 // Property: while a leader holds a lease, no leader of a later term has been elected. So no other
 // leader has committed anything that a lease read would miss.

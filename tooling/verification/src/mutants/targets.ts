@@ -28,7 +28,7 @@ export const targets: Readonly<Record<string, Target>> = {
   effects: {
     folder: "packages/node/src/calls",
     tests: [
-      "packages/node/test/{calls,migrations,restore,state}/**/*.test.ts",
+      "packages/node/test/{calls,migrations,state}/**/*.test.ts",
       "packages/node/test/state-node.test.ts",
     ],
     omittedTests: [

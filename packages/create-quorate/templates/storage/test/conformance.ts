@@ -5,7 +5,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
-import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance, logStorageConformance } from "@quorate/conformance";
 import { journal } from "../src/index.ts";
 
 const root = await mkdtemp(join(tmpdir(), "journal-"));

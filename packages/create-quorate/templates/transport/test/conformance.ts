@@ -3,7 +3,7 @@
 import { createSocket } from "node:dgram";
 import { describe, test } from "node:test";
 import { msgpackCodec } from "@quorate/codec-msgpack";
-import { transportConformance } from "@quorate/contracts/conformance";
+import { transportConformance } from "@quorate/conformance";
 import { type UdpTransport, udpTransport } from "../src/index.ts";
 
 let running = new Map<string, UdpTransport>();

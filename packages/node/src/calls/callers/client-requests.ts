@@ -2,11 +2,9 @@
 // member. After a failure, the client repeats the request and follows the hint to the leader.
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
+import type { CallOptions, Proposed } from "@quorate/raft";
+import { aborted, busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
 import { type CallResult, decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
-import type { CallOptions, Proposed } from "../../api.ts";
-import { aborted, busy, outcomeUnknown } from "../../errors.ts";
-import type { Operation } from "../../monitor/measurements.ts";
-import { Waiting } from "../../raft/waiting.ts";
 import { callsIn, type Destination, type EncodedResult, type Submission } from "../submission.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 

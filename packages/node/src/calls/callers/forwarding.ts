@@ -6,6 +6,7 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
+import { callTypes, failureOf, outcomeUnknown, type PeerCalls } from "@quorate/raft/internal";
 import {
   DataReader,
   DataWriter,
@@ -15,8 +16,6 @@ import {
   encodeRequest,
   TABLES,
 } from "@quorate/state/internal";
-import { failureOf, outcomeUnknown } from "../../errors.ts";
-import { callTypes, type PeerCalls } from "../../raft/peer-calls.ts";
 import type { CallLayer } from "../call-layer.ts";
 import { numberOf, type Submission } from "../submission.ts";
 import { type CallNumber, KeepAlives } from "./keep-alives.ts";

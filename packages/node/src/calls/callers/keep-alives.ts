@@ -6,8 +6,8 @@
 //   keep-alive: type · the number of sessions · the sessions that wait · the cancelled calls
 
 import type { Clock } from "@quorate/contracts";
+import { callTypes } from "@quorate/raft/internal";
 import { bytesOf, DataReader, type NumberedCall } from "@quorate/state/internal";
-import { callTypes } from "../../raft/peer-calls.ts";
 
 export type CallNumber = Pick<NumberedCall, "session" | "sequence">;
 

@@ -6,6 +6,16 @@
 // its deadline has passed.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/raft";
+import {
+  aborted,
+  busy,
+  DEFAULT_TIMEOUT_MS,
+  failureOf,
+  type Operation,
+  outcomeUnknown,
+  pauseMsAfter,
+} from "@quorate/raft/internal";
 import {
   answerOf,
   CallerSession,
@@ -17,11 +27,6 @@ import {
   type Request,
   resultOf,
 } from "@quorate/state/internal";
-import type { CallOptions } from "../../api.ts";
-import { aborted, busy, failureOf, outcomeUnknown } from "../../errors.ts";
-import type { Operation } from "../../monitor/measurements.ts";
-import { DEFAULT_TIMEOUT_MS } from "../../raft/waiting.ts";
-import { pauseMsAfter } from "../../raft/repeat.ts";
 import type { CallLayer } from "../call-layer.ts";
 import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";

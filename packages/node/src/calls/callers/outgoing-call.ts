@@ -2,6 +2,7 @@
 // member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
+import { aborted, FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS, outcomeUnknown } from "@quorate/raft/internal";
 import {
   Attempts,
   type CallerSession,
@@ -11,8 +12,6 @@ import {
   type NumberedCall,
   type Request,
 } from "@quorate/state/internal";
-import { aborted, outcomeUnknown } from "../../errors.ts";
-import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/repeat.ts";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import type { Wakeable } from "./shared-timer.ts";

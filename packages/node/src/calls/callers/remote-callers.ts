@@ -6,8 +6,8 @@
 
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
+import { outcomeUnknown } from "@quorate/raft/internal";
 import type { Request } from "@quorate/state/internal";
-import { outcomeUnknown } from "../../errors.ts";
 import { type EncodedResult, numberOf, type Submission } from "../submission.ts";
 import { type CallNumber, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
 

@@ -1,6 +1,7 @@
 // The entries that the call layer appends to the log, and their bytes.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { DataReader, DataWriter } from "@quorate/state/internal";
 
 /**
@@ -105,4 +106,13 @@ function readEntry(reader: DataReader): LayerEntry | undefined {
       if (kind < kinds.fragment || kind > LAST_RESERVED_KIND) return undefined;
       throw versionUnknown(`an entry of kind ${kind}`);
   }
+}
+
+/**
+ * Returns the first command of a restored state, for `writeNewCluster`. It runs `onRestore`.
+ * `restoredAt` counts ms since 1970. Default: now.
+ */
+export function restoreCommand(restoredAt: number = Date.now()): Uint8Array {
+  checkArgument(shape.count, "restoredAt", restoredAt);
+  return encodeEntry({ type: "restore", restoredAt });
 }

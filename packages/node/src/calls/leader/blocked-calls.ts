@@ -2,7 +2,7 @@
 // They wait here in their order, so that the leader can run the calls of other engines.
 
 import type { Engine } from "@quorate/contracts";
-import { outcomeUnknown } from "../../errors.ts";
+import { outcomeUnknown } from "@quorate/raft/internal";
 import { numberOf, sizeOf, type Submission } from "../submission.ts";
 
 /** Under overload, a search for each refused call would take quadratic time. */

@@ -5,6 +5,7 @@
 // the batch of the first attempt has committed.
 
 import type { Random } from "@quorate/contracts";
+import { randomId } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
 import {
   type CallOutcome,
@@ -14,7 +15,6 @@ import {
   type SessionName,
   tooLateForKey,
 } from "@quorate/state/internal";
-import { randomId } from "../../members/identity/random-id.ts";
 import type { AnswerCache, Session } from "../committed/answer-cache.ts";
 import { CacheChanges, type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
 

@@ -10,7 +10,7 @@
 //   retries.ts          protects the leader from a call that may have stopped its predecessor
 
 import { type Clock, messageOf, QuorateError } from "@quorate/contracts";
-import { busy, failureOf } from "../../errors.ts";
+import { busy, failureOf } from "@quorate/raft/internal";
 import type { Batch } from "../format/batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";

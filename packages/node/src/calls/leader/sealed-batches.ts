@@ -3,8 +3,8 @@
 // back until their batch is applied.
 
 import { QuorateError } from "@quorate/contracts";
+import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
 import type { Place } from "@quorate/state/internal";
-import { failureOf, outcomeUnknown } from "../../errors.ts";
 import { type Batch, encodeBatch } from "../format/batch.ts";
 import type { CachedAnswer } from "../format/cache-changes.ts";
 import { type BatchName, FRAGMENT_HEADER_BYTES, isSameName } from "../format/entries.ts";

@@ -2,8 +2,8 @@
 // call reports in the end.
 import { getEventListeners } from "node:events";
 import { QuorateError } from "@quorate/contracts";
+import { stopped } from "@quorate/raft/internal";
 import { expect, test } from "vitest";
-import { stopped } from "../../../src/errors.ts";
 import {
   committed,
   done,

@@ -1,12 +1,11 @@
 // The requests of clients: each is tried once, and reports whether it may have taken effect.
 import { VirtualClock } from "@quorate/memory";
+import type { CallOptions } from "@quorate/raft";
+import { Operation, stopped } from "@quorate/raft/internal";
 import type { Request } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
-import type { CallOptions } from "../../../src/api.ts";
 import { ClientRequests } from "../../../src/calls/callers/client-requests.ts";
 import type { Submission } from "../../../src/calls/submission.ts";
-import { stopped } from "../../../src/errors.ts";
-import { Operation } from "../../../src/monitor/measurements.ts";
 import { committed, done, endOf, noLeader, task } from "../../support/scripted-caller.ts";
 
 function started() {

@@ -1,9 +1,9 @@
 // How a member opens, replaces and acknowledges its session, and how many calls it lets wait.
 import { QuorateError } from "@quorate/contracts";
+import { stopped } from "@quorate/raft/internal";
 import { type CallOutcome, encodeOutcome } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { OVERHEAD_BYTES } from "../../../src/calls/format/cache-changes.ts";
-import { stopped } from "../../../src/errors.ts";
 import {
   done,
   endOf,

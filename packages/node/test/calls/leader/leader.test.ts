@@ -2,7 +2,7 @@
 import { type CallRequest, decodeOutcome, type Request } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { decodeEntry, encodeEntry } from "../../../src/calls/format/entries.ts";
-import { encodeRestore } from "../../../src/restore/new-cluster.ts";
+import { restoreCommand } from "../../../src/calls/format/entries.ts";
 import { decodeProposal } from "../../support/call-layer.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
 import { add, ScriptedLog } from "../../support/scripted-log.ts";
@@ -111,7 +111,7 @@ describe("a barrier", () => {
 
 test("if `onRestore` throws, the leader drops its writes and reports its refusal", async () => {
   const log = new ScriptedLog();
-  await log.append(encodeRestore(0));
+  await log.append(restoreCommand(0));
   const { leader, engine } = await elected({}, log);
   engine.runRestore = () => {
     throw new Error("oops");

@@ -1,7 +1,7 @@
 // How many retries a leader starts together, and what their callers learn.
 import { describe, expect, test } from "vitest";
+import { busy } from "@quorate/raft/internal";
 import { reportingSurvival, Retries } from "../../../src/calls/leader/retries.ts";
-import { busy } from "../../../src/errors.ts";
 import { callOf, RecordedSubmission } from "../../support/leader-parts.ts";
 
 function add(retries: Retries, { count, atMs }: { count: number; atMs: number }): void {

@@ -1,11 +1,11 @@
 // How a leader proposes the fragments of a batch, and what the callers of that batch learn.
 import { QuorateError } from "@quorate/contracts";
+import { busy, outcomeUnknown } from "@quorate/raft/internal";
 import { describe, expect, test, vi } from "vitest";
 import { encodeBatch } from "../../../src/calls/format/batch.ts";
 import { FRAGMENT_HEADER_BYTES } from "../../../src/calls/format/entries.ts";
 import { BatchProposer, WaitingCallers } from "../../../src/calls/leader/sealed-batches.ts";
 import type { Log } from "../../../src/calls/log.ts";
-import { busy, outcomeUnknown } from "../../../src/errors.ts";
 import { answerOf, batchOf } from "../../support/batch-parts.ts";
 import { RecordedSubmission } from "../../support/leader-parts.ts";
 

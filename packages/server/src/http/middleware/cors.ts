@@ -5,7 +5,7 @@
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
-import type { Notice } from "@quorate/node";
+import type { Notice } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import { earlyProblem } from "../responses/early-problems.ts";
 import type { Service } from "../service.ts";

@@ -1,7 +1,7 @@
 // The headers and query parameters that all reads, writes, watches, feeds or pages share.
 
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
-import type { QueryOptions } from "@quorate/node";
+import type { QueryOptions } from "@quorate/raft";
 import { maxPageEntries } from "@quorate/state";
 import type { CallName } from "@quorate/state/internal";
 import type { Context } from "hono";

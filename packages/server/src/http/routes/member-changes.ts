@@ -1,7 +1,7 @@
 // Commits a change of the members for an HTTP request, if the conditions of the request hold.
 
 import { codeOf } from "@quorate/contracts";
-import type { MembershipChange } from "@quorate/node";
+import type { MembershipChange } from "@quorate/raft";
 import { emptyQuery } from "@quorate/state/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";

@@ -2,7 +2,7 @@
 // far each member is behind.
 
 import { keyWindowHeader } from "@quorate/client/internal";
-import type { Consistency, NodeStatus } from "@quorate/node";
+import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
 import { formatClusterIndex } from "../requests/cluster-index.ts";
 import { jsonAnswer } from "../responses/answers.ts";

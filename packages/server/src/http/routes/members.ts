@@ -1,7 +1,7 @@
 // The routes that list, add, change and remove members. They turn each request into changes of the
 // membership, which `member-changes.ts` commits. Thesis chapter 4.
 
-import { encodeAddress, type MembershipChange } from "@quorate/node";
+import { encodeAddress, type MembershipChange } from "@quorate/raft";
 import { emptyQuery } from "@quorate/state/internal";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import * as v from "valibot";

@@ -2,7 +2,7 @@
 //
 // The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
 
-import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/node";
+import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/raft";
 import { Hono } from "hono";
 import { operation } from "../operation.ts";
 

@@ -5,7 +5,7 @@
 // it has caught up with the leader and its vote counts.
 
 import { codeOf } from "@quorate/contracts";
-import { isInPlace } from "@quorate/node/internal";
+import { isInPlace } from "@quorate/raft/internal";
 import { emptyQuery } from "@quorate/state/internal";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";

@@ -3,6 +3,7 @@
 
 import type { ServerStatus } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
+import type { DatabaseStatus } from "@quorate/node";
 import {
   type BrokerStatus,
   type ElectionCompleted,
@@ -10,7 +11,7 @@ import {
   healthOf,
   type MemberHealth,
   type NodeStatus as RaftNodeStatus,
-} from "@quorate/node";
+} from "@quorate/raft";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { operation } from "../operation.ts";
@@ -27,6 +28,8 @@ export type MemberStatus = MemberHealth & { readonly http: string | null };
 
 /** The body of `GET /v1/status`. */
 export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
+  /** Only from a node of `openDatabase`. */
+  readonly database?: DatabaseStatus;
   readonly votedFor: string | null;
   /** The leader that this node knows, even if that leader has no HTTP address. */
   readonly leaderId?: string | undefined;

@@ -2,7 +2,7 @@
 // events. If it falls behind that history, it receives the number of events that it missed.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import type { NodeMonitor, RecordedEvent } from "@quorate/node";
+import type { NodeMonitor, RecordedEvent } from "@quorate/raft";
 import { liveStream, sseKeepAlive } from "./live-stream.ts";
 
 type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {

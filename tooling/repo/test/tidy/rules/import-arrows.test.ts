@@ -19,7 +19,7 @@ function check(path: string, text: string) {
 test.each([
   ["packages/node/src/a.ts", 'import { Raft } from "@quorate/core";'],
   ["packages/node/src/a.ts", 'import { b } from "./b.ts";'],
-  ["packages/node/src/a.ts", 'import { suite } from "@quorate/contracts/conformance";'],
+  ["packages/node/src/a.ts", 'import { suite } from "@quorate/contracts/adapter-kit";'],
   [
     "packages/node/test/a.test.ts",
     'import { memory } from "@quorate/memory"; import { test } from "vitest";',

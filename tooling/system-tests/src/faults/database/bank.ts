@@ -4,7 +4,7 @@
 // effect twice leaves two rows. A large transfer also rewrites every row of the table `ballast`.
 
 import { QuorateError } from "@quorate/contracts";
-import type { CallOptions } from "@quorate/node";
+import type { CallOptions } from "@quorate/raft";
 import type { BatchStatement, Database } from "@quorate/sqlite";
 
 export const ACCOUNTS = 8;

@@ -1,0 +1,75 @@
+// The conformance suite for clocks.
+
+import type { Clock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import {
+  assertEqual,
+  assertThat,
+  declareSuite,
+  range,
+  type TestFramework,
+  withDeadline,
+} from "../harness.ts";
+
+const { anyObject, object } = shape;
+
+export type ClockConformance = {
+  /** Shown in the titles of the tests. */
+  readonly name: string;
+  readonly clock: Clock;
+  /** Moves a simulated clock forward. Omit it for a clock that follows real time. */
+  readonly advance?: (ms: number) => Promise<void> | void;
+};
+
+/** Declares the tests that every `Clock` must pass. */
+export function clockConformance(framework: TestFramework, options: ClockConformance): void {
+  checkArgument(object({ clock: anyObject }), "options", options);
+  const { clock, advance } = options;
+  /** Resolves with the clock's time at the moment of the callback. */
+  const scheduled = (atMs: number) =>
+    new Promise<number>((resolve) => clock.schedule(atMs, () => resolve(clock.now())));
+
+  declareSuite(
+    framework,
+    { port: "clock", options, inSession: (check) => check(clock) },
+    ({ law }) => {
+      law("a callback is never called early", async () => {
+        const dueMs = range(0, 39).map((step) => clock.now() + 1 + step / 7);
+        const calls = Promise.all(dueMs.map((atMs) => scheduled(atMs)));
+        await advance?.(10);
+        const calledMs = await withDeadline(calls, "every callback is called");
+        for (const [position, atMs] of dueMs.entries()) {
+          const nowMs = calledMs[position] ?? Number.NaN;
+          assertThat(nowMs >= atMs, `a callback at ${atMs} ms or later, not at ${nowMs} ms`);
+        }
+      });
+
+      law("a cancelled callback is never called, and cancelling twice is harmless", async () => {
+        const calls: string[] = [];
+        const cancel = clock.schedule(clock.now() + 1, () => calls.push("cancelled"));
+        cancel();
+        cancel();
+        const later = scheduled(clock.now() + 5);
+        await advance?.(10);
+        await withDeadline(later, "a callback that was not cancelled is called");
+        assertEqual(calls, [], "the callbacks that were cancelled");
+      });
+
+      law(
+        "a deferred callback is called after the promises that are ready, not during the call",
+        async () => {
+          const order: string[] = [];
+          const deferred = new Promise((resolve) =>
+            clock.defer(() => resolve(order.push("deferred"))),
+          );
+          order.push("caller");
+          await Promise.resolve();
+          order.push("promise");
+          await advance?.(1);
+          await withDeadline(deferred, "the deferred callback is called");
+          assertEqual(order, ["caller", "promise", "deferred"], "the order");
+        },
+      );
+    },
+  );
+}

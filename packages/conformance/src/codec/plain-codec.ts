@@ -1,0 +1,60 @@
+// A minimal codec for tests of transports. It writes a message as one line of JSON, followed by the
+// bytes of its entries.
+
+import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
+import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
+
+const { number, object, optional, text } = shape;
+
+/**
+ * Creates a codec for tests of transports. It does not validate its input, so do not use it
+ * elsewhere. Set `name` or `version` to test a handshake between different codecs.
+ */
+export function plainCodec(
+  facts: { readonly name?: string; readonly version?: number } = {},
+): Codec {
+  checkArgument(object({ name: optional(text), version: optional(number) }), "facts", facts);
+  return { name: facts.name ?? "plain", version: facts.version ?? 1, encode, decode };
+}
+
+const lineFeed = 10;
+
+function encode(envelope: Envelope): Uint8Array {
+  const { message } = envelope;
+  const entries = message.type === "appendRequest" ? message.entries : [];
+  const lengths = entries.map((entry) => entry.data.length);
+  const slim = { ...message, entries: entries.map((entry) => ({ ...entry, data: null })) };
+  const head = new TextEncoder().encode(
+    `${JSON.stringify({ ...envelope, message: slim, lengths }, wrapBytes)}\n`,
+  );
+  return concatBytes([head, ...entries.map((entry) => entry.data)]);
+}
+
+function decode(bytes: Uint8Array): Envelope {
+  try {
+    const end = bytes.indexOf(lineFeed);
+    const { lengths, ...envelope } = JSON.parse(
+      new TextDecoder().decode(bytes.subarray(0, end)),
+      unwrapBytes,
+    );
+    let offset = end + 1;
+    for (const [position, length] of lengths.entries()) {
+      envelope.message.entries[position].data = bytes.subarray(offset, offset + length);
+      offset += length;
+    }
+    if (envelope.message.type !== "appendRequest") delete envelope.message.entries;
+    return envelope;
+  } catch (cause) {
+    const message = "The input was not written by the plain codec.";
+    const hint = "Pass the same codec to every transport of a test.";
+    throw new QuorateError({ code: "QUORATE_DECODE_FAILED", message, hint, cause });
+  }
+}
+
+function wrapBytes(_key: string, value: unknown): unknown {
+  return value instanceof Uint8Array ? { bytes: [...value] } : value;
+}
+
+function unwrapBytes(_key: string, value: { readonly bytes?: readonly number[] } | null): unknown {
+  return value?.bytes === undefined ? value : Uint8Array.from(value.bytes);
+}

@@ -1,0 +1,149 @@
+// Creates envelopes from the table of message fields, so that the suites cover every new field
+// automatically. There are fixed samples with common and extreme values, and random envelopes.
+
+import type { Envelope, Message, MessageType } from "@quorate/contracts";
+import { envelopeFields, headerFields, messageFields } from "@quorate/contracts/adapter-kit";
+import type { Entry, EntryKind } from "@quorate/core";
+import {
+  entryKinds,
+  type FieldKind,
+  type Fields,
+  visitFields,
+  voteRefusals,
+} from "@quorate/core/internal";
+import { range, type SeededRandom } from "../harness.ts";
+
+const largest = Number.MAX_SAFE_INTEGER;
+// The keys of the table are the types of messages; Object.keys widens them to string.
+const types = Object.keys(messageFields) as readonly MessageType[];
+
+/** Sample values for each kind of field. The n-th sample of a message uses the n-th values. */
+const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
+  name: ["n1", "节点一", "n\u{1f980}"],
+  "name?": ["n1", undefined],
+  count: [300, 0, largest],
+  "count?": [2 ** 32, undefined, 0],
+  flag: [true, false, false, false, false],
+  bytes: [Uint8Array.of(0, 128, 255), new Uint8Array(0)],
+  entries: [
+    [
+      entryOf("command", Uint8Array.from(range(0, 299))),
+      entryOf("empty", new Uint8Array(0)),
+      entryOf("configuration", new TextEncoder().encode('{"voters":["n1","n2"]}')),
+      entryOf("command", new Uint8Array(0)),
+    ],
+    [],
+  ],
+  "refusal?": [undefined, ...voteRefusals],
+};
+
+/** Returns envelopes of every message type and variant, including minimum and maximum values. */
+export function sampleEnvelopes(): readonly Envelope[] {
+  return types.flatMap((type) => {
+    const counts = [sampleValues.name.length];
+    visitFields(messageFields[type], (_field, kind) => counts.push(sampleValues[kind].length));
+    return Array.from({ length: Math.max(...counts) }, (_value, sample) =>
+      createEnvelope(type, (kind) => sampleValues[kind][sample % sampleValues[kind].length]),
+    );
+  });
+}
+
+/**
+ * Returns a random well-formed envelope. Numbers and lengths are often near the boundaries where
+ * encodings change.
+ */
+export function randomEnvelope(random: SeededRandom): Envelope {
+  const bytes = () => random.bytes(random.pick([0, 1, 31, 32, 200, 255, 256, 300]));
+  const draw: Readonly<Record<FieldKind, () => unknown>> = {
+    name: () =>
+      random.pick(["n", "ü", "中", "\u{1f980}"]).repeat(random.integer(1, 12)) +
+      random.integer(0, 99),
+    "name?": () => (random.chance(0.5) ? draw.name() : undefined),
+    count: () => randomNumber(random),
+    "count?": () => (random.chance(0.5) ? randomNumber(random) : undefined),
+    flag: () => random.chance(0.5),
+    bytes,
+    entries: () =>
+      Array.from({ length: random.pick([0, 1, 2, 15, 16, 17, 40]) }, () => {
+        const kind = random.pick(entryKinds);
+        return {
+          ...entryOf(kind, kind === "empty" ? new Uint8Array(0) : bytes()),
+          term: random.integer(0, 1),
+        };
+      }),
+    "refusal?": () => random.pick(voteRefusals),
+  };
+  return createEnvelope(random.pick(types), (kind) => draw[kind]());
+}
+
+/** Returns a message from n1 to n2 with one entry of `dataBytes` bytes. */
+export function appendRequest(dataBytes: number): Message {
+  const data = new Uint8Array(dataBytes).map((_byte, position) => (position * 31) % 251);
+  const entries = [{ index: 10, term: 3, kind: "command", data }] as const;
+  return {
+    type: "appendRequest",
+    from: "n1",
+    to: "n2",
+    term: 3,
+    prevLogIndex: 9,
+    prevLogTerm: 2,
+    entries,
+    leaderCommit: 5,
+  };
+}
+
+function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): Envelope {
+  const fill = (fields: Fields, values: Record<string, unknown>): Record<string, unknown> => {
+    visitFields(fields, (field, kind) => {
+      const value = draw(kind);
+      if (value !== undefined) values[field] = value;
+      return value;
+    });
+    return values;
+  };
+  const message = fill(messageFields[type], fill(headerFields, { type }));
+  if (message["granted"] === true) delete message["reason"];
+  // `fill` has given each field a value of its kind.
+  return {
+    ...fill(envelopeFields, {}),
+    message: withConsecutiveEntries(message as Message),
+  } as Envelope;
+}
+
+/**
+ * Renumbers the entries so that they follow `prevLogIndex`. On input, the `term` of an entry is the
+ * increase over the term of the previous entry.
+ */
+function withConsecutiveEntries(message: Message): Message {
+  if (message.type !== "appendRequest") return message;
+  const prevLogIndex = Math.min(message.prevLogIndex, largest - 100);
+  const prevLogTerm = Math.min(message.prevLogTerm, largest - 100);
+  let term = prevLogTerm;
+  const entries = message.entries.map((entry, position) => {
+    term += entry.term;
+    return { ...entry, index: prevLogIndex + 1 + position, term };
+  });
+  return { ...message, prevLogIndex, prevLogTerm, entries };
+}
+
+function entryOf(kind: EntryKind, data: Uint8Array): Entry {
+  return { index: 0, term: 1, kind, data };
+}
+
+function randomNumber(random: SeededRandom): number {
+  const edge = random.pick([
+    0,
+    127,
+    128,
+    255,
+    256,
+    65_535,
+    65_536,
+    2 ** 31,
+    2 ** 32 - 1,
+    2 ** 32,
+    2 ** 40,
+    largest,
+  ]);
+  return random.chance(0.5) ? edge : Math.floor(random.next() * edge);
+}

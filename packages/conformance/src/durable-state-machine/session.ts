@@ -1,0 +1,199 @@
+// The setup of the suite for durable state machines, and the steps through which a node drives such
+// a machine.
+
+import type {
+  CommittedCommand,
+  DurableStateMachine,
+  SnapshotPosition,
+  SnapshotReader,
+  SnapshotStore,
+  StoredSnapshot,
+} from "@quorate/contracts";
+import { crc32 } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
+import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
+
+/** The place where one member's machine keeps its state, such as a directory. */
+export type MachineDisk<Query, Answer, Result> = {
+  /**
+   * Returns a machine on this disk, whose `snapshots` are not loaded yet.
+   *
+   * The machine must call `step` before each operation that changes or syncs the disk, and omit the
+   * operation if `step` throws. `step` throws from the moment of a simulated crash.
+   */
+  open(step: () => void): DurableStateMachine<Query, Answer, Result>;
+  /** Discards data that was not synced, and releases the locks of the crashed machine. */
+  crash(): void | Promise<void>;
+  /** Deletes the disk. */
+  dispose?(): void | Promise<void>;
+};
+
+export type DurableStateMachineConformance<Query, Answer, Result> = {
+  /** Shown in the titles of the tests. */
+  readonly name: string;
+  /** Creates an empty disk. */
+  newDisk(): MachineDisk<Query, Answer, Result>;
+  /**
+   * Creates a random command. Its only source of randomness must be `random`, which works like
+   * `Math.random`.
+   */
+  command(random: () => number): Uint8Array;
+  /** Queries that together cover the whole state. At least one. */
+  readonly queries: readonly Query[];
+  /** The first seed of the random logs. Default 1. */
+  readonly seed?: number;
+  /** The number of random logs, one for each seed. Default 10. */
+  readonly runs?: number;
+};
+
+export type Setup = DurableStateMachineConformance<unknown, unknown, unknown>;
+export type Disk = MachineDisk<unknown, unknown, unknown>;
+export type Machine = DurableStateMachine<unknown, unknown, unknown>;
+type Batch = readonly CommittedCommand[];
+
+/** A snapshot that is sent to another member. */
+export type Transfer = { readonly position: SnapshotPosition; readonly content: Uint8Array };
+
+/** The number of batches in the log. "Stage n" is the state after n batches. */
+export const LAST_STAGE = 6;
+/** The number of log indexes that are reserved for each batch. */
+const STAGE_INDEXES = 20;
+
+/**
+ * Returns the position at the end of a stage. As can happen in a real log, the entry at that
+ * position is not a command.
+ */
+export function positionOf(stage: number): SnapshotPosition {
+  const configuration = { voters: ["a"], learners: [] };
+  return { clusterId: "cluster", index: stage * STAGE_INDEXES, term: stage, configuration };
+}
+
+export function stageOf(snapshot: StoredSnapshot | undefined): number {
+  return (snapshot?.index ?? 0) / STAGE_INDEXES;
+}
+
+export function storeOf({ snapshots }: Machine): SnapshotStore {
+  assertThat(snapshots !== undefined, "the machine has a snapshot store");
+  return snapshots;
+}
+
+/** The state of one test: a random log, the expected results, and the disks and machines in use. */
+export class DurableSession {
+  readonly #setup: Setup;
+  readonly #random: SeededRandom;
+  readonly #batches: readonly Batch[];
+  /**
+   * For each stage, the results and answers of a machine that applies one command at a time and
+   * never restarts.
+   */
+  readonly #expected: { readonly results: unknown[]; readonly answers: unknown[] }[] = [];
+  readonly #disks: Disk[] = [];
+  readonly #machines: Machine[] = [];
+
+  constructor(setup: Setup, random: SeededRandom) {
+    this.#setup = setup;
+    this.#random = random;
+    this.#batches = range(1, LAST_STAGE).map((stage) =>
+      range(1, random.integer(1, 8)).map((place) => ({
+        index: positionOf(stage - 1).index + 2 * place,
+        term: stage,
+        data: setup.command(() => random.next()),
+      })),
+    );
+  }
+
+  /** Records the expected results and answers of every stage. */
+  async prepare(): Promise<void> {
+    assertThat(this.#setup.queries.length > 0, "the setup has at least one query");
+    const { machine } = await this.start(this.newDisk());
+    for (const batch of [[], ...this.#batches]) {
+      const results: unknown[] = [];
+      for (const command of batch) results.push(...(await machine.apply([command])));
+      this.#expected.push({ results, answers: this.#answersOf(machine) });
+    }
+  }
+
+  newDisk(): Disk {
+    const disk = this.#setup.newDisk();
+    this.#disks.push(disk);
+    return disk;
+  }
+
+  /** Starts a machine as a node does, and checks that it has the state of its latest snapshot. */
+  async start(disk: Disk, step = (): void => {}): Promise<{ machine: Machine; stage: number }> {
+    const machine = disk.open(step);
+    this.#machines.push(machine);
+    const snapshot = await storeOf(machine).load();
+    const stage = stageOf(snapshot);
+    if (snapshot !== undefined) {
+      const { clusterId, index, term, configuration } = snapshot;
+      const position = { clusterId, index, term, configuration };
+      assertEqual(position, positionOf(stage), "the loaded position");
+      await machine.install(snapshot);
+    }
+    if (this.#expected.length > 0) this.assertStage(machine, stage, "after a start");
+    return { machine, stage };
+  }
+
+  /** Starts a machine on an empty disk and applies the log up to `stage`. */
+  async machineAt(stage: number, disk: Disk = this.newDisk()): Promise<Machine> {
+    const { machine } = await this.start(disk);
+    await this.apply(machine, { from: 0, to: stage });
+    return machine;
+  }
+
+  /** Applies the batches between two stages, and checks their results. */
+  async apply(machine: Machine, { from, to }: { from: number; to: number }): Promise<void> {
+    for (const stage of range(from + 1, to)) {
+      const results = await machine.apply(this.#batches[stage - 1] ?? []);
+      assertEqual(results, this.#expected[stage]?.results, `the results of batch ${stage}`);
+    }
+  }
+
+  assertStage(machine: Machine, stage: number, when: string): void {
+    const what = `${when}, the answers after batch ${stage}`;
+    assertEqual(this.#answersOf(machine), this.#expected[stage]?.answers, what);
+  }
+
+  /** Returns the snapshot that a leader at `stage` sends. */
+  async transferOf(stage: number): Promise<Transfer> {
+    const leader = await this.machineAt(stage);
+    await leader.persist(positionOf(stage));
+    return this.read(await storeOf(leader).openLatest());
+  }
+
+  /** Reads an open snapshot in chunks of random sizes, and closes it. */
+  async read(reader: SnapshotReader | undefined): Promise<Transfer> {
+    assertThat(reader !== undefined, "openLatest finds the persisted state");
+    const { sizeBytes } = reader.snapshot;
+    const chunks: Uint8Array[] = [];
+    for (let offset = 0; offset < sizeBytes; ) {
+      const chunk = await reader.read(offset, this.#random.integer(1, sizeBytes));
+      assertThat(chunk.byteLength > 0, `the snapshot has all of its ${sizeBytes} bytes`);
+      chunks.push(chunk);
+      offset += chunk.byteLength;
+    }
+    await reader.close();
+    return { position: positionOf(stageOf(reader.snapshot)), content: concatBytes(chunks) };
+  }
+
+  /** Stores a snapshot of the leader in two chunks, without installing it. */
+  async receive(machine: Machine, { position, content }: Transfer): Promise<StoredSnapshot> {
+    const writer = await storeOf(machine).create(position);
+    const half = Math.floor(content.byteLength / 2);
+    await writer.write(content.slice(0, half));
+    await writer.write(content.slice(half));
+    return writer.commit({ sizeBytes: content.byteLength, checksum: crc32(content) });
+  }
+
+  async close(): Promise<void> {
+    // Ignore failures, because the store of a crashed machine cannot reach its disk.
+    await Promise.allSettled(this.#machines.map(async ({ snapshots }) => snapshots?.close()));
+    for (const disk of this.#disks) await disk.dispose?.();
+  }
+
+  /** Copies the answers, because a machine may return parts of its state. */
+  #answersOf(machine: Machine): unknown[] {
+    return this.#setup.queries.map((query) => structuredClone(machine.query(query)));
+  }
+}

@@ -1,0 +1,156 @@
+// The conformance suite for state machines that keep their own state. It calls them as a node does.
+
+import { crc32 } from "@quorate/contracts/adapter-kit";
+import {
+  assertCode,
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  failureOf,
+  forEachSeed,
+  inFlight,
+  type Suite,
+  type TestFramework,
+} from "../harness.ts";
+import { crashAtEveryStep } from "./crashes.ts";
+import {
+  DurableSession,
+  type DurableStateMachineConformance,
+  LAST_STAGE,
+  positionOf,
+  type Setup,
+  stageOf,
+  storeOf,
+} from "./session.ts";
+
+/**
+ * Declares the tests that every `DurableStateMachine` with `snapshots` must pass. Whenever a test
+ * starts a machine, it also checks that the state is exactly the state at the loaded position.
+ *
+ * @example
+ * durableStateMachineConformance({ describe, test }, {
+ *   name: "my machine",
+ *   newDisk() {
+ *     const disk = new MyDisk();
+ *     return { open: (step) => new MyMachine(disk, step), crash: () => disk.loseUnsynced() };
+ *   },
+ *   command: (random) => encode({ key: Math.floor(random() * 2) }),
+ *   queries: [{ key: 0 }, { key: 1 }],
+ * });
+ */
+export function durableStateMachineConformance<Query, Answer, Result>(
+  framework: TestFramework,
+  options: DurableStateMachineConformance<Query, Answer, Result>,
+): void {
+  const inSession = (check: Check<DurableSession>) =>
+    forEachSeed({ seed: options.seed ?? 1, runs: options.runs ?? 10 }, async (random) => {
+      const session = new DurableSession(options, random);
+      try {
+        await session.prepare();
+        await check(session);
+      } finally {
+        await session.close();
+      }
+    });
+  declareSuite(framework, { port: "durable state machine", options, inSession }, (suite) => {
+    declarePersisting(suite);
+    declareTransfers(suite);
+    suite.law(
+      "a crash at any step leaves the previous or the next durable state",
+      crashAtEveryStep,
+    );
+  });
+}
+
+function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
+  law("results and state do not depend on how the log is cut into batches", async (session) => {
+    session.assertStage(await session.machineAt(LAST_STAGE), LAST_STAGE, "in batches");
+  });
+
+  law("a machine that has persisted nothing starts empty", async (session) => {
+    const disk = session.newDisk();
+    await storeOf(await session.machineAt(2, disk)).close();
+    assertEqual((await session.start(disk)).stage, 0, "the batches in the loaded state");
+  });
+
+  law("persist stores the state at its call, whatever is applied meanwhile", async (session) => {
+    const disk = session.newDisk();
+    const machine = await session.machineAt(2, disk);
+    const persisted = inFlight(machine.persist(positionOf(2)));
+    await session.apply(machine, { from: 2, to: 4 });
+    assertEqual(stageOf(await persisted), 2, "the batches in the persisted state");
+    session.assertStage(machine, 4, "after persist");
+    await storeOf(machine).close();
+    assertEqual((await session.start(disk)).stage, 2, "the batches in the loaded state");
+  });
+
+  law(
+    "an open snapshot keeps its state while the machine applies and persists",
+    async (session) => {
+      const leader = await session.machineAt(2);
+      await leader.persist(positionOf(2));
+      await session.apply(leader, { from: 2, to: 3 });
+      const reader = await storeOf(leader).openLatest();
+      await session.apply(leader, { from: 3, to: 4 });
+      await leader.persist(positionOf(4));
+      const follower = await session.machineAt(0);
+      await follower.install(await session.receive(follower, await session.read(reader)));
+      session.assertStage(follower, 2, "at the receiver");
+    },
+  );
+}
+
+function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
+  law("install replaces the whole state, and the machine can pass it on", async (session) => {
+    const machine = await session.machineAt(2);
+    await machine.install(await session.receive(machine, await session.transferOf(4)));
+    session.assertStage(machine, 4, "after install");
+    await session.apply(machine, { from: 4, to: LAST_STAGE });
+    const next = await session.machineAt(1);
+    const transfer = await session.read(await storeOf(machine).openLatest());
+    await next.install(await session.receive(next, transfer));
+    session.assertStage(next, 4, "at the next receiver");
+  });
+
+  law("a received snapshot changes nothing unless it is installed", async (session) => {
+    const disk = session.newDisk();
+    const machine = await session.machineAt(1, disk);
+    await session.receive(machine, await session.transferOf(3));
+    session.assertStage(machine, 1, "before install");
+    await session.apply(machine, { from: 1, to: 5 });
+    await machine.persist(positionOf(5));
+    await storeOf(machine).close();
+    assertEqual((await session.start(disk)).stage, 5, "the batches in the loaded state");
+  });
+
+  law("persist never replaces a later snapshot that was received", async (session) => {
+    const disk = session.newDisk();
+    const machine = await session.machineAt(1, disk);
+    const transfer = await session.transferOf(4);
+    const overtaken = failureOf(machine.persist(positionOf(1)));
+    const received = await session.receive(machine, transfer);
+    await machine.install(received);
+    const failure = await overtaken;
+    if (failure !== undefined) assertCode(failure.reason, "QUORATE_SNAPSHOT_STALE", "persist");
+    await session.receive(machine, await session.transferOf(LAST_STAGE));
+    await session.apply(machine, { from: 4, to: 5 });
+    await assertRejects(machine.persist(positionOf(5)), "QUORATE_SNAPSHOT_STALE", "persist");
+    await storeOf(machine).close();
+    assertEqual((await session.start(disk)).stage, LAST_STAGE, "the batches in the loaded state");
+  });
+
+  law("a damaged transfer is rejected, and changes nothing", async (session) => {
+    const disk = session.newDisk();
+    const machine = await session.machineAt(1, disk);
+    await machine.persist(positionOf(1));
+    const { position, content } = await session.transferOf(3);
+    const writer = await storeOf(machine).create(position);
+    await writer.write(content);
+    const expected = { sizeBytes: content.byteLength, checksum: (crc32(content) ^ 1) >>> 0 };
+    await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", "commit");
+    session.assertStage(machine, 1, "after the transfer");
+    await storeOf(machine).close();
+    assertEqual((await session.start(disk)).stage, 1, "the batches in the loaded state");
+  });
+}

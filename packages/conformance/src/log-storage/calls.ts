@@ -1,0 +1,110 @@
+// The calls of a log storage as data, with short constructors. Tests can then make the same call on
+// a store and on the model, and print it after a failure.
+
+import type { LogStorage, LogWrite, StoreIdentity } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Entry, EntryId, EntryKind } from "@quorate/core";
+import { range } from "../harness.ts";
+
+const { object, port, text } = shape;
+
+/** A call that changes the stored data. */
+export type StorageCall =
+  | { readonly type: "write"; readonly write: LogWrite }
+  | { readonly type: "compact"; readonly base: EntryId }
+  | { readonly type: "initialise"; readonly identity: StoreIdentity };
+
+/** Calls the method of the store that `call` describes. */
+export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
+  checkArgument(port("a log storage", "write"), "store", store);
+  checkArgument(object({ type: text }), "call", call);
+  if (call.type === "write") return store.write(call.write);
+  if (call.type === "compact") return store.compact(call.base);
+  return store.initialise(call.identity);
+}
+
+/** Describes the call briefly, for failure messages. */
+export function describeCall(call: StorageCall): string {
+  if (call.type === "initialise") return "initialise";
+  if (call.type === "compact") {
+    return `compact to index ${call.base.index} of term ${call.base.term}`;
+  }
+  const { hardState, truncateFrom, entries: appended } = call.write;
+  const [first] = appended;
+  const parts: string[] = [];
+  if (hardState !== undefined) {
+    const voted = hardState.votedFor === undefined ? "no vote" : "a vote";
+    parts.push(`term ${hardState.term} with ${voted}`);
+  }
+  if (truncateFrom !== undefined) parts.push(`truncation from ${truncateFrom}`);
+  if (first !== undefined) {
+    parts.push(`entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`);
+  }
+  return `write ${parts.join(", ") || "nothing"}`;
+}
+
+/** The first and the last index, both inclusive. */
+export type Span = readonly [number, number];
+
+/** Creates an entry whose data is `content`. Without content, its kind defaults to `empty`. */
+export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
+  return {
+    index,
+    term,
+    kind: kind ?? (content === "" ? "empty" : "command"),
+    data: new TextEncoder().encode(content),
+  };
+}
+
+/** Creates entries of one term, with distinct data. */
+export function entries(span: Span, term: number): readonly Entry[] {
+  return range(...span).map((index) => entry(index, term, `t${term}-i${index}`));
+}
+
+/** Creates a write that appends entries, and optionally truncates or sets the hard state. */
+export function append(
+  appended: readonly Entry[],
+  parts: Omit<LogWrite, "entries"> = {},
+): StorageCall {
+  return { type: "write", write: { ...parts, entries: appended } };
+}
+
+/** Creates a write that truncates the log, and optionally appends entries. */
+export function truncate(truncateFrom: number, appended: readonly Entry[] = []): StorageCall {
+  return append(appended, { truncateFrom });
+}
+
+/** Creates a write of a term and a vote, which optionally appends entries. */
+export function vote(
+  term: number,
+  votedFor: string | undefined,
+  appended: readonly Entry[] = [],
+): StorageCall {
+  return append(appended, { hardState: { term, votedFor } });
+}
+
+export function compact(index: number, term: number): StorageCall {
+  return { type: "compact", base: { index, term } };
+}
+
+export const someIdentity: StoreIdentity = {
+  clusterName: "cluster-1",
+  nodeId: "n1",
+  incarnation: "incarnation-1",
+};
+
+export const initialise: StorageCall = { type: "initialise", identity: someIdentity };
+
+/** Writes of every kind. */
+export const scriptedWrites: readonly StorageCall[] = [
+  vote(1, "n1"),
+  append([entry(1, 1), entry(2, 1, "n1,n2,n3", "configuration")]),
+  vote(2, undefined, [entry(3, 2, "three")]),
+  append(entries([4, 9], 2)),
+  truncate(7),
+  append([entry(6, 4, "six")], { hardState: { term: 4, votedFor: "n3" }, truncateFrom: 6 }),
+  truncate(2, [entry(2, 4, "n1", "configuration"), entry(3, 4, "three")]),
+  append([]),
+  truncate(1),
+  append([entry(1, 6, "one")]),
+];

@@ -1,0 +1,216 @@
+// Tests of a log storage against external faults: crashes, damaged files, full and read-only disks,
+// a second process.
+
+import { type LogStorage, messageOf } from "@quorate/contracts";
+import type { Entry } from "@quorate/core";
+import {
+  assertCode,
+  assertEqual,
+  assertRejects,
+  assertThat,
+  failureOf,
+  inFlight,
+  range,
+  withDeadline,
+} from "../harness.ts";
+import {
+  assertRemedy,
+  declareAccessLaws,
+  declareFileLaws,
+  noCrashes,
+  noSmallDisk,
+  type StorageCrash,
+} from "../stores.ts";
+import {
+  append,
+  callStorage,
+  compact,
+  describeCall,
+  entries,
+  entry,
+  initialise,
+  scriptedWrites,
+  type StorageCall,
+  vote,
+} from "./calls.ts";
+import {
+  compareLoaded,
+  LogModel,
+  type LogSuite,
+  type Opener,
+  read,
+  restart,
+  run,
+  withLog,
+} from "./model.ts";
+
+/** Writes of every kind, an identity, both kinds of compaction and a large entry. */
+const script: readonly StorageCall[] = [
+  initialise,
+  ...scriptedWrites,
+  append(entries([2, 12], 6)),
+  compact(5, 6),
+  append([filled(13, 7, 40_000)]),
+  compact(20, 8),
+  vote(9, "n2", [entry(21, 9, "n1", "configuration")]),
+  append(entries([22, 24], 9)),
+];
+
+/** A bound on the writes that fill a small disk. The disk is full much earlier. */
+const mostWrites = 1000;
+/** More than the free space of a small disk, including reserved space. */
+const largeBytes = 16 * 1024 * 1024;
+
+export function declareFaultLaws(suite: LogSuite): void {
+  const { options } = suite;
+  declareCrashLaw(suite);
+  declareFileLaws(suite, {
+    corrupt: "QUORATE_LOG_CORRUPT",
+    seed: options.seed ?? 1,
+    fill: (location) => withLog(options, location, (session) => run(session, ...script)),
+    verify: (location) => verify(options, location, script),
+  });
+  if (options.supports.reservesSpace === true) declareSpaceLaw(suite);
+  else declareFullDiskLaw(suite);
+  declareAccessLaws(suite, {
+    needsNoLock: options.supports.durable ? undefined : "a store in memory needs no lock",
+    before: (session) => run(session, append([entry(1, 1, "first")])),
+    after: (session) => run(session, append([entry(2, 1, "second")]), restart),
+  });
+}
+
+function declareCrashLaw({ lawWith, options }: LogSuite): void {
+  const law = lawWith(options.crashes?.bind(options), noCrashes);
+  law(
+    "after a crash at any time, the store has everything acknowledged, and no call in part",
+    async (crashes) => {
+      const moments = new Set<number>();
+      for await (const crash of crashes(script)) {
+        await assertRecovered(options, script, crash);
+        moments.add(crash.acknowledged);
+      }
+      assertThat(moments.size > script.length / 2, "the crashes are spread over all calls");
+    },
+  );
+}
+
+function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
+  const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
+  law(
+    "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept",
+    async (open) => {
+      const location = await options.newLocation();
+      const calls: StorageCall[] = [];
+      await withLog({ open }, location, async ({ store }) => {
+        const failure = await failureOf(fillUp(store, calls));
+        assertThat(
+          failure !== undefined,
+          `a small disk is full after ${mostWrites} writes of 60,000 bytes`,
+        );
+        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a write on a full disk");
+        assertRemedy(failure.reason);
+        await assertRejects(
+          store.write({ entries: [] }),
+          "QUORATE_STORAGE_FAILED",
+          "a write after a failed one",
+        );
+        await assertRejects(
+          read(store, [1, 1], 1),
+          "QUORATE_STORAGE_FAILED",
+          "a read after a failed write",
+        );
+      });
+      // The failed write was not acknowledged, so it may be present or missing.
+      const progress = { acknowledged: calls.length - 1, begun: calls.length };
+      await assertRecovered(options, calls, { location, ...progress, moment: "the disk was full" });
+    },
+  );
+}
+
+function declareSpaceLaw({ lawWith, options }: LogSuite): void {
+  const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
+  const title =
+    "a disk that fills up is reported early: " +
+    "a vote still fits, larger writes wait, and opening needs no space";
+  law(title, async (open) => {
+    const location = await options.newLocation();
+    const calls: StorageCall[] = [];
+    await withLog({ open }, location, async ({ store }) => {
+      assertEqual(store.isShortOfSpace, false, "isShortOfSpace of a store that has space");
+      await fillUp(store, calls);
+      assertThat(
+        store.isShortOfSpace === true,
+        `a small disk is short of space after ${mostWrites} writes`,
+      );
+      await callStorage(store, vote(2, "n2"));
+      const lastIndex = calls.length;
+      let isSettled = false;
+      const large = store.write({ entries: [filled(lastIndex + 1, 2, largeBytes)] });
+      const waiting = inFlight(
+        large.finally(() => {
+          isSettled = true;
+        }),
+      );
+      const found = await read(store, [lastIndex, lastIndex], 1);
+      assertEqual(found.length, 1, "entries that are read while a write waits for space");
+      assertThat(!isSettled, "a write that does not fit waits for space");
+      await store.close();
+      const end = "a write that waited for space when the store was closed";
+      assertRemedy(await withDeadline(assertRejects(waiting, "QUORATE_STORAGE_FAILED", end), end));
+    });
+    await verify({ open }, location, [...calls, vote(2, "n2")]);
+  });
+}
+
+/** Creates a large entry. Its bytes depend on the index. */
+function filled(index: number, term: number, sizeBytes: number): Entry {
+  return { index, term, kind: "command", data: new Uint8Array(sizeBytes).fill(index % 251) };
+}
+
+/**
+ * Writes until a write fails, or until a store that reserves space is short of space. Appends each
+ * write to `calls` before it begins.
+ */
+async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
+  const reserves = store.supports.reservesSpace === true;
+  for (const index of range(1, mostWrites)) {
+    if (reserves && store.isShortOfSpace === true) return;
+    const call = append([filled(index, 1, 60_000)]);
+    calls.push(call);
+    const write = callStorage(store, call);
+    if (reserves) await withDeadline(write, "a write while isShortOfSpace is false");
+    else await write;
+  }
+}
+
+/**
+ * Fails unless the store equals the model after the first n calls, for some n from the number of
+ * acknowledged calls to the number of begun calls.
+ */
+async function assertRecovered(
+  setup: Opener,
+  calls: readonly StorageCall[],
+  crash: StorageCrash<unknown>,
+) {
+  const { location, acknowledged, begun, moment } = crash;
+  let reasons = "";
+  for (const count of range(acknowledged, begun)) {
+    const failure = await failureOf(verify(setup, location, calls.slice(0, count)));
+    if (failure === undefined) return;
+    reasons += `\n  compared with the log after ${count} calls: ${messageOf(failure.reason)}`;
+  }
+  const last = calls[acknowledged - 1];
+  const after =
+    last === undefined ? "before any call" : `after "${describeCall(last)}" was acknowledged`;
+  throw new Error(`A crash ${after} (${moment}) left an unexpected state.${reasons}`);
+}
+
+/**
+ * Opens the location and compares its content with the result of the calls. Rejects with the
+ * store's error, or with the difference.
+ */
+function verify(setup: Opener, location: unknown, calls: readonly StorageCall[]): Promise<void> {
+  return withLog(setup, location, (session) =>
+    compareLoaded({ ...session, model: new LogModel(calls) }),
+  );
+}

@@ -1,0 +1,114 @@
+// Tests of a snapshot store against external faults: crashes, damaged files, full and read-only
+// disks, and a second process.
+
+import { codeOf, type SnapshotStore } from "@quorate/contracts";
+import { assertCode, assertEqual, assertRejects, assertThat, failureOf } from "../harness.ts";
+import {
+  assertRemedy,
+  declareAccessLaws,
+  declareFileLaws,
+  noCrashes,
+  noSmallDisk,
+  withStore,
+} from "../stores.ts";
+import {
+  assertKept,
+  assertLatest,
+  assertLoaded,
+  snapshotAt,
+  type SnapshotSuite,
+  writeSnapshot,
+} from "./session.ts";
+
+/** A bound on the chunks that fill a small disk. The disk is full much earlier. */
+const mostChunks = 1000;
+const older = snapshotAt(5, 20_000);
+const latest = snapshotAt(9, 100_000);
+
+export function declareFaultLaws(suite: SnapshotSuite): void {
+  declareCrashLaw(suite);
+  declareFileLaws(suite, {
+    corrupt: "QUORATE_SNAPSHOT_CORRUPT",
+    seed: 1,
+    fill: (location) =>
+      withStore(suite.options, location, async ({ store }) => {
+        for (const snapshot of [older, latest]) await writeSnapshot(store, snapshot);
+      }),
+    verify: (location) =>
+      withStore(suite.options, location, (session) => assertLoaded(session, latest)),
+  });
+  declareFullDiskLaw(suite);
+  declareAccessLaws(suite, {
+    needsNoLock:
+      suite.options.isDurable === true
+        ? undefined
+        : "the store is not declared durable (isDurable)",
+    before: ({ store }) => writeSnapshot(store, older),
+    async after(session) {
+      await writeSnapshot(session.store, latest);
+      await assertKept(session, latest);
+    },
+  });
+}
+
+function declareCrashLaw({ lawWith, options }: SnapshotSuite): void {
+  const snapshots = [older, latest, snapshotAt(12, 3)];
+  const title =
+    "after a crash at any time, " +
+    "the store has the latest committed snapshot or the one being written, complete";
+  lawWith(options.crashes?.bind(options), noCrashes)(title, async (crashes) => {
+    const moments = new Set<number>();
+    for await (const { location, acknowledged, begun, moment } of crashes(snapshots)) {
+      await withStore(options, location, async ({ store, loaded }) => {
+        const permitted = [undefined, ...snapshots].slice(acknowledged, begun + 1);
+        const place = permitted.findIndex((each) => each?.position.index === loaded?.index);
+        assertThat(
+          place >= 0,
+          `a crash (${moment}) after ${acknowledged} commits leaves a permitted snapshot`,
+        );
+        if (permitted[place] !== undefined) await assertLatest(store, permitted[place]);
+      });
+      moments.add(acknowledged);
+    }
+    const seen = [...moments].toSorted((one, other) => one - other);
+    assertEqual(seen, [0, 1, 2, 3], "commits before the simulated crashes");
+  });
+}
+
+function declareFullDiskLaw({ lawWith, options }: SnapshotSuite): void {
+  const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
+  law(
+    "on a full disk a snapshot fails, alone or with the store, and the previous one is kept",
+    async (open) => {
+      const location = await options.newLocation();
+      await withStore({ open }, location, async ({ store }) => {
+        await writeSnapshot(store, older);
+        const failure = await failureOf(fillUp(store));
+        assertThat(
+          failure !== undefined,
+          `a small disk is full after ${mostChunks} chunks of 64 KiB`,
+        );
+        assertRemedy(failure.reason);
+        if (codeOf(failure.reason) === "QUORATE_STORAGE_FULL") {
+          await assertLatest(store, older);
+          return;
+        }
+        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a snapshot on a full disk");
+        await assertRejects(
+          store.openLatest(),
+          "QUORATE_STORAGE_FAILED",
+          "openLatest after a failed write",
+        );
+      });
+      await withStore(options, location, (session) => assertLoaded(session, older));
+    },
+  );
+}
+
+/** Writes a snapshot that is too large for a small disk. */
+async function fillUp(store: SnapshotStore): Promise<void> {
+  const { position, content } = snapshotAt(9, 64 * 1024);
+  const writer = await store.create(position);
+  for (let count = 0; count < mostChunks; count += 1) await writer.write(content);
+  await writer.commit();
+}

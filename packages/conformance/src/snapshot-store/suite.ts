@@ -1,0 +1,331 @@
+// The conformance suite for snapshot stores.
+
+import type { SnapshotStore, SnapshotWriter } from "@quorate/contracts";
+import { crc32 } from "@quorate/contracts/adapter-kit";
+import {
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  inFlight,
+  range,
+  type TestFramework,
+} from "../harness.ts";
+import { trackStores } from "../open-stores.ts";
+import { declareCloseLaws, inTime, withStore } from "../stores.ts";
+import { declareFaultLaws } from "./faults.ts";
+import {
+  assertDescribes,
+  assertKept,
+  assertLatest,
+  openedLatest,
+  snapshotAt,
+  type SnapshotSession,
+  type SnapshotStoreConformance,
+  type SnapshotSuite,
+  type SnapshotToWrite,
+  writeSnapshot,
+} from "./session.ts";
+
+/**
+ * Declares the tests that every `SnapshotStore` must pass. If the setup can inject faults, the
+ * tests include crashes, damaged files and full disks.
+ *
+ * @example
+ * snapshotStoreConformance({ describe, test }, {
+ *   name: "my snapshots",
+ *   newLocation: () => mkdtemp(join(tmpdir(), "my-snapshots-")),
+ *   open: (directory) => mySnapshotStore({ directory }),
+ * });
+ */
+export function snapshotStoreConformance<Location>(
+  framework: TestFramework,
+  setup: SnapshotStoreConformance<Location>,
+): void {
+  const { options, cleanUp } = trackStores(setup);
+  const inSession = async (check: Check<SnapshotSession>, title: string) =>
+    withStore(options, await options.newLocation(), inTime(check, title));
+  declareSuite(
+    framework,
+    { port: "snapshot store", options, inSession, cleanUp },
+    (suite: SnapshotSuite) => {
+      suite.group("a snapshot", () => declareContentLaws(suite));
+      suite.group("commit", () => declareCommitLaws(suite));
+      suite.group("readers", () => declareReaderLaws(suite));
+      suite.group("faults", () => declareFaultLaws(suite));
+      suite.group("lifetime", () => declareLifetimeLaws(suite));
+    },
+  );
+}
+
+const first = snapshotAt(10, 30_000);
+const second = snapshotAt(20, 170_000);
+
+function declareContentLaws({ law }: SnapshotSuite): void {
+  law("a fresh store has none", async ({ store, loaded }) => {
+    assertEqual(loaded, undefined, "the result of load");
+    assertEqual(await store.openLatest(), undefined, "the latest snapshot");
+  });
+
+  for (const chunkBytes of [1000, 65_536, 200_000]) {
+    law(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
+      assertDescribes(
+        await writeSnapshot(session.store, second, chunkBytes),
+        second,
+        "the result of commit",
+      );
+      await assertKept(session, second);
+    });
+  }
+
+  for (const sizeBytes of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
+    law(`may have ${sizeBytes} bytes`, async (session) => {
+      await writeSnapshot(session.store, snapshotAt(1, sizeBytes));
+      await assertKept(session, snapshotAt(1, sizeBytes));
+    });
+  }
+
+  law("keeps the id of its cluster, even if the previous snapshot had another", async (session) => {
+    await writeSnapshot(session.store, first);
+    const snapshot = { ...second, position: { ...second.position, clusterId: "é".repeat(256) } };
+    await writeSnapshot(session.store, snapshot);
+    await assertKept(session, snapshot);
+  });
+
+  law("may lie at a large index and term, with any configuration", async (session) => {
+    const position = {
+      clusterId: "0123456789abcdef",
+      index: 2 ** 50,
+      term: 2 ** 49 + 1,
+      configuration: { voters: [], learners: ["only"] },
+    };
+    const snapshot = { ...snapshotAt(4, 10), position };
+    await writeSnapshot(session.store, snapshot);
+    await assertKept(session, snapshot);
+  });
+
+  law(
+    "continues at the writer's size, even with chunks that are views of a larger buffer",
+    async ({ store }) => {
+      const writer = await store.create(first.position);
+      assertEqual(writer.sizeBytes, 0, "bytes before the first chunk");
+      await writer.write(first.content.subarray(0, 12_345));
+      assertEqual(writer.sizeBytes, 12_345, "bytes after the first chunk");
+      await writer.write(new Uint8Array(0));
+      await writer.write(first.content.subarray(writer.sizeBytes));
+      assertEqual(writer.sizeBytes, 30_000, "bytes after the last chunk");
+      await writer.commit();
+      await assertLatest(store, first);
+    },
+  );
+}
+
+function declareCommitLaws({ law }: SnapshotSuite): void {
+  law("alone makes a snapshot the latest one", async (session) => {
+    await writeSnapshot(session.store, first);
+    await uncommitted(session.store, second);
+    await assertKept(session, first);
+  });
+
+  law("replaces the previous snapshot", async (session) => {
+    await writeSnapshot(session.store, first);
+    await writeSnapshot(session.store, second);
+    await assertKept(session, second);
+  });
+
+  law("accepts matching expectations", async ({ store }) => {
+    const writer = await uncommitted(store, first);
+    await writer.commit({ sizeBytes: 30_000, checksum: crc32(first.content) });
+    await assertLatest(store, first);
+  });
+
+  const mismatches = {
+    "another checksum": { sizeBytes: 170_000, checksum: crc32(second.content) ^ 1 },
+    "fewer bytes": { sizeBytes: 169_999, checksum: crc32(second.content) },
+    "more bytes": { sizeBytes: 170_001, checksum: crc32(second.content) },
+  };
+  for (const [what, expected] of Object.entries(mismatches)) {
+    law(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
+      await writeSnapshot(session.store, first);
+      const writer = await uncommitted(session.store, second);
+      await assertRejects(
+        writer.commit(expected),
+        "QUORATE_SNAPSHOT_CORRUPT",
+        `commit with ${what}`,
+      );
+      await assertRejects(writer.commit(), "QUORATE_CLOSED", "a second commit");
+      await assertKept(session, first);
+      await writeSnapshot(session.store, second);
+      await assertLatest(session.store, second);
+    });
+  }
+
+  law("ends the writer", async ({ store }) => {
+    const writer = await uncommitted(store, first);
+    await writer.commit();
+    await assertEnded(writer, "commit");
+    await assertLatest(store, first);
+  });
+
+  law("an aborted snapshot is deleted, and can be written again", async ({ store }) => {
+    const writer = await uncommitted(store, { ...first, content: second.content });
+    await Promise.all([writer.abort(), writer.abort()]);
+    await writer.abort();
+    await assertEnded(writer, "abort");
+    assertEqual(await store.openLatest(), undefined, "the latest snapshot");
+    await writeSnapshot(store, first);
+    await assertLatest(store, first);
+  });
+
+  law(
+    "a snapshot whose index is not higher than that of the latest one is rejected",
+    async (session) => {
+      await writeSnapshot(session.store, first);
+      await session.reopen();
+      for (const index of [9, 10, 0]) {
+        const { position } = snapshotAt(index, 0);
+        await assertRejects(
+          session.store.create(position),
+          "QUORATE_SNAPSHOT_STALE",
+          `one at ${index}`,
+        );
+      }
+      await assertLatest(session.store, first);
+    },
+  );
+
+  law(
+    "of two snapshots that are written concurrently, the one with the higher index is kept",
+    async (session) => {
+      const lower = await session.store.create(first.position);
+      const higher = await session.store.create(second.position);
+      await Promise.all([lower.write(first.content), higher.write(second.content)]);
+      await higher.commit();
+      await assertRejects(
+        lower.commit(),
+        "QUORATE_SNAPSHOT_STALE",
+        "commit of the one that is behind",
+      );
+      await assertKept(session, second);
+    },
+  );
+
+  law("two snapshots at the same index are written independently", async ({ store }) => {
+    const one = await store.create(first.position);
+    const other = await store.create(first.position);
+    await Promise.all([one.write(first.content), other.write(second.content)]);
+    await one.commit();
+    await assertRejects(other.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the second one");
+    await assertLatest(store, first);
+  });
+}
+
+function declareReaderLaws({ law }: SnapshotSuite): void {
+  law("return any range, fewer bytes at the end and none after it", async ({ store }) => {
+    await writeSnapshot(store, second);
+    const reader = await openedLatest(store);
+    for (const offset of [
+      0, 1, 65_535, 65_536, 100_000, 131_071, 169_999, 170_000, 170_001, 999_999,
+    ]) {
+      for (const length of [0, 1, 2, 65_536, 65_537, 200_000]) {
+        const part = await reader.read(offset, length);
+        assertEqual(
+          part,
+          second.content.slice(offset, offset + length),
+          `${length} bytes from ${offset} on`,
+        );
+      }
+    }
+    await reader.close();
+  });
+
+  law("may read at the same time", async ({ store }) => {
+    await writeSnapshot(store, second);
+    const readers = [await openedLatest(store), await openedLatest(store)];
+    const offsets = range(0, 19).map((part) => part * 8000);
+    const parts = await Promise.all(
+      offsets.flatMap((offset) => readers.map((reader) => reader.read(offset, 8000))),
+    );
+    const expected = offsets.flatMap((offset) =>
+      readers.map(() => second.content.slice(offset, offset + 8000)),
+    );
+    assertEqual(parts, expected, "parts that were read at the same time");
+    await Promise.all(readers.map((reader) => reader.close()));
+  });
+
+  law("keep reading their snapshot after a newer one has replaced it", async ({ store }) => {
+    await writeSnapshot(store, first);
+    const reader = await openedLatest(store);
+    assertEqual(await reader.read(0, 100), first.content.slice(0, 100), "the beginning");
+    await writeSnapshot(store, second);
+    assertEqual(await reader.read(100, 50_000), first.content.slice(100), "the rest");
+    assertDescribes(reader.snapshot, first, "snapshot of the reader");
+    await reader.close();
+    await assertLatest(store, second);
+  });
+
+  law("can be opened while a snapshot is replaced, and read one of the two", async ({ store }) => {
+    await writeSnapshot(store, first);
+    const committed = inFlight((await uncommitted(store, second)).commit());
+    const reader = await openedLatest(store);
+    const opened = reader.snapshot.index === first.position.index ? first : second;
+    assertDescribes(reader.snapshot, opened, "snapshot of the reader");
+    assertEqual(await reader.read(0, 200_000), opened.content, "content of the reader");
+    await committed;
+    await reader.close();
+  });
+
+  law("can be closed twice, and not be used afterwards", async ({ store }) => {
+    await writeSnapshot(store, first);
+    const reader = await openedLatest(store);
+    await Promise.all([reader.close(), reader.close()]);
+    await reader.close();
+    await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
+  });
+}
+
+function declareLifetimeLaws(suite: SnapshotSuite): void {
+  declareCloseLaws(suite);
+
+  suite.law(
+    "every call after close is rejected, even on writers and readers",
+    async ({ store }) => {
+      await writeSnapshot(store, first);
+      const writer = await uncommitted(store, second);
+      const reader = await openedLatest(store);
+      await store.close();
+      await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
+      await assertRejects(store.create(second.position), "QUORATE_CLOSED", "create after close");
+      await assertRejects(store.openLatest(), "QUORATE_CLOSED", "openLatest after close");
+      await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
+      await assertEnded(writer, "close");
+      await reader.close();
+    },
+  );
+
+  suite.law("snapshot after snapshot is found again, and goes on", async (session) => {
+    for (const index of range(1, 8)) {
+      const snapshot = snapshotAt(index, index * 20_000);
+      await uncommitted(session.store, snapshotAt(index + 1, index * 20_000));
+      await writeSnapshot(session.store, snapshot);
+      await assertKept(session, snapshot);
+    }
+  });
+}
+
+/** Writes a snapshot in one chunk and returns its writer. */
+async function uncommitted(
+  store: SnapshotStore,
+  { position, content }: SnapshotToWrite,
+): Promise<SnapshotWriter> {
+  const writer = await store.create(position);
+  await writer.write(content);
+  return writer;
+}
+
+/** Fails unless the writer rejects every call but `abort`. */
+async function assertEnded(writer: SnapshotWriter, after: string): Promise<void> {
+  await assertRejects(writer.write(first.content), "QUORATE_CLOSED", `write after ${after}`);
+  await assertRejects(writer.commit(), "QUORATE_CLOSED", `commit after ${after}`);
+  await writer.abort();
+}

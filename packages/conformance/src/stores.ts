@@ -1,0 +1,260 @@
+// The parts that the suites for log storages and snapshot stores share: the setup, the session, and
+// the tests of closing, damaged files, read-only disks and a second process.
+
+import { codeOf, messageOf } from "@quorate/contracts";
+import {
+  assertEqual,
+  assertRejects,
+  assertThat,
+  type Check,
+  failureOf,
+  SeededRandom,
+  type Suite,
+  withDeadline,
+  withFlippedBit,
+} from "./harness.ts";
+
+/** Access to the files of a closed store. */
+export type StoreFiles<Location> = {
+  list(location: Location): readonly string[] | Promise<readonly string[]>;
+  read(location: Location, name: string): Uint8Array | Promise<Uint8Array>;
+  /** Creates the file if it does not exist. */
+  write(location: Location, name: string, bytes: Uint8Array): void | Promise<void>;
+  /** Copies all files to a new location. */
+  copy(location: Location): Location | Promise<Location>;
+};
+
+/**
+ * The setup of a suite for stores. `Location` identifies the stored data, for example by a path.
+ *
+ * The optional members inject faults. A case whose fault is missing is listed as not applicable.
+ */
+export type StoreSetup<Location, Store> = {
+  /** Shown in the titles of the tests. */
+  readonly name: string;
+  /** Creates an empty location. The caller deletes it after the tests. */
+  newLocation(): Location | Promise<Location>;
+  /**
+   * Creates a store at the location, without loading it. Called again for the same location after
+   * `close`.
+   */
+  open(location: Location): Store | Promise<Store>;
+  /** The number of bits that are flipped in each file, one at a time. Default 100. */
+  readonly flipsPerFile?: number;
+  /** Enables the tests with flipped bits, truncated files and unrelated files. */
+  readonly files?: StoreFiles<Location>;
+  /** Opens the store on a disk with a capacity of a few mebibytes. */
+  openOnSmallDisk?(location: Location): Store | Promise<Store>;
+  /** Creates a location that no user can write to. */
+  readOnlyLocation?(): Location | Promise<Location>;
+  /**
+   * The reason why a durable store cannot reject a second process. If it is set, that case is
+   * listed as not applicable. Stores in memory need not set it.
+   */
+  readonly cannotLock?: string;
+};
+
+/** The location after a crash, and the progress of the calls. */
+export type StorageCrash<Location> = {
+  readonly location: Location;
+  /** The number of calls that had resolved before the crash. */
+  readonly acknowledged: number;
+  /** The number of calls that had begun before the crash. */
+  readonly begun: number;
+  /**
+   * Describes the crash in failure messages, for example `after the second write, half of it lost`.
+   */
+  readonly moment: string;
+};
+
+type AnyStore = { load(): Promise<unknown>; close(): Promise<void> };
+type Loaded<Store extends AnyStore> = Awaited<ReturnType<Store["load"]>>;
+type StoreSuite<Session> = Suite<StoreSetup<unknown, AnyStore>, Session>;
+
+/** An open store, with the result of its latest `load`. */
+export type StoreSession<Store extends AnyStore> = {
+  readonly location: unknown;
+  store: Store;
+  loaded: Loaded<Store>;
+  /** Closes the store, opens its location again and loads it, as a restarted server does. */
+  reopen(): Promise<Loaded<Store>>;
+};
+
+export const noCrashes = "the test setup cannot simulate crashes (crashes)";
+export const noSmallDisk = "the test setup has no small disk (openOnSmallDisk)";
+
+/** Opens and loads the location, runs the check, and closes the store in any case. */
+export async function withStore<Store extends AnyStore>(
+  setup: Pick<StoreSetup<unknown, Store>, "open">,
+  location: unknown,
+  check: Check<StoreSession<Store>>,
+): Promise<void> {
+  let store: Store = await setup.open(location);
+  // The compiler does not carry the result type through a generic method call.
+  const load = async () => (await store.load()) as Loaded<Store>;
+  const reopen = async (): Promise<Loaded<Store>> => {
+    await store.close();
+    store = await setup.open(location);
+    session.store = store;
+    session.loaded = await load();
+    return session.loaded;
+  };
+  let session: StoreSession<Store>;
+  try {
+    session = { location, store, loaded: await load(), reopen };
+    await check(session);
+  } finally {
+    await store.close();
+  }
+}
+
+/** Adds a deadline to a test of a store, so that a call that never settles fails it. */
+export function inTime<Session>(check: Check<Session>, title: string): Check<Session> {
+  return (session) => withDeadline(Promise.resolve(check(session)), title, 60_000);
+}
+
+export function declareCloseLaws({ law, options }: StoreSuite<{ readonly store: AnyStore }>): void {
+  law("close may be called again, even while the first close is running", async ({ store }) => {
+    await Promise.all([store.close(), store.close()]);
+    await store.close();
+  });
+
+  law("a store that was never loaded can be closed", async () => {
+    const store = await options.open(await options.newLocation());
+    await store.close();
+    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
+  });
+}
+
+type StoredContent = {
+  /** The error code for damaged data. */
+  readonly corrupt: string;
+  /** Selects the flipped bits. */
+  readonly seed: number;
+  /** Opens a store at the location, writes to it and closes it. */
+  fill(location: unknown): Promise<void>;
+  /**
+   * Opens the location and compares its content with the data of `fill`. Rejects with the store's
+   * error, or with the difference.
+   */
+  verify(location: unknown): Promise<void>;
+};
+
+/** Yields damaged versions of a file, each with its description. */
+type Damages = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
+
+export function declareFileLaws(
+  { lawWith, options }: StoreSuite<unknown>,
+  content: StoredContent,
+): void {
+  const law = lawWith(options.files, "the test setup has no access to the files (files)");
+  const codes = [content.corrupt, "QUORATE_FORMAT_UNSUPPORTED"];
+
+  /**
+   * Damages one file at a time, in a copy of the store. Fails unless each damage is rejected or
+   * harmless. Returns the number of rejections.
+   */
+  const countRejected = async (files: StoreFiles<unknown>, damages: Damages): Promise<number> => {
+    const location = await options.newLocation();
+    await content.fill(location);
+    let rejected = 0;
+    for (const name of await files.list(location)) {
+      for (const [what, bytes] of damages(name, await files.read(location, name))) {
+        const copy = await files.copy(location);
+        await files.write(copy, name, bytes);
+        const failure = await failureOf(content.verify(copy));
+        if (failure === undefined) continue;
+        const expectation = `${what} is rejected with ${codes.join(" or ")}, or harmless`;
+        assertThat(
+          codes.includes(codeOf(failure.reason) ?? ""),
+          `${expectation}; but: ${messageOf(failure.reason)}`,
+        );
+        rejected += 1;
+      }
+    }
+    return rejected;
+  };
+
+  law("a flipped bit in a closed store is rejected or harmless", async (files) => {
+    const random = new SeededRandom(content.seed);
+    await countRejected(files, function* (name, bytes) {
+      const flips = Math.min(options.flipsPerFile ?? 100, bytes.length * 8);
+      for (let count = 0; count < flips; count += 1) {
+        const bit = random.integer(0, bytes.length * 8 - 1);
+        yield [`bit ${bit} of ${name} flipped`, withFlippedBit(bytes, bit)];
+      }
+    });
+  });
+
+  law("a truncated or replaced file is rejected or harmless", async (files) => {
+    const rejected = await countRejected(files, function* (name, bytes) {
+      if (bytes.length < 2) return;
+      yield [`${name} truncated to half`, bytes.slice(0, bytes.length >>> 1)];
+      yield [
+        `${name} replaced by unrelated bytes`,
+        Uint8Array.from(bytes, (_, at) => 65 + (at % 23)),
+      ];
+    });
+    assertThat(rejected > 0, "at least one damaged file is detected");
+  });
+
+  law("unrelated files are not modified", async (files) => {
+    const location = await options.newLocation();
+    const note = Uint8Array.of(1, 2, 3);
+    await files.write(location, "unrelated-note", note);
+    await content.fill(location);
+    await content.verify(location);
+    assertEqual(await files.read(location, "unrelated-note"), note, "the unrelated file");
+  });
+}
+
+type LockedUse<Session> = {
+  /** The reason why this store needs no lock. Undefined if it needs a lock. */
+  readonly needsNoLock: string | undefined;
+  /** Writes before a second process tries to open the store. */
+  before(session: Session): Promise<unknown>;
+  /** Writes after the attempt of the second process, and checks the content after a restart. */
+  after(session: Session): Promise<unknown>;
+};
+
+export function declareAccessLaws<Session extends { readonly location: unknown }>(
+  { lawUnless, lawWith, options }: StoreSuite<Session>,
+  use: LockedUse<Session>,
+): void {
+  const assertLoadFails = async (location: unknown, code: string, what: string): Promise<void> => {
+    const store = await options.open(location);
+    assertRemedy(await assertRejects(store.load(), code, what));
+    await store.close();
+  };
+
+  const noReadOnly = "the test setup has no such location (readOnlyLocation)";
+  const readOnlyLaw = lawWith(options.readOnlyLocation?.bind(options), noReadOnly);
+  readOnlyLaw("a read-only location is rejected, with a remedy", async (readOnlyLocation) => {
+    await assertLoadFails(
+      await readOnlyLocation(),
+      "QUORATE_STORAGE_FAILED",
+      "load from a read-only location",
+    );
+  });
+
+  const lockLaw = lawUnless(options.cannotLock ?? use.needsNoLock);
+  lockLaw(
+    "a second process cannot open the store until the first has closed it",
+    async (session) => {
+      await use.before(session);
+      await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "load by a second process");
+      await assertLoadFails(
+        session.location,
+        "QUORATE_DATA_LOCKED",
+        "load after the second process was closed",
+      );
+      await use.after(session);
+    },
+  );
+}
+
+/** Fails unless the error has a hint. */
+export function assertRemedy(error: unknown): void {
+  const hint: unknown = error instanceof Error && "hint" in error ? error.hint : undefined;
+  assertThat(typeof hint === "string" && hint.length > 10, "the error has a hint with a remedy");
+}

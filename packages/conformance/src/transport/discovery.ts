@@ -1,0 +1,98 @@
+// The tests of `discovery`: a server learns which node listens at an address, and its own address.
+
+import type { Discovery } from "@quorate/contracts";
+import {
+  assertEqual,
+  assertRejects,
+  assertThat,
+  failureOf,
+  type Suite,
+  withDeadline,
+} from "../harness.ts";
+import type { TestServer, TransportConformance, TransportSession } from "./session.ts";
+
+type TransportSuite = Suite<TransportConformance, TransportSession>;
+
+/** Declares the tests of `discovery`. They need the option `addressOf`. */
+export function declareDiscovery(suite: TransportSuite): void {
+  const { options } = suite;
+  const hasAddresses = options.addressOf !== undefined;
+  if (!hasAddresses) {
+    suite.law("has no discovery, because the option addressOf is not set", ({ add }) => {
+      const hasDiscovery = add("n1").transport.discovery !== undefined;
+      assertThat(!hasDiscovery, "addressOf is set for a transport with discovery");
+    });
+  }
+  const law = suite.lawUnless(hasAddresses ? undefined : "it has no discovery (addressOf)");
+  const addressOf = (server: TestServer): string => {
+    assertThat(options.addressOf !== undefined, "the option addressOf is set");
+    return options.addressOf(server);
+  };
+  const identify = (from: TestServer, to: TestServer) => discoveryOf(from).identify(addressOf(to));
+
+  law("identifies a server that is not a peer, and delivers nothing to it", async ({ start }) => {
+    const n1 = await start("n1");
+    const n2 = await start("n2");
+    n1.setPeers([]);
+    n2.setPeers([]);
+    assertEqual((await identify(n1, n2)).nodeId, "n2", "the node id");
+    assertEqual(n2.messages, [], "the messages of the identified server");
+  });
+
+  law("identifies the server itself at its own address", async ({ start }) => {
+    const n1 = await start("n1");
+    const eventsBefore = n1.events.length;
+    assertEqual((await identify(n1, n1)).nodeId, "n1", "the node id");
+    assertEqual(n1.events.slice(eventsBefore), [], "the events");
+  });
+
+  law("distinguishes a copy of the server from itself and from others", async ({ start }) => {
+    const n1 = await start("n1");
+    const other = await start("n2");
+    const copy = await start("n3", { nodeId: "n1", incarnation: "n1-i" });
+    assertEqual((await identify(n1, n1)).isCopy, false, "isCopy of the server itself");
+    assertEqual((await identify(n1, other)).isCopy, false, "isCopy of another server");
+    assertEqual((await identify(n1, copy)).isCopy, true, "isCopy of a copy");
+  });
+
+  law("returns an own address at which the found server reaches it", async ({ start }) => {
+    const n1 = await start("n1");
+    const n2 = await start("n2");
+    const { ownAddress } = await identify(n1, n2);
+    assertEqual((await discoveryOf(n2).identify(ownAddress)).nodeId, "n1", "the node id");
+    n2.transport.setPeers(new Map([["n1", ownAddress]]));
+    await n2.reach(n1);
+  });
+
+  law("rejects an address at which no server listens any more", async ({ connect }) => {
+    const [n1, n2] = await connect();
+    const address = addressOf(n2);
+    await n2.transport.close();
+    await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
+  });
+
+  law("distinguishes a server of another cluster from no answer", async ({ start }) => {
+    const n1 = await start("n1");
+    const n2 = await start("n2", { clusterName: "c-2" });
+    await assertRejects(identify(n1, n2), "QUORATE_CLUSTER_MISMATCH", "identify");
+  });
+
+  law("resolves the address of a server to itself", async ({ connect }) => {
+    const [n1, n2] = await connect();
+    assertEqual(await discoveryOf(n1).resolve(addressOf(n2)), [addressOf(n2)], "the addresses");
+  });
+
+  law("settles a request in flight at close, and rejects later ones", async ({ connect }) => {
+    const [n1, n2] = await connect();
+    const inFlight = failureOf(identify(n1, n2));
+    await n1.transport.close();
+    await withDeadline(inFlight, "the request in flight settles");
+    await assertRejects(identify(n1, n2), "QUORATE_CLOSED", "identify");
+    await assertRejects(discoveryOf(n1).resolve(addressOf(n2)), "QUORATE_CLOSED", "resolve");
+  });
+}
+
+function discoveryOf({ transport }: TestServer): Discovery {
+  assertThat(transport.discovery !== undefined, "a transport with addresses has discovery");
+  return transport.discovery;
+}

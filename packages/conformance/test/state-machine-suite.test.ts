@@ -1,0 +1,122 @@
+// Tests the state machine suite itself: a correct machine passes, and each defect fails the test
+// that forbids it.
+
+import { describe, expect, test } from "vitest";
+import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
+import { stateMachineConformance } from "../src/index.ts";
+import { brokenLaws, collectLaws } from "./suite-runner.ts";
+
+/** The defects that a test can select. */
+type Mistake =
+  | "none"
+  | "uses randomness"
+  | "counts batches"
+  | "returns too many results"
+  | "changes in a query"
+  | "changes in a snapshot"
+  | "omits a key from its snapshot"
+  | "keeps its old state in restore"
+  | "makes snapshot pieces of the current state"
+  | "blocks until a snapshot is read";
+
+const KEYS = 4;
+
+/** Counts per key; a snapshot is one piece for each key. */
+class Counts implements StateMachine<number, number, number> {
+  readonly #mistake: Mistake;
+  #counts: readonly number[] = Array.from({ length: KEYS }, () => 0);
+  #isBeingRead = false;
+
+  constructor(mistake: Mistake) {
+    this.#mistake = mistake;
+  }
+
+  apply(batch: readonly CommittedCommand[]): readonly number[] {
+    if (this.#mistake === "counts batches") this.#add(0);
+    const results = batch.map(({ data }) => this.#add(data[0] ?? 0));
+    return this.#mistake === "returns too many results" ? [...results, 0] : results;
+  }
+
+  query(key: number): number {
+    if (this.#mistake === "changes in a query") this.#add(key);
+    return this.#counts[key] ?? 0;
+  }
+
+  snapshot(): SnapshotContent {
+    if (this.#isBeingRead) return Uint8Array.of(0);
+    if (this.#mistake === "changes in a snapshot") this.#add(0);
+    const counts = this.#counts;
+    return this.#pieces(() =>
+      this.#mistake === "makes snapshot pieces of the current state" ? this.#counts : counts,
+    );
+  }
+
+  restore(snapshot: Uint8Array): void {
+    const earlier = this.#mistake === "keeps its old state in restore" ? this.#counts : [];
+    this.#counts = Array.from(
+      { length: KEYS },
+      (_, key) => (snapshot[key] ?? 0) + (earlier[key] ?? 0),
+    );
+  }
+
+  *#pieces(counts: () => readonly number[]): Generator<Uint8Array> {
+    this.#isBeingRead = this.#mistake === "blocks until a snapshot is read";
+    const keys = this.#mistake === "omits a key from its snapshot" ? KEYS - 1 : KEYS;
+    for (let key = 0; key < keys; key += 1) yield Uint8Array.of(counts()[key] ?? 0);
+    this.#isBeingRead = false;
+  }
+
+  #add(key: number): number {
+    const chance = this.#mistake === "uses randomness" ? Math.random() : 0;
+    this.#counts = this.#counts.with(key, (this.#counts[key] ?? 0) + 1);
+    return (this.#counts[key] ?? 0) + chance;
+  }
+}
+
+const lawsOf = (mistake: Mistake) =>
+  collectLaws((framework) =>
+    stateMachineConformance(framework, {
+      name: "counts",
+      newMachine: () => new Counts(mistake),
+      command: (random) => Uint8Array.of(Math.floor(random() * KEYS)),
+      queries: [0, 1, 2, 3],
+    }),
+  );
+
+describe("the state machine suite", () => {
+  test("passes a correct machine", async () => {
+    expect(await brokenLaws(lawsOf("none"))).toEqual([]);
+  });
+
+  test.each<{ mistake: Mistake; law: string }>([
+    { mistake: "uses randomness", law: "the same log gives the same results and the same bytes" },
+    {
+      mistake: "counts batches",
+      law: "results and state do not depend on how the log is cut into batches",
+    },
+    {
+      mistake: "returns too many results",
+      law: "returns one result for each command, and none for an empty batch",
+    },
+    { mistake: "changes in a query", law: "queries and snapshots change nothing" },
+    { mistake: "changes in a snapshot", law: "queries and snapshots change nothing" },
+    {
+      mistake: "omits a key from its snapshot",
+      law: "a snapshot and the rest of the log give the same state as the whole log",
+    },
+    {
+      mistake: "keeps its old state in restore",
+      law: "restore replaces the whole previous state",
+    },
+    {
+      mistake: "makes snapshot pieces of the current state",
+      law: "a snapshot describes the state when it was begun, however late its pieces are produced",
+    },
+    {
+      mistake: "blocks until a snapshot is read",
+      law: "a snapshot that is not read to its end affects neither the state nor the next one",
+    },
+  ])("catches a machine that $mistake", async ({ mistake, law }) => {
+    expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
+  });
+});

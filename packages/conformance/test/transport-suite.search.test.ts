@@ -1,0 +1,422 @@
+// Tests the transport suite itself: a correct transport passes, and each defect fails the test that
+// forbids it. The transport delivers messages in memory.
+
+import { describe, expect, test } from "vitest";
+import type { PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
+import { laneOf } from "@quorate/contracts/adapter-kit";
+import { transportConformance } from "../src/index.ts";
+import { brokenLaws, collectLaws } from "./suite-runner.ts";
+
+type Message = Parameters<Transport["send"]>[0];
+
+type Mistake =
+  | "none"
+  | "delivers nothing to n1"
+  | "alters entries"
+  | "loses one in a hundred"
+  | "repeats one in a hundred"
+  | "delivers inside send"
+  | "names the store of the receiver"
+  | "delivers once per peer and turn"
+  | "cannot carry its largest message"
+  | "carries what is too large"
+  | "keeps what is sent before start"
+  | "delivers after close"
+  | "hangs in a second close"
+  | "hangs in close while messages are in flight"
+  | "does not notice a restart"
+  | "delivers messages of unknown servers"
+  | "delivers to itself"
+  | "keeps everything for a peer that is down"
+  | "mixes clusters"
+  | "refuses servers that are not peers"
+  | "uses a new peer only after a pause"
+  | "keeps only the latest process of an id"
+  | "reports only the first link"
+  | "sends to removed peers"
+  | "never accepts a peer again"
+  | "forgets the peers at start"
+  | "does not report dropped messages"
+  | "keeps whatever is sent"
+  | "delivers invalid data"
+  | "does not report invalid data"
+  | "leaks a handle";
+
+type Member = {
+  readonly receiver: TransportReceiver;
+  isOpen: boolean;
+  /** Undefined: every server is a peer. */
+  peers: Set<string> | undefined;
+  /** Called when a server starts. */
+  readonly onStart: (nodeId: string) => void;
+};
+type Network = {
+  readonly members: Map<string, Member>;
+  readonly kept: Message[];
+  underWay: number;
+  count: number;
+};
+
+const maxMessageBytes = 100_000;
+const maxUnderWay = 1000;
+/** Transports that were started and not closed. */
+let openCount = 0;
+
+class HandOver implements Transport {
+  readonly maxMessageBytes = maxMessageBytes;
+  readonly #nodeId: string;
+  readonly #network: Network;
+  readonly #mistake: Mistake;
+  readonly #early: Message[] = [];
+  #self: Member | undefined;
+  #peers: Set<string> | undefined;
+  #isPausing = false;
+  #hasConnected = false;
+  #isBusy = false;
+  #closes = 0;
+
+  constructor(nodeId: string, network: Network, mistake: Mistake) {
+    this.#nodeId = nodeId;
+    this.#network = network;
+    this.#mistake = mistake;
+  }
+
+  /** Receives bytes that are not a message of the protocol. */
+  noise(): void {
+    const detail = "not a message";
+    if (this.#mistake === "delivers invalid data") {
+      const { nodeId } = this.#self?.receiver.identity ?? { nodeId: "" };
+      this.#self?.receiver.onMessage({ type: "timeoutNow", from: "n1", to: nodeId, term: 1 }, "i");
+    }
+    if (this.#mistake === "does not report invalid data") return;
+    this.#self?.receiver.onEvent({
+      type: "garbageReceived",
+      from: "x",
+      code: "QUORATE_DECODE_FAILED",
+      detail,
+    });
+  }
+
+  async start(receiver: TransportReceiver): Promise<void> {
+    openCount += 1;
+    if (this.#mistake === "forgets the peers at start") this.#peers = undefined;
+    const onStart = (nodeId: string) => this.#reportLink(nodeId);
+    this.#self = { receiver, isOpen: true, peers: this.#peers, onStart };
+    const { members, kept } = this.#network;
+    if (!members.has(this.#nodeId) || this.#mistake !== "does not notice a restart") {
+      members.set(this.#nodeId, this.#self);
+    }
+    for (const member of members.values()) member.onStart(this.#nodeId);
+    for (const message of this.#early.splice(0)) this.send(message);
+    for (const message of kept.splice(0)) this.#hand(message);
+  }
+
+  setPeers(peers: PeerDirectory): void {
+    const forgives = this.#mistake !== "never accepts a peer again";
+    this.#peers = new Set(
+      [...peers.keys()].filter((peer) => forgives || this.#peers?.has(peer) !== false),
+    );
+    if (this.#self !== undefined) this.#self.peers = this.#peers;
+    for (const peer of this.#peers) this.#reportLink(peer);
+    this.#isPausing = this.#mistake === "uses a new peer only after a pause";
+    setImmediate(() => (this.#isPausing = false));
+  }
+
+  send(message: Message): void {
+    if (this.#self === undefined && this.#mistake === "keeps what is sent before start") {
+      this.#early.push(message);
+    }
+    if (this.#self?.isOpen !== true || this.#isPausing) return;
+    if (message.to === this.#nodeId && this.#mistake !== "delivers to itself") return;
+    this.#network.count += 1;
+    const bytes = message.type === "appendRequest" ? (message.entries[0]?.data.length ?? 0) : 0;
+    const limit =
+      this.#mistake === "cannot carry its largest message" ? maxMessageBytes / 2 : maxMessageBytes;
+    if (bytes > limit && this.#mistake !== "carries what is too large") {
+      this.#tellDrop(message, "tooLarge");
+      return;
+    }
+    if (this.#network.underWay >= maxUnderWay && this.#mistake !== "keeps whatever is sent") {
+      if (this.#mistake !== "does not report dropped messages") this.#tellDrop(message);
+      return;
+    }
+    if (this.#mistake === "loses one in a hundred" && this.#network.count % 100 === 0) return;
+    if (this.#mistake === "repeats one in a hundred" && this.#network.count % 100 === 0) {
+      this.#hand(message);
+    }
+    this.#hand(message);
+  }
+
+  close(): Promise<void> {
+    this.#closes += 1;
+    if (this.#closes === 1 && this.#self !== undefined && this.#mistake !== "leaks a handle") {
+      openCount -= 1;
+    }
+    if (this.#self !== undefined) this.#self.isOpen = this.#mistake === "delivers after close";
+    const hangs =
+      (this.#mistake === "hangs in a second close" && this.#closes === 2) ||
+      (this.#mistake === "hangs in close while messages are in flight" &&
+        this.#network.underWay > 0);
+    return hangs ? new Promise(() => {}) : Promise.resolve();
+  }
+
+  #hand(message: Message): void {
+    const { members, kept } = this.#network;
+    const stranger =
+      this.#mistake === "delivers messages of unknown servers" ? members.get("n2") : undefined;
+    const target = members.get(message.to) ?? stranger;
+    const self = this.#self;
+    if (self === undefined) return;
+    if (target === undefined && this.#mistake === "keeps everything for a peer that is down") {
+      kept.push(message);
+    }
+    if (target === undefined || !this.#mayTalk(target)) return;
+    if (this.#mistake === "delivers nothing to n1" && message.to === "n1") return;
+    if (this.#mistake === "delivers once per peer and turn" && this.#isBusy) return;
+    this.#isBusy = true;
+    this.#network.underWay += 1;
+    const deliver = () => {
+      this.#isBusy = false;
+      this.#network.underWay -= 1;
+      if (!target.isOpen) return;
+      const speaker = this.#mistake === "names the store of the receiver" ? target : self;
+      const { incarnation } = speaker.receiver.identity;
+      target.receiver.onMessage(
+        this.#mistake === "alters entries" ? altered(message) : message,
+        incarnation,
+      );
+    };
+    if (this.#mistake === "delivers inside send") deliver();
+    else setImmediate(deliver);
+  }
+
+  #tellDrop(message: Message, reason: "queueFull" | "tooLarge" = "queueFull"): void {
+    const lane = laneOf[message.type];
+    this.#self?.receiver.onEvent({
+      type: "messagesDropped",
+      peer: message.to,
+      lane,
+      count: 1,
+      reason,
+    });
+  }
+
+  #reportLink(peer: string): void {
+    if (this.#self?.isOpen !== true || this.#peers?.has(peer) !== true) return;
+    if (this.#hasConnected && this.#mistake === "reports only the first link") return;
+    this.#hasConnected = true;
+    this.#self.receiver.onEvent({ type: "peerConnected", peer });
+  }
+
+  #mayTalk(target: Member): boolean {
+    const [self, other] = [this.#nodeId, target.receiver.identity.nodeId];
+    if (this.#peers?.has(other) === false && this.#mistake !== "sends to removed peers") {
+      return false;
+    }
+    const isUnknown = target.peers?.has(self) === false;
+    if (isUnknown && this.#mistake === "refuses servers that are not peers") return false;
+    const isReplaced = this.#network.members.get(self) !== this.#self;
+    if (isReplaced && this.#mistake === "keeps only the latest process of an id") return false;
+    const isSame =
+      target.receiver.identity.clusterName === this.#self?.receiver.identity.clusterName;
+    return isSame || this.#mistake === "mixes clusters";
+  }
+}
+
+function altered(message: Message): Message {
+  if (message.type !== "appendRequest") return message;
+  return {
+    ...message,
+    entries: message.entries.map((entry) => ({ ...entry, data: entry.data.slice().fill(0) })),
+  };
+}
+
+function lawsOf(mistake: Mistake): ReturnType<typeof collectLaws> {
+  return collectLaws((framework) =>
+    transportConformance(framework, {
+      name: "hand over",
+      newNetwork: () => {
+        const network: Network = { members: new Map(), kept: [], underWay: 0, count: 0 };
+        return { transport: (nodeId) => new HandOver(nodeId, network, mistake) };
+      },
+      sendNoise: async ({ transport }) => {
+        if (transport instanceof HandOver) transport.noise();
+      },
+      openHandles: () => openCount,
+    }),
+  );
+}
+
+const stressMistakes: readonly { mistake: Mistake; law: string }[] = [
+  {
+    mistake: "does not report dropped messages",
+    law: "drops and counts messages that exceed its queue, and continues",
+  },
+  {
+    mistake: "keeps whatever is sent",
+    law: "drops and counts messages that exceed its queue, and continues",
+  },
+  {
+    mistake: "delivers invalid data",
+    law: "reports invalid data, delivers nothing of it, and continues",
+  },
+  {
+    mistake: "does not report invalid data",
+    law: "reports invalid data, delivers nothing of it, and continues",
+  },
+];
+
+const addressBookMistakes: readonly { mistake: Mistake; law: string }[] = [
+  {
+    mistake: "refuses servers that are not peers",
+    law: "delivers messages of a server that was never a peer",
+  },
+  {
+    mistake: "refuses servers that are not peers",
+    law: "loses no message of a peer that is removed",
+  },
+  {
+    mistake: "never accepts a peer again",
+    law: "sends no messages to a removed peer until it is added again",
+  },
+  {
+    mistake: "sends to removed peers",
+    law: "sends no messages to a removed peer until it is added again",
+  },
+  { mistake: "forgets the peers at start", law: "uses the peers that were set before start" },
+  {
+    mistake: "uses a new peer only after a pause",
+    law: "delivers a message that is sent directly after its peer was added",
+  },
+  {
+    mistake: "keeps only the latest process of an id",
+    law: "delivers the messages of two processes with one id and one store",
+  },
+  {
+    mistake: "reports only the first link",
+    law: "reports peerConnected for every new link to a peer",
+  },
+];
+
+const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
+  { mistake: "delivers nothing to n1", law: "delivers in both directions" },
+  { mistake: "alters entries", law: "delivers messages of all lanes unchanged" },
+  {
+    mistake: "names the store of the receiver",
+    law: "reports the sender's incarnation with every message",
+  },
+  {
+    mistake: "loses one in a hundred",
+    law: "delivers every message exactly once while there are no failures, in any order",
+  },
+  {
+    mistake: "repeats one in a hundred",
+    law: "delivers every message exactly once while there are no failures, in any order",
+  },
+  {
+    mistake: "delivers once per peer and turn",
+    law: "delivers every message exactly once while there are no failures, in any order",
+  },
+  { mistake: "delivers inside send", law: "never delivers inside a call of send" },
+  { mistake: "delivers nothing to n1", law: "can be answered from inside a delivery" },
+  {
+    mistake: "cannot carry its largest message",
+    law: "delivers a message of the declared maximum size, and control messages after it",
+  },
+  {
+    mistake: "carries what is too large",
+    law: "drops and reports a message that is too large, and delivers the next one",
+  },
+  { mistake: "keeps what is sent before start", law: "ignores messages sent before start" },
+  {
+    mistake: "delivers after close",
+    law: "ignores messages sent after close, and delivers none",
+  },
+  {
+    mistake: "hangs in a second close",
+    law: "can be closed twice, at the same time, and without having been started",
+  },
+  {
+    mistake: "hangs in close while messages are in flight",
+    law: "can be closed while messages are in flight",
+  },
+  {
+    mistake: "does not notice a restart",
+    law: "reaches a peer that starts later, and one that was restarted",
+  },
+  {
+    mistake: "delivers messages of unknown servers",
+    law: "ignores a message to an unknown server",
+  },
+  { mistake: "delivers to itself", law: "does not deliver a message to its sender" },
+  {
+    mistake: "keeps everything for a peer that is down",
+    law: "bounds the queue of an unreachable peer",
+  },
+  { mistake: "mixes clusters", law: "keeps two clusters apart" },
+];
+
+describe("the transport suite", () => {
+  test("passes a correct transport", async () => {
+    expect(await brokenLaws(lawsOf("none"))).toEqual([]);
+  });
+
+  test.concurrent.each<{ mistake: Mistake; law: string }>([
+    ...basicMistakes,
+    ...addressBookMistakes,
+    ...stressMistakes,
+  ])("catches a transport that $mistake: it $law", async ({ mistake, law }) => {
+    expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
+  });
+
+  // This test is not concurrent, because all tests share the count of open transports.
+  test("catches a transport that leaves something open", async () => {
+    const law = "leaves nothing open when it is closed";
+    expect(await brokenLaws(lawsOf("none"), law)).toEqual([]);
+    expect(await brokenLaws(lawsOf("leaks a handle"), law)).toEqual([law]);
+  });
+
+  test("declares no empty group, and lists its cases even if the framework defers groups", () => {
+    const groups = new Map<string, () => void>();
+    const printed: string[] = [];
+    transportConformance(
+      {
+        describe: (title, body) => groups.set(title, body),
+        test: () => {},
+        log: (text) => printed.push(text),
+      },
+      {
+        name: "bare",
+        newNetwork: () => expect.unreachable(),
+        hasNoSizeLimit: "it measures nothing",
+      },
+    );
+    for (const body of groups.values()) body();
+    expect([...groups.keys()]).toContain("size");
+    expect([...groups.keys()]).not.toContain("stress");
+    expect(printed).toEqual([expect.stringMatching(/not apply to bare:[^]*leaves nothing open/)]);
+  });
+
+  test("lists why a case does not apply", () => {
+    const { inapplicable } = collectLaws((framework) =>
+      transportConformance(framework, {
+        name: "hand over",
+        newNetwork: () => ({
+          transport: () => Promise.reject(new Error("not made here")) as never,
+        }),
+        hasNoSizeLimit: "it measures nothing",
+      }),
+    );
+    const ofDiscovery = inapplicable.filter((line) => line.includes("it has no discovery"));
+    expect(ofDiscovery).toHaveLength(8);
+    expect(inapplicable.filter((line) => !ofDiscovery.includes(line))).toEqual([
+      "drops and reports a message that is too large, and delivers the next one " +
+        "(reason: it measures nothing)",
+      "drops and counts messages that exceed its queue, and continues " +
+        "(reason: it measures nothing)",
+      "reports invalid data, delivers nothing of it, and continues " +
+        "(reason: this transport receives no bytes from outside)",
+      "leaves nothing open when it is closed (reason: this transport has no handles to count)",
+    ]);
+  });
+});

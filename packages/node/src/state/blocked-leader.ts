@@ -1,0 +1,58 @@
+// Keeps the readiness probe of a follower from failing while the leader's application is blocked,
+// for example by a migration. The leader's worker still confirms reads. If every probe failed, a
+// load balancer would have no member left for those reads.
+
+import type { CallOptions } from "@quorate/raft";
+import { callTypes } from "@quorate/raft/internal";
+import { emptyQuery } from "@quorate/state/internal";
+import type { Member } from "./member.ts";
+
+type Confirmed = { readonly index: number };
+
+const MAX_STEP_MS = 200;
+/** A pause, a question and a read take one step each. A further step remains for the caller. */
+const STEPS = 4;
+
+/**
+ * Settles like `commit`, which must end after `timeoutMs`. Resolves earlier, with the index of a
+ * linearizable read, if the leader's application does not respond. A leader that responds but
+ * refuses the commit still fails the probe.
+ */
+export function commitUnlessBlocked(
+  member: Member,
+  commit: Promise<Confirmed>,
+  timeoutMs: number,
+): Promise<Confirmed> {
+  if (timeoutMs === Infinity) return commit;
+  const { clock } = member;
+  const stepMs = Math.max(1, Math.min(MAX_STEP_MS, timeoutMs / STEPS));
+  const read = Promise.withResolvers<Confirmed>();
+  let isOver = false;
+  let cancelTimer = checkLater();
+  return Promise.race([commit, read.promise]).finally(() => {
+    isOver = true;
+    cancelTimer();
+  });
+
+  function checkLater(): () => void {
+    return clock.schedule(clock.now() + stepMs, () => void check());
+  }
+
+  async function check(): Promise<void> {
+    const confirmed = await readIfBlocked(member, { timeoutMs: stepMs });
+    if (confirmed !== undefined) read.resolve(confirmed);
+    else if (!isOver) cancelTimer = checkLater();
+  }
+}
+
+async function readIfBlocked(
+  { id, raft, peers }: Member,
+  bounds: CallOptions,
+): Promise<Confirmed | undefined> {
+  const { leaderId } = raft.currentStatus();
+  if (leaderId === undefined || leaderId === id) return undefined;
+  const question = Uint8Array.of(callTypes.leaderReport);
+  const report = await peers.call(leaderId, question, bounds).catch(() => undefined);
+  if (report !== undefined) return undefined;
+  return raft.query(emptyQuery, { forward: true }).catch(() => undefined);
+}

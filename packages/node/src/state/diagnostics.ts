@@ -1,0 +1,139 @@
+// The problems and metrics of tables, sessions, jobs and the database.
+
+import type { QuorateError } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { MachineDiagnostics, MetricTable, Problem } from "@quorate/raft";
+import { refusing } from "@quorate/raft/internal";
+import type { StateLimits } from "@quorate/state";
+import type { DatabaseStatus } from "./database-status.ts";
+import type { Extension } from "./extension.ts";
+import type { Job } from "./jobs.ts";
+
+export type StateDiagnostics = MachineDiagnostics<{
+  /** Only from a node of `openDatabase`. */
+  readonly database?: DatabaseStatus;
+}>;
+
+/** The members of `ReplicatedState` that this file reads. */
+type Observed = {
+  readonly limits: StateLimits;
+  readonly refusal: QuorateError | undefined;
+  readonly outdated: QuorateError | undefined;
+  readonly divergence: QuorateError | undefined;
+  readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
+  readonly extension: Extension | undefined;
+  size(): Readonly<Record<"keys" | "bytes" | "sessions" | "answerBytes", number>>;
+  reachedLimit(): keyof StateLimits | undefined;
+  jobs(): readonly Job[];
+};
+
+export function diagnosticsOf(machine: Observed): StateDiagnostics {
+  return {
+    problems: (id) => stateProblems(machine, id),
+    health: () => (machine.extension ? { database: machine.extension.status() } : {}),
+    metrics: () => ({
+      ...stateMetrics(machine),
+      ...jobMetrics(machine),
+      ...databaseMetrics(machine),
+    }),
+  };
+}
+
+function* stateProblems(machine: Observed, id: NodeId): Generator<Problem> {
+  const { refusal, outdated, divergence } = machine;
+  if (refusal !== undefined) yield refusing(refusal.code, refusal.message);
+  if (outdated !== undefined) {
+    yield refusing(outdated.code, `${id} refuses commands and queries: ${outdated.message}`);
+  }
+  if (divergence !== undefined) {
+    const { code, message } = divergence;
+    yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };
+  }
+  yield* machine.extension?.problems() ?? [];
+  const limit = machine.reachedLimit();
+  if (limit !== undefined) {
+    const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
+    const detail = `the state has reached its limit ${limit} of ${machine.limits[limit]} bytes`;
+    yield refusing(code, detail);
+  }
+}
+
+function stateMetrics(machine: Observed): MetricTable {
+  return {
+    quorate_state_keys: ["Keys in all tables", () => machine.size().keys],
+    quorate_state_bytes: ["Memory of all records", () => machine.size().bytes],
+    quorate_state_limit_bytes: ["The quota of the state", () => machine.limits.maxStateBytes],
+    quorate_state_diverged: [
+      "1 while the state differs from that of the leader",
+      () => machine.divergence !== undefined,
+    ],
+    quorate_command_runs_total: [
+      "Runs of a command on this node",
+      () => Array.from(machine.effects, ([command, { runs }]) => [{ command }, runs]),
+    ],
+    quorate_effect_bytes_total: [
+      "Size of the writes and answers of those runs",
+      () => Array.from(machine.effects, ([command, { sizeBytes }]) => [{ command }, sizeBytes]),
+    ],
+    quorate_sessions: ["Open sessions", () => machine.size().sessions],
+    quorate_sessions_limit: ["The quota of sessions", () => machine.limits.maxSessions],
+    quorate_answers_bytes: [
+      "Size of the answers that are kept for repeated calls",
+      () => machine.size().answerBytes,
+    ],
+    quorate_answers_limit_bytes: [
+      "The quota of those answers",
+      () => machine.limits.maxAnswerBytes,
+    ],
+  };
+}
+
+function jobMetrics(machine: Observed): MetricTable {
+  // Prometheus uses the label `job` for its targets.
+  const byName = (read: (job: Job) => number | boolean | undefined) => () =>
+    machine.jobs().map((job) => [{ name: job.name }, read(job)] as const);
+  return {
+    quorate_job_failing: [
+      "1 if the last run of a job has failed or was interrupted, or if the job is blocked",
+      byName(({ isFailing }) => isFailing),
+    ],
+    quorate_job_last_run_timestamp_seconds: [
+      "End of the last finished run of a job, since 1970",
+      byName(({ lastRun }) => lastRun && lastRun.finishedAt / 1000),
+    ],
+  };
+}
+
+function databaseMetrics(machine: Observed): MetricTable {
+  const extension = machine.extension;
+  if (extension === undefined) return {};
+  const now = () => extension.status();
+  return {
+    quorate_database_bytes: ["Size of the database", () => now().sizeBytes],
+    quorate_database_wal_bytes: ["Changed pages that wait for a checkpoint", () => now().walBytes],
+    quorate_database_checkpoints_total: ["Stored checkpoints", () => now().checkpoints],
+    quorate_database_checkpoint_seconds: [
+      "Duration of the last checkpoint",
+      () => (now().lastCheckpointMs ?? 0) / 1000,
+    ],
+    quorate_database_transaction_seconds: [
+      "Leader: age of the open transaction",
+      () => (now().transaction?.openMs ?? 0) / 1000,
+    ],
+    quorate_database_repaired_pages_total: [
+      "Damaged pages that were repaired",
+      () => now().repairedPages ?? 0,
+    ],
+    quorate_database_waiting_writes: [
+      "Leader: writes that wait for the write lock",
+      () => now().waitingWrites,
+    ],
+    quorate_database_problem: [
+      "1 for the code of a current problem of the database",
+      () => {
+        const codes = new Set(Array.from(extension.problems(), ({ code }) => code));
+        return Array.from(codes, (code) => [{ code }, 1]);
+      },
+    ],
+  };
+}

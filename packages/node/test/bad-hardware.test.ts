@@ -1,0 +1,241 @@
+// Whole nodes on slow disks and links, with different settings, and with leaders that vanish
+// without closing connections.
+import type { LogStorage } from "@quorate/contracts";
+import { faultyNetwork, memoryDisk, memoryLogStorage } from "@quorate/memory";
+import { healthOf, type RaftTuning } from "@quorate/raft";
+import { expect, onTestFinished, test } from "vitest";
+import { Cluster, counters, hit, members } from "./support/state-cluster.ts";
+
+/** A cluster whose disks and links a test can slow down. `a` wins the first election. */
+class SlowCluster extends Cluster {
+  readonly writeMs = new Map<string, number>();
+  readonly links = faultyNetwork({ clock: this.clock, random: () => 0.5 });
+  readonly #disks = new Map(members.map((id) => [id, memoryDisk()]));
+
+  static async start(raft: RaftTuning = {}): Promise<SlowCluster> {
+    const cluster = new SlowCluster();
+    await cluster.startAll(raft);
+    await cluster.write("b");
+    return cluster;
+  }
+
+  async startAll(raft: RaftTuning = {}): Promise<void> {
+    for (const id of members) await this.restart(id, { adaptive: true, ...raft });
+    onTestFinished(async () => {
+      for (const node of this.nodes.values()) await this.settle(node.close());
+    });
+  }
+
+  async restart(id: string, raft: RaftTuning): Promise<void> {
+    await this.nodes.get(id)?.close();
+    const plain = memoryLogStorage(this.#disks.get(id));
+    const storage: LogStorage = {
+      ...plain,
+      write: async (write) => {
+        const doneMs = this.clock.now() + (this.writeMs.get(id) ?? 0);
+        await plain.write(write);
+        await new Promise<void>((resolve) => void this.clock.schedule(doneMs, resolve));
+      },
+    };
+    const transport = this.links.wrap(this.network.transport(id));
+    await this.settle(this.start(id, counters, { raft, storage, transport }));
+  }
+
+  /** Writes through a member, and returns the duration of the write. */
+  async write(id: string): Promise<number> {
+    const startMs = this.clock.now();
+    await this.settle(this.node(id).call.counters.add(hit, { timeoutMs: 20_000 }));
+    return this.clock.now() - startMs;
+  }
+
+  /** Drops all messages from and to a member, without closing a connection. */
+  silence(id: string): void {
+    this.links.set({ from: id }, { drop: 1 });
+    this.links.set({ to: id }, { drop: 1 });
+  }
+
+  /** Returns the warnings that a member has recorded for its log. */
+  warningsOf(id: string): readonly string[] {
+    const events = this.node(id).monitor.history.after();
+    const warnings = events.filter((event) => event.type === "nodeWarning");
+    return warnings.map(({ code, peer = id }) => `${code} ${peer}`);
+  }
+
+  problemsOf(id: string): readonly string[] {
+    return healthOf(this.node(id)).problems.map(({ code, peer = id }) => `${code} ${peer}`);
+  }
+}
+
+test("slow disks are named, a successor is elected, and fast timeouts return", async () => {
+  const cluster = await SlowCluster.start();
+  for (const id of members) cluster.writeMs.set(id, 400);
+  for (let count = 0; count < 4; count += 1) await cluster.write("a");
+  expect(cluster.problemsOf("a")).toEqual(members.map((id) => `QUORATE_DISK_SLOW ${id}`));
+  cluster.silence("a");
+  expect(await cluster.write("b")).toBeLessThan(30 * 400);
+  cluster.writeMs.clear();
+  for (let count = 0; count < 7; count += 1) await cluster.write("b");
+  const status = cluster.node("b").raft.currentStatus();
+  expect(status).toMatchObject({ electionBackoffMs: 0, slowWriteMs: undefined });
+});
+
+test("a leader names the limit that keeps it from sending an entry", async () => {
+  const cluster = await SlowCluster.start();
+  cluster.silence("c");
+  await cluster.write("a");
+  const drop = { peer: "c", lane: "append", count: 1, reason: "tooLarge" } as const;
+  cluster.node("a").monitor.onEvent({ type: "messagesDropped", ...drop });
+  expect(cluster.problemsOf("a")).toEqual(["QUORATE_TOO_LARGE c"]);
+});
+
+test.each(["disks", "links"])("a new cluster forms on %s of 900 ms", async (part) => {
+  const cluster = new SlowCluster();
+  if (part === "links") cluster.links.set({}, { delayMs: [900, 900] });
+  else for (const id of members) cluster.writeMs.set(id, 900);
+  await cluster.startAll();
+  await cluster.clock.run(30 * 900);
+  expect(cluster.node("b").raft.currentStatus().commitIndex).toBeGreaterThan(0);
+});
+
+test("slow links are named, and a follower still answers linearizable reads", async () => {
+  const cluster = await SlowCluster.start();
+  cluster.links.set({}, { delayMs: [400, 400] });
+  await cluster.clock.run(12_000);
+  const follower = cluster.leader === "b" ? "c" : "b";
+  const read = cluster.node(follower).read.counters.get("hits", { timeoutMs: 20_000 });
+  expect(await cluster.settle(read)).toBe(1);
+  expect(cluster.problemsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
+  expect(cluster.warningsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
+});
+
+test.each([160, 400, 900])("a transfer succeeds on links of %i ms", async (delayMs) => {
+  const cluster = await SlowCluster.start();
+  cluster.links.set({}, { delayMs: [delayMs, delayMs] });
+  await cluster.clock.run(20_000);
+  const target = cluster.leader === "b" ? "c" : "b";
+  const transferred = cluster.node(cluster.leader).raft.transferLeadership(target);
+  expect(await cluster.settle(transferred)).toMatchObject({ leaderId: target });
+});
+
+test.each([400, 650, 900])("a transfer succeeds on disks of %i ms", async (writeMs) => {
+  const cluster = await SlowCluster.start();
+  for (const id of members) cluster.writeMs.set(id, writeMs);
+  for (let count = 0; count < 4; count += 1) await cluster.write("a");
+  await cluster.clock.run(2000);
+  const transferred = cluster.node("a").raft.transferLeadership("b");
+  expect(await cluster.settle(transferred)).toMatchObject({ leaderId: "b", term: 2 });
+});
+
+test("an event loop that stalls repeatedly is named until that ends", async () => {
+  const cluster = await SlowCluster.start();
+  for (let count = 0; count < 3; count += 1) await cluster.clock.jump(600);
+  expect(cluster.problemsOf("a")).toContain("QUORATE_LOOP_SLOW a");
+  await cluster.clock.run(10_000);
+  expect(cluster.problemsOf("a")).toEqual([]);
+  expect(cluster.warningsOf("a")).toContain("QUORATE_LOOP_SLOW a");
+});
+
+test("a slow disk causes a warning when it begins, at most once a minute", async () => {
+  const cluster = await SlowCluster.start();
+  const warningsAfter = async (writeMs: number, writes: number) => {
+    cluster.writeMs.set("c", writeMs);
+    for (let count = 0; count < writes; count += 1) {
+      await cluster.write("a");
+      await cluster.clock.run(1000);
+    }
+    return cluster.warningsOf("c");
+  };
+  const warning = "QUORATE_DISK_SLOW c";
+  expect(await warningsAfter(400, 6)).toEqual([warning]);
+  await warningsAfter(0, 10);
+  expect(await warningsAfter(400, 6), "it returns within a minute").toEqual([warning]);
+  expect(await warningsAfter(400, 110), "it lasts").toEqual([warning, warning]);
+});
+
+test("a leader with a slow disk hands over, and its priority does not bring it back", async () => {
+  const cluster = await SlowCluster.start();
+  const change = { type: "prioritize", id: "a", priority: 9 } as const;
+  await cluster.settle(cluster.node("a").raft.changeMembership([change]));
+  cluster.writeMs.set("a", 900);
+  for (let count = 0; count < 6; count += 1) await cluster.write("b");
+  await cluster.clock.run(8000);
+  expect(cluster.leader).not.toBe("a");
+  expect(await cluster.write("b")).toBeLessThan(20);
+});
+
+test.each([[[900, 900, 0]], [[900, 0]], [[900, 0, 0]]])(
+  "a leader whose writes take %j ms in turn is named and hands over",
+  async (pattern) => {
+    const cluster = await SlowCluster.start();
+    for (let count = 0; count < 18; count += 1) {
+      cluster.writeMs.set("a", pattern[count % pattern.length] ?? 0);
+      await cluster.write("b");
+      await cluster.clock.run(1000);
+    }
+    expect(cluster.leader).not.toBe("a");
+    expect(cluster.problemsOf("a")).toContain("QUORATE_DISK_SLOW a");
+  },
+);
+
+test("a leader with an occasional slow write keeps its role", async () => {
+  const cluster = await SlowCluster.start();
+  for (let count = 0; count < 40; count += 1) {
+    cluster.writeMs.set("a", count % 10 === 0 ? 900 : 0);
+    await cluster.write("b");
+  }
+  expect(cluster.leader).toBe("a");
+  expect(cluster.problemsOf("a")).toEqual([]);
+});
+
+test.each([2000, 2060, 2120, 2180, 2240])(
+  "a call succeeds within 400 ms if the leader vanishes after %i idle ms",
+  async (idleMs) => {
+    const cluster = await SlowCluster.start();
+    await cluster.clock.run(idleMs);
+    cluster.silence("a");
+    expect(await cluster.write("c")).toBeLessThan(400);
+  },
+);
+
+test.each(["b", "c"])("two stalls of the follower %s do not delay a failover", async (id) => {
+  const cluster = await SlowCluster.start();
+  for (let count = 0; count < 2; count += 1) {
+    cluster.links.set({ to: id }, { drop: 1 });
+    await cluster.clock.run(400);
+    cluster.links.set({ to: id }, { drop: 0 });
+    await cluster.write("a");
+    await cluster.clock.run(100);
+  }
+  expect(cluster.node(id).raft.currentStatus().contactTimeoutMs).toBeGreaterThan(1000);
+  cluster.silence("a");
+  expect(await cluster.write("c")).toBeLessThan(600);
+});
+
+test("a follower renews its session by the leader's limit, not by its own", async () => {
+  const cluster = new Cluster();
+  for (const id of members) {
+    const stateLimits = { sessionTimeoutMs: id === "a" ? 2000 : 60_000 };
+    const node = await cluster.start(id, counters, { stateLimits });
+    onTestFinished(() => node.close());
+  }
+  await cluster.settle(cluster.node("b").call.counters.add(hit));
+  await cluster.clock.run(3000);
+  await cluster.settle(cluster.node("a").call.counters.add(hit));
+  expect(await cluster.settle(cluster.node("b").call.counters.add(hit))).toBe(3);
+});
+
+test.each<RaftTuning>([{ leaseReads: true }, { leaderLease: false }])(
+  "a follower keeps its promise of 1000 ms when it restarts with %j",
+  async (raft) => {
+    const cluster = await SlowCluster.start({ electionTimeoutMs: [1000, 2000], leaseReads: true });
+    await cluster.clock.run(100);
+    const { leader } = cluster;
+    const [first = "", second = ""] = members.filter((id) => id !== leader);
+    const read = () => cluster.node(leader).read.counters.get("hits", { consistency: "lease" });
+    cluster.silence(leader);
+    expect(await read(), "the leader has a lease").toBe(1);
+    await Promise.all([first, second].map((id) => cluster.restart(id, raft)));
+    await cluster.write(first);
+    await expect(cluster.settle(read())).rejects.toMatchObject({ outcome: "none" });
+  },
+);

@@ -1,0 +1,710 @@
+// The driver: it connects one Raft core to a storage, a transport, a state machine and a clock.
+// The core performs no IO, so the driver runs this loop around it:
+//
+//   input      `#handle` passes a proposal, a message or the end of a disk write to the core.
+//   ready      `#turn` ticks the core, and takes the outputs of all inputs since the last turn.
+//   perform    `#perform` starts the disk write, sends the messages and applies committed entries.
+//
+// The loop never waits. Writes, reads and sends run concurrently, and their completions are new
+// inputs. The class has three parts: the loop, the public methods, and the start and stop.
+
+import {
+  type DurableStateMachine,
+  type Outcome,
+  type Random,
+  type QuorateError,
+  type StoreIdentity,
+  systemClock,
+} from "@quorate/contracts";
+import { checkArgument, isRaftMessage, shape } from "@quorate/contracts/internal";
+import {
+  type Entry,
+  type EntryId,
+  type Message,
+  type MembershipChange,
+  type NodeId,
+  Raft,
+  type Ready,
+} from "@quorate/core";
+import type {
+  CallOptions,
+  Changed,
+  ChangeOptions,
+  LogPosition,
+  NodeEvent,
+  NodeStatus,
+  Proposed,
+  Queried,
+  QueryOptions,
+  Transferred,
+} from "../api.ts";
+import {
+  aborted,
+  closeAfter,
+  closeAll,
+  failedEvent,
+  failureOf,
+  stopped,
+  storageFull,
+} from "../errors.ts";
+import { parseFormUntil } from "../members/forming/form-until.ts";
+import type { Leaving } from "../members/hellos/hello.ts";
+import { secureRandom } from "../members/identity/random-id.ts";
+import { Members } from "../members/members.ts";
+import { checkDiscovery } from "../members/peers/peer-options.ts";
+import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
+import { SlownessWarnings } from "../monitor/slowness-warnings.ts";
+import {
+  changesShape,
+  checkCommand,
+  checkConstruction,
+  leavingShape,
+  optionsOf,
+} from "./arguments.ts";
+import { PendingChanges } from "./changes.ts";
+import { Broadcast, endlessLog, printProblem } from "./events.ts";
+import { ForwardedChanges } from "./forwarded-changes.ts";
+import { LogWork } from "./log-work.ts";
+import type { Input, Loop } from "./loop.ts";
+import { checkNodeOptions, type RaftNodeOptions } from "./options.ts";
+import { coreOptions, type NodeLimits } from "./core-options.ts";
+import { callTypes, PeerCalls } from "./peer-calls.ts";
+import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
+import { PendingReads } from "./reads.ts";
+import { recover, type Recovered } from "./recovery.ts";
+import { Replica } from "./replica.ts";
+import { SnapshotWork } from "../snapshots/snapshots.ts";
+import { durableMachineOf } from "../snapshots/streaming-machine.ts";
+import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
+import { Turns } from "./turns.ts";
+import { Waiting } from "./waiting.ts";
+
+/** The interval between two checks of the deadlines of pending calls. */
+const EXPIRY_CHECK_MS = 25;
+
+/** A running member of a cluster: a core, its storage, its transport and a state machine. */
+export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
+  /**
+   * Sends calls to other members, whose option `onCall` answers them.
+   *
+   * @internal
+   */
+  readonly peerCalls: PeerCalls;
+  readonly #options: RaftNodeOptions<Query, Answer, Result>;
+  readonly #identity: StoreIdentity;
+  readonly #raft: Raft;
+  readonly #loop: Loop;
+  readonly #turns: Turns;
+  readonly #log: LogWork;
+  readonly #members: Members;
+  readonly #replica: Replica<Query, Answer, Result>;
+  readonly #snapshots: SnapshotWork | undefined;
+  readonly #proposals: Proposals<Result>;
+  readonly #reads: PendingReads<Query, Answer>;
+  readonly #changes: PendingChanges;
+  readonly #forwarded: ForwardedChanges | undefined;
+  readonly #events = new Broadcast<NodeEvent>();
+  readonly #statuses = new StatusFeed(() => this.currentStatus());
+  readonly #operations: Measurements["operations"] | undefined;
+  readonly #writes: Operation | undefined;
+  readonly #slowness: SlownessWarnings | undefined;
+  #nextExpiryMs = 0;
+  #isExpiryPlanned = false;
+  #state: NodeStatus["state"] = "running";
+  #failure: QuorateError | undefined;
+  #closing: Promise<void> | undefined;
+
+  // The loop
+
+  /** Handles an input at once. Its outputs wait for the next turn, which many inputs share. */
+  #input(input: Input | Proposal<Result>): void {
+    this.#run(() => this.#handle(input));
+    this.#turns.scheduleTurn();
+  }
+
+  #handle(input: Input | Proposal<Result>): void {
+    if (input.type !== "proposal") this.#options.monitor?.onInput(input);
+    switch (input.type) {
+      case "proposal":
+        this.#proposals.submit(input);
+        break;
+      case "message":
+        this.#step(input.message, input.now);
+        break;
+      case "persisted":
+        this.#log.onPersisted(input.sequence);
+        if (!this.#log.isWriting) this.#proposals.submitQueued();
+        break;
+      case "logRead":
+        this.#raft.logRead(input.logReadId, input.entries);
+        break;
+      case "snapshotStored":
+        this.#snapshots?.onStored(input.index);
+        break;
+      case "snapshotReceived":
+        this.#snapshots?.onReceived(input.snapshot, input.onHandled);
+        break;
+      case "notesStored":
+        this.#members.onNotesStored(input.notes);
+        break;
+      case "transportEvent":
+        this.#members.onTransportEvent(input.event, this.#loop.clock.now());
+        break;
+      case "storageFailed":
+        this.fail(failureOf(input.error, "QUORATE_STORAGE_FAILED"));
+        break;
+    }
+  }
+
+  /** Runs after inputs and at each deadline. An election begins here, with `tick`. */
+  #turn(): void {
+    const now = this.#loop.clock.now();
+    // Messages go before timeouts. After a pause of this process the leader's heartbeats wait
+    // here, and the other order would start a needless election.
+    for (const message of this.#members.takeAdmitted(now)) {
+      if (isRaftMessage(message)) {
+        this.#handle({ type: "message", message, now });
+      } else {
+        this.peerCalls.receive(message);
+      }
+    }
+    this.#members.tick(now);
+    if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
+    this.#log.checkSpace(now);
+
+    this.#perform(this.#raft.ready(now), now);
+
+    this.#expireCalls(now);
+    this.#slowness?.check(now);
+    const snapshotsDueMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
+    this.#turns.scheduleAt(Math.min(this.#nextDeadline(), snapshotsDueMs));
+  }
+
+  /** Performs the outputs of the core. */
+  #perform(ready: Ready, now: number): void {
+    this.#options.monitor?.onReady(ready, now);
+    this.#members.perform(ready, now);
+
+    // A leader writes and replicates in parallel. Thesis 10.2.1. The core itself holds back the
+    // messages that must wait for the disk, such as votes and acknowledgements.
+    this.#log.perform(ready);
+    for (const message of ready.messages) this.#members.send(message);
+
+    for (const event of ready.events) {
+      // With `voters`, a removal needs no operator: the node leaves, or is added again.
+      const isRoutine = event.type === "removed" && this.#options.voters !== undefined;
+      if (!isRoutine) this.#loop.publish(event);
+    }
+    this.#proposals.perform(ready, now);
+    this.#changes.perform(ready);
+
+    // If this turn has started IO, `#run` applies the entries before the next input or turn. The
+    // write and the messages leave first, so that the disk and the peers work while the state
+    // machine runs.
+    this.#replica.enqueue(ready.committed);
+    const hasStartedIo = ready.write !== undefined || ready.messages.length > 0;
+    if (!hasStartedIo) {
+      this.#replica.apply();
+    } else if (ready.committed.length > 0) {
+      this.#turns.scheduleTurn();
+    }
+
+    this.#snapshots?.perform(ready);
+    this.#reads.perform(ready);
+    this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
+    this.#statuses.onAwaitingVoters(this.#members.isAwaitingVoters);
+  }
+
+  /** Reports applied entries to the core, so that it hands over the next committed entries. */
+  #onApplied(entries: readonly Entry[]): void {
+    this.#raft.applied(this.#replica.last.index);
+    this.#snapshots?.afterApply(entries);
+    this.#turns.scheduleTurn();
+  }
+
+  /** Passes a message to the core. Some messages reveal that a disk has lost acknowledged data. */
+  #step(message: Message, now: number): void {
+    const result = this.#raft.step(message, now);
+    if (result.handled) return;
+    if (result.reason === "contradictsCommitted") this.#members.onContradiction(message.from);
+    if (result.reason === "lostEntries") this.#members.onLostEntries(message.from, now);
+  }
+
+  #expireCalls(now: number): void {
+    if (now < this.#nextExpiryMs) return;
+    this.#nextExpiryMs = now + EXPIRY_CHECK_MS;
+    this.#isExpiryPlanned = false;
+    this.#proposals.expire(now);
+    this.#reads.expire(now);
+    this.#changes.expire(now);
+  }
+
+  #nextDeadline(): number {
+    // The check stays planned when the calls end. Otherwise each read would move the timer twice.
+    this.#isExpiryPlanned ||=
+      this.#proposals.size + this.#reads.size > 0 || this.#changes.isPending;
+    const expiryMs = this.#isExpiryPlanned ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
+    return Math.min(this.#raft.nextDeadline(), this.#members.nextDeadline(), expiryMs);
+  }
+
+  /** Like `#input`, for work that is not data. */
+  #resume(work: () => void): void {
+    this.#run(work);
+    this.#turns.scheduleTurn();
+  }
+
+  /**
+   * Applies the committed entries that wait, and then runs `work`. Any exception stops the node,
+   * including an exception of the state machine.
+   */
+  #run(work?: () => void): void {
+    try {
+      this.#replica.apply();
+      if (this.#state === "running") work?.();
+    } catch (error) {
+      this.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED"));
+    }
+  }
+
+  // The public methods
+
+  /**
+   * Replicates a command. Resolves with the state machine's result when the command is committed,
+   * and applied on this node.
+   *
+   * `data` reaches every state machine as a plain `Uint8Array`. The call copies a `Buffer`, shared
+   * memory and a view of a larger buffer. It does not copy an array that has a buffer of its own,
+   * so never change such an array afterwards.
+   *
+   * - The command has no effect after `QUORATE_NOT_LEADER` (see `details.leaderId`),
+   *   `QUORATE_NO_LEADER`, `QUORATE_BUSY`, `QUORATE_STORAGE_FULL`, `QUORATE_TOO_LARGE`,
+   *   `QUORATE_PROPOSAL_DROPPED` and `QUORATE_ARGUMENT_INVALID`.
+   * - The command may still take effect after an error with `outcome: "unknown"`:
+   *   `QUORATE_PROPOSAL_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a failure of the node.
+   */
+  propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<Result>> {
+    try {
+      checkCommand(data);
+      checkArgument(optionsOf.call, "options", options);
+      this.#beginCall(options);
+      if (this.#log.isShortOfSpace && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
+    } catch (error) {
+      this.#writes?.failed(error);
+      return Promise.reject(error);
+    }
+    const caller = new Waiting<Proposed<Result>>(this.#loop.clock.now(), options, "unknown");
+    caller.operation = this.#writes;
+    const proposal = { type: "proposal", data: ownBytes(data), caller } as const;
+    // Group commit: the proposals that arrive during a disk write share the next write. Batches
+    // therefore grow with the load, and a single proposal is not delayed.
+    if (this.#log.isWriting && this.#raft.isLeader) {
+      this.#proposals.enqueue(proposal);
+    } else {
+      this.#input(proposal);
+    }
+    return caller.promise;
+  }
+
+  /**
+   * Answers a query at one of the levels of `Consistency`. The result names the level that was
+   * used.
+   *
+   * - `linearizable`, the default, first confirms the leadership with a majority. With `forward`, a
+   *   follower asks its leader to do so. Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
+   *   `QUORATE_BUSY` or `QUORATE_READ_TIMEOUT`.
+   * - `lease` needs no messages while the leader's lease is valid. Otherwise it is `linearizable`.
+   * - `stale` answers from this node's state. It rejects with `QUORATE_STALE_TOO_OLD` if that state
+   *   may be older than `maxAgeMs`.
+   *
+   * With `minIndex`, a query of any level waits until that index is applied, or rejects with
+   * `QUORATE_INDEX_NOT_REACHED`.
+   */
+  query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
+    try {
+      checkArgument(optionsOf.query, "options", options);
+      this.#beginCall(options);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    const { consistency = "linearizable" } = options;
+    return measure(this.#operations?.[consistency], () => this.#reads.run(query, options));
+  }
+
+  /**
+   * Takes a snapshot now, and compacts the log except for a tail. Resolves with the position of the
+   * snapshot when it is durable. Resolves with undefined if this node has no snapshot store, or if
+   * a newer snapshot has arrived from the leader meanwhile.
+   */
+  async takeSnapshot(): Promise<LogPosition | undefined> {
+    this.#beginCall();
+    const stored = await this.#snapshots?.take();
+    return stored && { index: stored.index, term: stored.term };
+  }
+
+  /**
+   * Changes the members of the cluster in one step, and resolves when the new configuration is
+   * committed. Thesis chapter 4.
+   *
+   * New servers join as learners. Promote them when they have caught up: `currentStatus().peers`
+   * shows their progress.
+   *
+   * Nothing has changed after `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
+   * `QUORATE_CHANGE_IN_PROGRESS`, `QUORATE_WOULD_LOSE_QUORUM`, `QUORATE_MEMBERS_OUTDATED` and
+   * `QUORATE_CHANGE_REFUSED`. After an error with `outcome: "unknown"`, the change may still
+   * commit.
+   */
+  async changeMembership(
+    changes: readonly MembershipChange[],
+    options: ChangeOptions = {},
+  ): Promise<Changed> {
+    checkArgument(changesShape, "changes", changes);
+    checkArgument(optionsOf.change, "options", options);
+    this.#beginCall(options);
+    const route = this.#routeOfChanges();
+    return measure(this.#operations?.membership, () => route.changeMembership(changes, options));
+  }
+
+  /**
+   * Transfers the leadership to `to`, or to the voter with the most complete log. Resolves with the
+   * next leader. Proposals are refused meanwhile. Thesis 3.10.
+   *
+   * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER` or `QUORATE_TRANSFER_REFUSED`.
+   *
+   * Rejects with `QUORATE_TRANSFER_ABORTED` if the target has not taken over within an election
+   * timeout plus its measured delays. This node then continues to lead. If the target was already
+   * told to start an election, it may still take over, so the outcome is `unknown`.
+   */
+  async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
+    checkArgument(shape.optional(shape.text), "to", to);
+    checkArgument(optionsOf.call, "options", options);
+    this.#beginCall(options);
+    const route = this.#routeOfChanges();
+    return measure(this.#operations?.transfer, () => route.transferLeadership(to, options));
+  }
+
+  /**
+   * Announces that this node leaves, which cannot be undone. With `duties`, the node hands over its
+   * leadership and, with the option `voters`, its vote. With `cluster`, it is then also removed.
+   *
+   * Resolves when that is done, when no other node can take over, or when this node stops. The
+   * promise has no time limit and never rejects. `close` of `startNode` uses this method.
+   */
+  leave(step: Leaving): Promise<void> {
+    checkArgument(leavingShape, "step", step);
+    let complete = Promise.resolve();
+    this.#resume(() => {
+      complete = this.#members.leave(step, this.#loop.clock.now());
+    });
+    return complete;
+  }
+
+  /** The random id of the cluster. It is undefined while the store is empty, and then constant. */
+  get clusterId(): string | undefined {
+    return this.#members.clusterId;
+  }
+
+  /** The limits that apply, including their defaults. */
+  get limits(): Required<NodeLimits> {
+    return this.#raft.options.limits;
+  }
+
+  /**
+   * Returns monotonic milliseconds that leave out long pauses of this node's loop. Use them for
+   * deadlines that others can only meet while this node runs.
+   *
+   * @internal
+   */
+  activeMs(): number {
+    return this.#turns.activeMs();
+  }
+
+  /**
+   * Announces that this leader may block its event loop for `ms` milliseconds, so that its
+   * followers start no election. The announcement applies until the next call, or until the end of
+   * the leadership. `expectPause(0)` withdraws it.
+   *
+   * Commit an entry before the pause, to be sure that a majority has received the announcement.
+   *
+   * @internal
+   */
+  expectPause(ms: number): void {
+    this.#resume(() => this.#raft.expectPause(ms, this.#loop.clock.now()));
+  }
+
+  /**
+   * Reports whether the disk is too full for the state machine's own files. While it is, this node
+   * acts as if its log were short of space: a leader refuses commands, and hands over.
+   *
+   * @internal
+   */
+  reportSpace({ isShort }: { readonly isShort: boolean }): void {
+    this.#resume(() => {
+      this.#log.isMachineShortOfSpace = isShort;
+    });
+  }
+
+  /** Returns the status of this moment, even after the node has failed or was closed. */
+  currentStatus(): NodeStatus {
+    const ofCore = this.#raft.status(this.#loop.clock.now());
+    return {
+      ...reportedStatus(ofCore, this.#state === "running", this.#raft.options),
+      lastApplied: this.#replica.last.index,
+      clusterName: this.#identity.clusterName,
+      clusterId: this.#members.clusterId,
+      warnings: this.#members.warnings,
+      isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
+      address: this.#members.ownAddress,
+      desiredVoters: this.#options.voters,
+      isAwaitingVoters: this.#members.isAwaitingVoters,
+      isLeaving: this.#members.isLeaving,
+      incarnation: this.#identity.incarnation,
+      state: this.#state,
+      isShortOfSpace: this.#log.isShortOfSpace,
+      incomingSnapshot: this.#snapshots?.incoming,
+    };
+  }
+
+  /**
+   * Yields the current status and then every change. A slow reader misses the oldest values. When
+   * the node fails or is closed, a last status reports that, and the iteration ends.
+   */
+  status(): AsyncIterableIterator<NodeStatus> {
+    return this.#statuses.read();
+  }
+
+  /**
+   * Yields all events from now until the node is closed. A slow reader misses the oldest events.
+   */
+  events(): AsyncIterableIterator<NodeEvent> {
+    return this.#events.read();
+  }
+
+  /** Explains why there is no leader, or why writes do not commit. */
+  explain(): string {
+    if (this.#state !== "running") return this.#stoppedError("none").message;
+    return explainRunningNode(this.#loop, this.#members, this.#log.isShortOfSpace);
+  }
+
+  /** Brings the state up to date, and throws if the node has stopped or the call is aborted. */
+  #beginCall(options?: CallOptions): void {
+    this.#run();
+    if (this.#state !== "running") throw this.#stoppedError("none");
+    if (options?.signal?.aborted === true) throw aborted(options.signal.reason, "none");
+  }
+
+  #routeOfChanges(): PendingChanges | ForwardedChanges {
+    return this.#raft.isLeader ? this.#changes : (this.#forwarded ?? this.#changes);
+  }
+
+  // Start and stop
+
+  /**
+   * Loads the store, checks that it belongs to this node, and joins the cluster.
+   *
+   * Options of a wrong type are rejected before anything is opened. After that check, the node owns
+   * `storage` and `transport`: `close()` closes them, and so does a failed start. Errors of that
+   * clean-up are in the property `suppressed` of the start's error.
+   *
+   * Rejects with `QUORATE_CLUSTER_MISMATCH`, `QUORATE_NODE_MISMATCH`, `QUORATE_LOG_CORRUPT`,
+   * `QUORATE_STORE_OUTDATED`, `QUORATE_TIMEOUTS_UNSAFE`, `QUORATE_OPTIONS_INVALID`, or with an
+   * error of the storage or the transport.
+   */
+  static async start<Query, Answer, Result>(
+    options: RaftNodeOptions<Query, Answer, Result>,
+  ): Promise<RaftNode<Query, Answer, Result>> {
+    checkNodeOptions(options);
+    const machine = durableMachineOf(options);
+    try {
+      checkDiscovery(options, options.transport);
+      const recovered = await recover(options, machine);
+      const node = new RaftNode(options, recovered, machine);
+      await node.#join();
+      return node;
+    } catch (error) {
+      throw await closeAfter(error, [options.transport, options.storage, machine.snapshots]);
+    }
+  }
+
+  /**
+   * Stops this node permanently, as its own failures do. Call it if you find the state machine in a
+   * wrong state. The other members elect a leader. Calls are rejected with the code of `failure`,
+   * and the event `failed` reports it.
+   *
+   * @internal
+   */
+  fail(failure: QuorateError): void {
+    if (this.#state !== "running") return;
+    this.#failure = failure;
+    this.#stop("failed");
+    this.#loop.publish(failedEvent(failure));
+    // `close` closes the transport again, and reports its error.
+    void closeAll([this.#options.transport]);
+  }
+
+  /**
+   * Stops the node, rejects all pending calls, waits for an asynchronous `apply`, and closes the
+   * transport and the stores. Idempotent. To avoid an election, call `leave` first.
+   */
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "RaftNode";
+  }
+
+  /** Use {@link RaftNode.start}. */
+  private constructor(
+    options: RaftNodeOptions<Query, Answer, Result>,
+    recovered: Recovered,
+    machine: DurableStateMachine<Query, Answer, Result>,
+  ) {
+    checkConstruction(options, recovered);
+    const { snapshots = {}, monitor, random = secureRandom } = options;
+    const { identity, restored, lastApplied, snapshotBytes, notes } = recovered;
+    this.#options = options;
+    this.#identity = identity;
+    this.#raft = new Raft(coreOptions(options, identity), restored);
+    const loop = this.#newLoop();
+    const replica = this.#newReplica(machine, lastApplied);
+    this.#loop = loop;
+    this.#replica = replica;
+    this.#turns = new Turns(loop, {
+      prepare: () => this.#run(),
+      turn: () => this.#run(() => this.#turn()),
+    });
+    this.#log = new LogWork(loop);
+    this.#proposals = new Proposals(this.#raft);
+    this.#reads = new PendingReads(loop, replica, () => this.#members.warnings);
+    this.#changes = new PendingChanges(loop);
+    this.#members = new Members(loop, {
+      incarnation: identity.incarnation,
+      notes,
+      formUntilMs: parseFormUntil(options.formUntil),
+      deployment: options,
+      voters: options.voters,
+      isReceivingSnapshot: () => this.#snapshots?.isReceiving === true,
+      wallClock: options.wallClock ?? (() => loop.clock.wallTime()),
+      random,
+    });
+    this.peerCalls = this.#newPeerCalls(random);
+    if (options.forwardsChanges === true) {
+      this.#forwarded = new ForwardedChanges(this.#raft, this.#changes, this.peerCalls);
+    }
+    const store = machine.snapshots;
+    if (store !== undefined) {
+      const parts = { ...loop, store, options: snapshots, replica };
+      this.#snapshots = new SnapshotWork(parts, snapshotBytes);
+    }
+    if (monitor !== undefined) {
+      monitor.setNodeId(identity.nodeId);
+      const queues = { proposals: this.#proposals, reads: this.#reads };
+      this.#operations = monitor.attach(this.#raft.options.timing, queues);
+      this.#writes = options.measuresProposals === false ? undefined : this.#operations.write;
+      const status = () => this.currentStatus();
+      this.#slowness = new SlownessWarnings({ monitor, status, publish: loop.publish });
+    }
+  }
+
+  #newLoop(): Loop {
+    const { storage, transport, monitor } = this.#options;
+    const { onEvent = printProblem, clock = systemClock } = this.#options;
+    return {
+      raft: this.#raft,
+      clock,
+      storage,
+      transport,
+      clusterId: () => this.#members.storedClusterId,
+      send: (message) => this.#members.send(message),
+      input: (input) => this.#input(input),
+      onStorageFailed: (error) => this.#input({ type: "storageFailed", error }),
+      scheduleTurn: () => this.#turns.scheduleTurn(),
+      publish: (event) => {
+        monitor?.onEvent(event);
+        onEvent(event);
+        this.#events.publish(event);
+        if (event.type === "nodeWarning") this.#statuses.onChange();
+      },
+    };
+  }
+
+  #newReplica(machine: DurableStateMachine<Query, Answer, Result>, lastApplied: EntryId) {
+    return new Replica(machine, lastApplied, {
+      resume: (work) => this.#resume(work),
+      onEntry: (entry, result) => this.#proposals.onApplied(entry, result),
+      onBatch: (entries) => this.#onApplied(entries),
+      onInstalled: (index) => this.#proposals.onSnapshotInstalled(index),
+      onIdle: () => this.#reads.answerWaiting(),
+    });
+  }
+
+  #newPeerCalls(random: Random): PeerCalls {
+    return new PeerCalls({
+      nodeId: this.#identity.nodeId,
+      raft: this.#raft,
+      send: (message) => this.#members.send(message),
+      onCall: (data) => this.#answerPeer(data),
+      clock: this.#loop.clock,
+      random,
+    });
+  }
+
+  #answerPeer(data: Uint8Array): Promise<Uint8Array> | undefined {
+    const forwarded = data[0] === callTypes.changes ? this.#forwarded : undefined;
+    return forwarded?.answer(data) ?? this.#options.onCall?.(data);
+  }
+
+  async #join(): Promise<void> {
+    const { clusterName, nodeId, incarnation } = this.#identity;
+    const { storage, transport } = this.#options;
+    this.#members.start(this.#loop.clock.now());
+    await transport.start({
+      identity: { clusterName, nodeId, incarnation },
+      onMessage: (message, sender) => this.#members.receive(message, sender),
+      onEvent: (event) => this.#handle({ type: "transportEvent", event }),
+    });
+    this.#members.onListening();
+    const { term, lastIndex } = this.#raft.status();
+    this.#loop.publish({ type: "started", term, lastIndex, incarnation });
+    if (storage.supports.durable && this.#snapshots === undefined) {
+      this.#loop.publish(endlessLog(nodeId));
+    }
+    this.#turns.scheduleTurn();
+  }
+
+  async #close(): Promise<void> {
+    if (this.#state === "running") {
+      this.#stop("closed");
+      this.#members.close();
+    }
+    const { transport, storage } = this.#options;
+    this.#snapshots?.close();
+    const firstErrors = await closeAll([transport, this.#replica]);
+    const storageErrors = await closeAll([storage]);
+    this.#events.close();
+    const errors = [...firstErrors, ...storageErrors];
+    if (errors.length > 0) throw errors[0];
+  }
+
+  #stop(state: "failed" | "closed"): void {
+    this.#state = state;
+    this.#turns.stop();
+    this.#members.onStopped();
+    this.#replica.stop(this.#stoppedError("none"));
+    this.#statuses.close();
+    this.peerCalls.rejectAll();
+    this.#reads.rejectAll(() => this.#stoppedError("none"));
+    this.#proposals.rejectAll((outcome) => this.#stoppedError(outcome));
+    this.#changes.rejectAll(() => this.#stoppedError("unknown"));
+  }
+
+  #stoppedError(outcome: Outcome): QuorateError {
+    return stopped(this.#identity.nodeId, outcome, this.#failure);
+  }
+}

@@ -1,0 +1,66 @@
+// Raft with a state machine of your own. Begin with `RaftNode.start`.
+
+// The node, and its state machine
+export { RaftNode } from "./driver/raft-node.ts";
+export type { RaftNodeOptions } from "./driver/options.ts";
+export type { NodeLimits, RaftTuning } from "./driver/core-options.ts";
+export {
+  asStreaming,
+  type SnapshotParts,
+  type StreamingStateMachine,
+  withSnapshots,
+} from "./snapshots/streaming-machine.ts";
+
+// Options and results of calls, events and the status
+export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
+export type * from "./api.ts";
+
+// Members and their addresses
+export type { Advertised } from "./members/peers/addresses.ts";
+export {
+  type AddressBook,
+  encodeAddress,
+  type MemberAddress,
+} from "./members/peers/addresses.ts";
+export type { Leaving } from "./members/hellos/hello.ts";
+export type { PeersOptions } from "./members/peers/peer-options.ts";
+
+// Tools for the stores of stopped servers
+export {
+  clusterDataFromSnapshot,
+  copyStores,
+  readClusterData,
+  writeNewCluster,
+} from "./restore/new-cluster.ts";
+export type {
+  ClusterData,
+  Founder,
+  NewCluster,
+  SnapshotSource,
+  Stores,
+} from "./restore/new-cluster.ts";
+
+// Events, health and metrics
+export type { ElectionCompleted } from "./monitor/elections.ts";
+export type { RecordedEvent } from "./monitor/event-history.ts";
+export type { Notice } from "./monitor/event-kinds.ts";
+export {
+  type Health,
+  healthOf,
+  type MemberHealth,
+} from "./monitor/health.ts";
+export type { MachineDiagnostics, MetricTable, MonitoredNode } from "./monitor/monitored-node.ts";
+export type { Problem } from "./monitor/problem.ts";
+export {
+  metricsOf,
+  type MetricValues,
+  registerMetrics,
+} from "./monitor/metrics.ts";
+export {
+  type BrokerStatus,
+  type LinkError,
+} from "./monitor/links.ts";
+export {
+  type MonitorOptions,
+  NodeMonitor,
+} from "./monitor/monitor.ts";

@@ -1,0 +1,64 @@
+// The parts that only Quorate's own packages use. They trust their arguments.
+
+export {
+  changesShape,
+  checkCommand,
+  leavingShape,
+  optionsOf,
+  snapshotStoreShape,
+  storageShape,
+  transportShape,
+} from "./driver/arguments.ts";
+export { checkCoreOptions, coreRules } from "./driver/core-options.ts";
+export { Broadcast, printProblem } from "./driver/events.ts";
+export { decodeJson, encodeJson } from "./driver/json.ts";
+export { LeaderChanges } from "./driver/leader-changes.ts";
+export type { Input } from "./driver/loop.ts";
+export {
+  type AnyNodeOptions,
+  checkOptionNames,
+  sharedFields,
+  tuningFields,
+} from "./driver/options.ts";
+export { ask, callTypes, type PeerCalls } from "./driver/peer-calls.ts";
+export { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS, pauseMsAfter, repeat } from "./driver/repeat.ts";
+export { StatusFeed, withoutLeader } from "./driver/status.ts";
+export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
+export {
+  aborted,
+  busy,
+  closeAll,
+  failedEvent,
+  failureOf,
+  mayHaveRun,
+  notLeader,
+  outcomeUnknown,
+  readTimeout,
+  stopped,
+  stoppedBy,
+  tooOld,
+} from "./errors.ts";
+export { isInPlace, untilInPlace } from "./members/changes/readiness.ts";
+export { formingPermission, type Permission } from "./members/forming/form-until.ts";
+export { clusterIdInNotes } from "./members/identity/notes.ts";
+export { randomId, secureRandom } from "./members/identity/random-id.ts";
+export {
+  AddressBook,
+  decodeAddress,
+  exactAddressShape,
+  peerAddressIn,
+} from "./members/peers/addresses.ts";
+export {
+  checkPeerOptions,
+  listenAddress,
+  listenShape,
+  noTransport,
+  peersFields,
+} from "./members/peers/peer-options.ts";
+export { electionReasons } from "./monitor/elections.ts";
+export { describeProgress } from "./monitor/health.ts";
+export { measure, Measurements, Operation } from "./monitor/measurements.ts";
+export type { Readings } from "./monitor/monitor.ts";
+export { refusing } from "./monitor/problem.ts";
+export { chunksOf } from "./snapshots/bytes.ts";
+export { ChecksumReader } from "./snapshots/checksum.ts";

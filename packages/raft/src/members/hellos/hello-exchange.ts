@@ -1,0 +1,297 @@
+// Sends the hellos of a node, and handles the hellos that it receives. hello.ts defines their
+// content, and hello-timer.ts decides when they are due.
+
+import type { Random } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import { incarnationOf } from "@quorate/core/internal";
+import { storeOutdated } from "../../errors.ts";
+import { encodeJson } from "../../driver/json.ts";
+import type { Loop } from "../../driver/loop.ts";
+import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import type { Suspension } from "../forks/suspension.ts";
+import type { Identity } from "../identity/identity.ts";
+import { findKnownStore, type Notebook, withKnownStore } from "../identity/notes.ts";
+import { continues, currentRun, versionOf } from "../identity/store-history.ts";
+import type { Succession } from "../identity/succession.ts";
+import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
+import type { Duplicates } from "../problems/duplicates.ts";
+import { isOfOtherCluster } from "../problems/other-clusters.ts";
+import { peerWasOlderCopy } from "../problems/warnings.ts";
+import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
+import {
+  decodeHello,
+  type Hello,
+  type Introduction,
+  isSameIntroduction,
+  MAX_LISTED,
+} from "./hello.ts";
+import { RETRY_MS } from "./hello-timer.ts";
+import type { Received } from "./waiting-messages.ts";
+
+type Dependencies = {
+  readonly loop: Loop;
+  readonly incarnation: string;
+  readonly random: Random;
+  readonly identity: Identity;
+  readonly notebook: Notebook;
+  readonly contacts: Contacts;
+  readonly duplicates: Duplicates;
+  readonly succession: Succession;
+  readonly suspension: Suspension;
+  readonly peers: PeerRegistry;
+  /** True with the option `peers`. Nodes then also report the instances that are not members. */
+  readonly hasPeers: boolean;
+  readonly changes: AutomaticChanges;
+  /** Returns the highest term that the core has sent. The current term may not be durable yet. */
+  readonly sentTerm: () => number;
+  /** Returns true if this process has admitted a message. */
+  readonly hasTakenPart: () => boolean;
+  /** See `Hello.hasPromised`. */
+  readonly hasPromised: () => boolean;
+};
+
+export class HelloExchange {
+  readonly #dependencies: Dependencies;
+  /**
+   * Random, so that a reply to an earlier process of this node is not taken for a current reply.
+   */
+  readonly #firstSequence: number;
+  #nextSequence: number;
+  /** For each peer that wants a reply, the sequence number of its latest hello. */
+  readonly #owedReplies = new Map<NodeId, number>();
+  /** The introduction that was last sent to the peers. */
+  #announced: Introduction | undefined;
+  #isOlderCopy = false;
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+    this.#firstSequence = Math.floor(dependencies.random() * 2 ** 48);
+    this.#nextSequence = this.#firstSequence;
+  }
+
+  /**
+   * Handles a hello. Throws `QUORATE_STORE_OUTDATED` if it proves that this store is an older copy.
+   */
+  receive(message: Received & { readonly type: "hello" }, nowMs: number): void {
+    const { loop, identity, notebook, peers } = this.#dependencies;
+    const { from: nodeId, incarnation } = message;
+    const hello = decodeHello(message.data);
+    if (hello === undefined) {
+      const detail = "its hello is malformed, so it probably runs an incompatible version";
+      const code = "QUORATE_DECODE_FAILED";
+      loop.publish({ type: "garbageReceived", from: nodeId, code, detail });
+      return;
+    }
+    const peer = peers.keep(nodeId, nowMs);
+    if (peer === undefined) return;
+    const { replyTo = -1 } = hello;
+    const isReply = replyTo >= this.#firstSequence && replyTo < this.#nextSequence;
+    if (hello.wantsReply) this.#owedReplies.set(nodeId, hello.sequence);
+    if (isReply) {
+      peer.helloTimer.onReply(replyTo, nowMs);
+      peer.route.onReply();
+    }
+    const received = { nodeId, incarnation, hello, isReply };
+    if (identity.hasData && isOfOtherCluster(hello, notebook.durable.clusterId)) {
+      this.#onForeignNode(peer, received, nowMs);
+      return;
+    }
+    identity.onContest(hello.contestedMark);
+    // The sender is checked first. A copy knows of other copies, and must not stop their originals.
+    if (!this.#checkSender(peer, received, nowMs)) return;
+    if (!this.#namesForgottenVersion(hello)) this.#onPeer(peer, received, nowMs);
+    else if (isReply) this.#stopAsOlderCopy(message, nowMs);
+    // Any process can send a hello. Only a reply comes from the peer that this node has asked.
+    else peer.helloTimer.sendSoon(nowMs);
+  }
+
+  /** Tells all peers that this node stops, because its store lacks what it had promised. */
+  announceOlderCopy(nowMs: number): void {
+    const { identity, peers } = this.#dependencies;
+    this.#isOlderCopy = true;
+    for (const peer of peers.all()) this.#sendTo(peer, identity.introduction(), nowMs);
+  }
+
+  /** Sends the hellos that are due: replies, repetitions, and changes of this node. */
+  send(nowMs: number): void {
+    const { identity, peers, changes, suspension } = this.#dependencies;
+    if (suspension.isMuted) return;
+    const introduction = { ...identity.introduction(), ...changes.introduction() };
+    const hasNews =
+      this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
+    this.#announced = introduction;
+    for (const { helloTimer, route } of peers.all()) {
+      if (hasNews) helloTimer.sendNow(nowMs);
+      if (helloTimer.waitingSinceMs !== undefined) {
+        route.onSilence(helloTimer.waitingSinceMs, nowMs);
+      }
+    }
+    peers.updateTransport();
+    for (const peer of peers.all()) {
+      const isDue = nowMs >= peer.helloTimer.dueAtMs || this.#owedReplies.has(peer.id);
+      if (isDue) this.#sendTo(peer, introduction, nowMs);
+    }
+    this.#owedReplies.clear();
+  }
+
+  /** Returns when {@link send} must be called next. */
+  nextDeadline(): number {
+    let deadlineMs = Number.POSITIVE_INFINITY;
+    if (this.#dependencies.suspension.isMuted) return deadlineMs;
+    for (const { helloTimer } of this.#dependencies.peers.all()) {
+      deadlineMs = Math.min(deadlineMs, helloTimer.dueAtMs);
+    }
+    return deadlineMs;
+  }
+
+  /**
+   * Records a node of another cluster, so that it gets a reply and causes a warning. Its reports
+   * about stores and members are ignored.
+   */
+  #onForeignNode({ route }: Peer, received: ReceivedHello, nowMs: number): void {
+    const { contacts, peers } = this.#dependencies;
+    contacts.record(received, nowMs);
+    if (peers.isMember(received.nodeId)) return;
+    route.learn("announced", peers.peerAddressOf(received.hello.address));
+  }
+
+  /** True if the sender has seen a version of this store that the store has forgotten. */
+  #namesForgottenVersion({ known }: Hello): boolean {
+    const { incarnation, notebook } = this.#dependencies;
+    const version = known.find((each) => each.incarnation === incarnation);
+    return version !== undefined && !continues(notebook.latest.history, version);
+  }
+
+  #stopAsOlderCopy({ from: peer, term }: Received, nowMs: number): never {
+    const { loop, notebook, hasTakenPart } = this.#dependencies;
+    // A term above the sender's means that this copy may have helped to elect a leader, perhaps
+    // before its last restart.
+    const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
+    const refusal = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
+    // Store the refusal. A supervisor will restart this node, and the peer that has detected the
+    // copy may be down by then. Closing the storage waits for this write.
+    notebook.changeAtOnce({ ...notebook.latest, refusal });
+    this.announceOlderCopy(nowMs);
+    throw storeOutdated(refusal);
+  }
+
+  /**
+   * Returns true if the sender speaks for its store. Otherwise its hello is not recorded, so no
+   * message with its stamp is admitted. The next hello names the known generation, which stops an
+   * older copy.
+   */
+  #checkSender(peer: Peer, received: ReceivedHello, nowMs: number): boolean {
+    const { loop, duplicates, succession } = this.#dependencies;
+    const { nodeId, hello } = received;
+    if (hello.isOlderCopy) {
+      succession.onCopyStopped(received);
+      loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+      return false;
+    }
+    duplicates.onHello(nodeId, currentRun(hello.history), nowMs);
+    this.#learnAddress(peer, received, nowMs);
+    const verdict = succession.judge(received, nowMs);
+    if (verdict === "contested") peer.helloTimer.sendNow(nowMs);
+    if (verdict === "refused") peer.helloTimer.sendSoon(nowMs);
+    return verdict === "accepted";
+  }
+
+  #onPeer(peer: Peer, received: ReceivedHello, nowMs: number): void {
+    const { identity, notebook, contacts } = this.#dependencies;
+    const { nodeId, incarnation, hello } = received;
+    const { history, founders } = hello;
+    const isFirst = !contacts.of(nodeId).some((each) => each.incarnation === incarnation);
+    const contact = contacts.record(received, nowMs);
+    if (contact === undefined) return;
+    identity.onContact(contact);
+    const hasReplied = Number.isFinite(contact.repliedAtMs);
+    if (isFirst && !hasReplied) peer.helloTimer.sendNow(nowMs);
+    // Only a reply shows that the sender is at the address in use, and an empty node needs recent
+    // replies. It requests at most one a second. Otherwise two empty nodes would exchange hellos
+    // without a pause.
+    const needsReply = identity.hasData ? !hasReplied : nowMs - contact.repliedAtMs >= RETRY_MS;
+    if (needsReply) peer.helloTimer.sendSoon(nowMs);
+    const store = { nodeId, ...versionOf(incarnation, history), founders };
+    // The first run that is stored must have replied too, or a copy could come before its original.
+    const isVerified = hasReplied || findKnownStore(notebook.latest, received) !== undefined;
+    if (isVerified) notebook.change(withKnownStore(notebook.latest, store));
+    if (hello.stage === "member" || this.#dependencies.hasPeers) this.#learnMembers(hello, nowMs);
+  }
+
+  #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
+    const { contacts, peers } = this.#dependencies;
+    const run = currentRun(hello.history);
+    // Compare the address too. With `peers`, a process finds its own address only after its start.
+    const isRepeated = ({ hello: earlier }: Contact) =>
+      currentRun(earlier.history) === run && earlier.address === hello.address;
+    if (peer.route.address !== undefined && contacts.of(nodeId).some(isRepeated)) return;
+    peer.route.onStarted(peers.peerAddressOf(hello.address), nowMs);
+  }
+
+  /**
+   * Learns the addresses that a peer reports.
+   *
+   * Unknown servers are added only if the peer has a newer configuration. An empty node with
+   * `peers` adds all of them, because its own DNS answer may omit the instances that have data.
+   */
+  #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
+    const { loop, identity, peers, hasPeers } = this.#dependencies;
+    if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
+    const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
+    const addsServers = isNewer || (hasPeers && !identity.hasData);
+    for (const { id, address } of routes) {
+      const peer = addsServers ? peers.keep(id, nowMs) : peers.get(id);
+      peer?.route.learn("reported", address);
+    }
+  }
+
+  #sendTo({ id: to, helloTimer }: Peer, introduction: Introduction, nowMs: number): void {
+    const { loop, identity, succession, peers, changes, sentTerm } = this.#dependencies;
+    const { raft, transport } = loop;
+    const { id } = raft.options;
+    const sequence = this.#nextSequence;
+    this.#nextSequence += 1;
+    const hello: Hello = {
+      ...introduction,
+      sequence,
+      wantsReply: nowMs >= helloTimer.dueAtMs,
+      replyTo: this.#owedReplies.get(to),
+      isLeader: raft.isLeader,
+      voterCount: identity.voterCount,
+      mayHaveCommitted: identity.mayHaveCommitted,
+      isOlderCopy: this.#isOlderCopy,
+      hasPromised: this.#dependencies.hasPromised(),
+      contestedMark: succession.contestedMark(to),
+      routes: this.#routesFor(to, nowMs),
+      known: this.#storesOf(to),
+      recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),
+      excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
+      released: changes.released(to, nowMs),
+    };
+    if (hello.wantsReply) helloTimer.onSent(hello.sequence, nowMs);
+    transport.send({ type: "hello", from: id, to, term: sentTerm(), data: encodeJson(hello) });
+  }
+
+  #routesFor(receiver: NodeId, nowMs: number): Hello["routes"] {
+    const { peers, hasPeers } = this.#dependencies;
+    const routes: Hello["routes"][number][] = [];
+    for (const { id, route } of peers.all()) {
+      const { address } = route;
+      const isReported = peers.isMember(id) || (hasPeers && peers.isReplying(id, nowMs));
+      if (id !== receiver && isReported && address) routes.push({ id, address });
+    }
+    return routes.slice(0, MAX_LISTED);
+  }
+
+  #storesOf(receiver: NodeId): Hello["known"] {
+    const { peers } = this.#dependencies.notebook.latest;
+    const stores = peers.filter(({ nodeId }) => nodeId === receiver);
+    const latest = stores.slice(-MAX_LISTED);
+    return latest.map(({ incarnation, generation, run, mark }) => ({
+      incarnation,
+      generation,
+      run,
+      mark,
+    }));
+  }
+}

@@ -1,0 +1,171 @@
+// The content of a hello: everything that a node must check before it admits the messages of
+// another process.
+
+import { idShape, shape } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import { decodeJson } from "../../driver/json.ts";
+import {
+  historyShape,
+  stampOf,
+  type StoreHistory,
+  type StoreVersion,
+} from "../identity/store-history.ts";
+
+/**
+ * - `forming`: the store is empty, and the node takes part in the first election of a cluster.
+ * - `waiting`: the store is empty, and the node waits for a leader.
+ * - `member`: the store has data of the cluster `clusterId`.
+ */
+export type Stage = "forming" | "waiting" | "member";
+
+/**
+ * The two steps of a departure:
+ *
+ * - `duties`: the node gives up its leadership and its vote, but still makes calls.
+ * - `cluster`: the node is about to stop, and asks to be removed.
+ */
+export type Leaving = "duties" | "cluster";
+
+/** The facts that a node reports to all peers. It sends new hellos when they change. */
+export type Introduction = {
+  readonly clusterId: string;
+  readonly stage: Stage;
+  readonly history: StoreHistory;
+  /** True if the sender loses its votes and entries when it stops. It never changes. */
+  readonly isEphemeral: boolean;
+  /**
+   * The voters with which the sender would form a cluster if it lost its disk. Undefined if it
+   * would not form a cluster.
+   */
+  readonly founders?: readonly NodeId[] | undefined;
+  /** The founders that an empty node with `peers` has chosen. */
+  readonly choice?: readonly NodeId[] | undefined;
+  /** The sender's own address, in the form that the log stores. */
+  readonly address?: string | undefined;
+  /** The index of the latest configuration in the sender's log. */
+  readonly configurationIndex: number;
+  /** The sender's option `voters`. */
+  readonly voters?: number | undefined;
+  readonly leaving?: Leaving | undefined;
+  /** From a leader with the option `voters`: the runs of the learners that may report ready. */
+  readonly readyRuns?: readonly number[] | undefined;
+};
+
+/** An introduction, with the fields that depend on the receiver or on the moment. */
+export type Hello = Introduction & {
+  /** Grows with each hello of one process. */
+  readonly sequence: number;
+  /** True if the sender repeats this hello until it receives a reply. */
+  readonly wantsReply: boolean;
+  /** The sequence number of the hello to which this hello replies. */
+  readonly replyTo?: number | undefined;
+  readonly isLeader: boolean;
+  /** The number of voters of the sender's cluster, if the sender is one of them. */
+  readonly voterCount?: number | undefined;
+  /** False while the sender's log can contain no acknowledged write. */
+  readonly mayHaveCommitted: boolean;
+  /** True if the sender is stopping because its store is an older copy. */
+  readonly isOlderCopy: boolean;
+  /** True if the sending process has voted, or has acknowledged entries. */
+  readonly hasPromised: boolean;
+  /** The mark of a generation of the receiver's store that another process claims to continue. */
+  readonly contestedMark?: number | undefined;
+  /** The other members and instances, with the peer addresses that the sender uses. */
+  readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
+  /** The latest versions of the receiver's stores that the sender has seen. */
+  readonly known: readonly StoreVersion[];
+  /** The incarnation that the sender's configuration records for the receiver. */
+  readonly recordedIncarnation?: string | undefined;
+  /** The index of the sender's committed configuration, if the receiver is not a member of it. */
+  readonly excludedAtIndex?: number | undefined;
+  /** From a leader: the receiver's `leaving`, once that step is complete. */
+  readonly released?: Leaving | undefined;
+};
+
+/** The longest list of routes or of known stores in one hello. */
+export const MAX_LISTED = 32;
+
+const { count, flag, is, listOf, object, oneOf, optional } = shape;
+
+const textUpTo = (length: number): shape.Shape =>
+  is(
+    `1 to ${length} characters`,
+    (value) => typeof value === "string" && value !== "" && value.length <= length,
+  );
+const listUpTo = (length: number, element: shape.Shape): shape.Shape => {
+  const short = is("a short list", (value) => Array.isArray(value) && value.length <= length);
+  const elements = listOf(element);
+  return (value, path) => short(value, path) ?? elements(value, path);
+};
+const name = idShape;
+const address = textUpTo(1024);
+const version = object<StoreVersion>({
+  incarnation: name,
+  generation: count,
+  run: count,
+  mark: count,
+});
+
+const leaving = optional(oneOf("duties", "cluster"));
+
+const helloShape = object<Hello>({
+  clusterId: name,
+  stage: oneOf("forming", "waiting", "member"),
+  history: historyShape,
+  isEphemeral: flag,
+  founders: optional(listUpTo(256, name)),
+  choice: optional(listUpTo(256, name)),
+  configurationIndex: count,
+  voters: optional(shape.wholeNumber({ from: 1 })),
+  leaving,
+  readyRuns: optional(listUpTo(256, count)),
+  sequence: count,
+  wantsReply: flag,
+  replyTo: optional(count),
+  isLeader: flag,
+  voterCount: optional(count),
+  mayHaveCommitted: flag,
+  isOlderCopy: flag,
+  hasPromised: flag,
+  contestedMark: optional(count),
+  address: optional(address),
+  routes: listUpTo(MAX_LISTED, object({ id: name, address })),
+  known: listUpTo(MAX_LISTED, version),
+  recordedIncarnation: optional(name),
+  excludedAtIndex: optional(count),
+  released: leaving,
+});
+
+export function isSameIntroduction(one: Introduction, other: Introduction): boolean {
+  return (
+    one.clusterId === other.clusterId &&
+    one.stage === other.stage &&
+    one.leaving === other.leaving &&
+    isSameList(one.readyRuns, other.readyRuns) &&
+    stampOf(one.history) === stampOf(other.history) &&
+    isSameList(one.founders, other.founders) &&
+    isSameList(one.choice, other.choice) &&
+    one.address === other.address &&
+    one.configurationIndex === other.configurationIndex
+  );
+}
+
+/** Returns the founders of the first election in which an empty sender takes part. */
+export function foundersOf({ choice, founders }: Introduction): readonly NodeId[] {
+  return choice ?? founders ?? [];
+}
+
+/** True if both lists are missing, or have the same ids in the same order. */
+export function isSameList<Id>(
+  one: readonly Id[] | undefined,
+  other: readonly Id[] | undefined,
+): boolean {
+  if (one === undefined || other === undefined) return one === other;
+  return one.length === other.length && one.every((id, at) => id === other[at]);
+}
+
+/** Returns undefined if the bytes are not a valid hello. */
+export function decodeHello(data: Uint8Array): Hello | undefined {
+  // `decodeJson` has checked the value against the shape.
+  return decodeJson(data, helloShape) as Hello | undefined;
+}

@@ -1,0 +1,368 @@
+// The identity of a running node: its cluster id, and the generation of its store. While the store
+// is empty, this file applies the rules of forming/forming.ts to choose that id.
+
+import type { Random } from "@quorate/contracts";
+import type { Configuration, NodeId } from "@quorate/core";
+import { incarnationOf, votersOf } from "@quorate/core/internal";
+import type { MemberWarning } from "../../api.ts";
+import type { Loop } from "../../driver/loop.ts";
+import { permissionAt } from "../forming/form-until.ts";
+import {
+  clusterIdToAdopt,
+  type EmptyNode,
+  isClusterGone,
+  isLeftOut,
+  newFounders,
+  type Obstacle,
+  obstacleOfFounders,
+  ownObstacle,
+  waitEndMs,
+} from "../forming/forming.ts";
+import { FIRST_START_MS, LatestVote } from "../forming/founders.ts";
+import type { Contact, Contacts } from "../hellos/contacts.ts";
+import { type Introduction, isSameList, type Stage } from "../hellos/hello.ts";
+import type { Deployment } from "../peers/deployment.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import { notFormed } from "../problems/not-ready.ts";
+import { ObstacleDebouncer } from "../problems/obstacle-debouncer.ts";
+import { withCommittedIndex } from "./lost-writes.ts";
+import type { Notebook } from "./notes.ts";
+import { randomId } from "./random-id.ts";
+import { withNewGeneration } from "./store-history.ts";
+
+export type IdentityOptions = {
+  readonly incarnation: string;
+  readonly formUntilMs: number | undefined;
+  /** Milliseconds since 1970. */
+  readonly wallClock: () => number;
+  readonly random: Random;
+  /** True while a chunk from a leader is written, or its snapshot is installed. */
+  readonly isReceivingSnapshot: () => boolean;
+};
+
+type Dependencies = IdentityOptions & {
+  readonly loop: Loop;
+  readonly notebook: Notebook;
+  readonly contacts: Contacts;
+  readonly peers: PeerRegistry;
+  readonly deployment: Deployment;
+};
+
+/**
+ * How often a running node begins a new generation. Peers can detect a copy of its store that is
+ * older than this.
+ */
+const GENERATION_MS = 60_000;
+/** A snapshot counts as arriving for this long after its latest chunk. */
+const CHUNK_PAUSE_MS = 3000;
+
+export class Identity {
+  readonly #dependencies: Dependencies;
+  readonly #startedAtMs: number;
+  readonly #hasStartedWithData: boolean;
+  readonly #latestVote = new LatestVote();
+  readonly #obstacles = new ObstacleDebouncer();
+  #stage: Stage = "waiting";
+  #hasData = false;
+  /** True if the cluster id came from another node, and false if this node has drawn it. */
+  #hasAdopted = false;
+  #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
+  #isFormingAllowed = false;
+  #isLeftOut = false;
+  #metHolder: Contact | undefined;
+  #nextGenerationMs: number;
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+    this.#startedAtMs = dependencies.loop.clock.now();
+    this.#hasStartedWithData = this.hasData;
+    this.#nextGenerationMs = this.#startedAtMs + GENERATION_MS;
+  }
+
+  get stage(): Stage {
+    return this.#stage;
+  }
+
+  get isEphemeral(): boolean {
+    return this.#dependencies.deployment.isEphemeral;
+  }
+
+  /**
+   * True once the log has an entry, even if it is not durable yet. The cluster id is then fixed.
+   */
+  get hasData(): boolean {
+    this.#hasData ||= this.#dependencies.loop.raft.status().lastIndex > 0;
+    return this.#hasData;
+  }
+
+  /** False while no write can have been acknowledged. A restart forgets the commit index. */
+  get mayHaveCommitted(): boolean {
+    return this.#hasStartedWithData || this.#dependencies.loop.raft.status().commitIndex > 0;
+  }
+
+  /** The number of voters of this node's cluster; undefined unless this store is one of them. */
+  get voterCount(): number | undefined {
+    const { loop, incarnation } = this.#dependencies;
+    const { id } = loop.raft.options;
+    const { configuration } = loop.raft.latestConfiguration;
+    const voters = votersOf(configuration);
+    const isOwnStore = (incarnationOf(configuration, id) ?? incarnation) === incarnation;
+    return this.hasData && isOwnStore && voters.includes(id) ? voters.length : undefined;
+  }
+
+  /** The id of the cluster whose messages this node admits; undefined while a new id is written. */
+  get clusterId(): string | undefined {
+    const { latest, durable } = this.#dependencies.notebook;
+    return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
+  }
+
+  /** The voters that the options of this node list. With `peers`, the founders of its choice. */
+  get listed(): readonly NodeId[] {
+    const { loop, notebook, deployment } = this.#dependencies;
+    if (deployment.peerDiscovery !== undefined) return notebook.durable.choice ?? [];
+    return loop.raft.options.configuration.voters;
+  }
+
+  /** Why this node forms no cluster; undefined if it has a cluster or is about to have one. */
+  get obstacle(): MemberWarning | undefined {
+    return this.#obstacles.present;
+  }
+
+  /** True if empty instances with the options of this node may form a cluster through DNS now. */
+  get mayFormThroughDns(): boolean {
+    const isDns = this.#dependencies.deployment.instances?.isDns === true;
+    return isDns && this.#permission() === "granted";
+  }
+
+  get isWaitingToBeAdded(): boolean {
+    return this.#isLeftOut && !this.hasData;
+  }
+
+  /** Returns why the store is still empty, once that has lasted longer than in a usual start. */
+  warnings(): readonly MemberWarning[] {
+    return this.#obstacles.warnings;
+  }
+
+  introduction(): Introduction {
+    const { loop, notebook, deployment } = this.#dependencies;
+    const { clusterId, history, choice } = notebook.durable;
+    const announcesChoice = this.#stage !== "member" && deployment.peerDiscovery !== undefined;
+    return {
+      clusterId,
+      stage: this.#stage,
+      history,
+      isEphemeral: this.isEphemeral,
+      founders: this.#founders(),
+      choice: announcesChoice ? choice : undefined,
+      address: deployment.ownAddress,
+      configurationIndex: loop.raft.latestConfiguration.index,
+    };
+  }
+
+  /**
+   * Returns the founders with which each node would form a cluster if it lost its disk. The core
+   * refuses a change of voters after which those founders could form a second cluster.
+   */
+  foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
+    const { loop, notebook, deployment } = this.#dependencies;
+    const { configuration } = loop.raft.latestConfiguration;
+    const byMember = new Map<NodeId, readonly NodeId[]>();
+    const note = (id: NodeId, founders: readonly NodeId[] | undefined): void => {
+      if (founders === undefined) byMember.delete(id);
+      else byMember.set(id, founders);
+    };
+    // Skip nodes whose address another node has taken. Their reports would never be updated.
+    const peers = notebook.latest.peers.filter(
+      ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
+    );
+    for (const { nodeId, founders } of peers) note(nodeId, founders);
+    // The report of the member itself counts, even if a duplicate has reported later.
+    for (const { nodeId, incarnation, founders } of peers) {
+      if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, founders);
+    }
+    note(loop.raft.options.id, this.#founders());
+    return byMember;
+  }
+
+  /** Remembers that data exists. Only the data of an ephemeral node ends with its process. */
+  onContact(contact: Contact): void {
+    const { stage, mayHaveCommitted, isEphemeral } = contact.hello;
+    if (isEphemeral || this.isEphemeral) return;
+    // Any other hello may be a late one from a cluster that was given up on purpose.
+    const hasReplied = Number.isFinite(contact.repliedAtMs);
+    if (stage === "member" && mayHaveCommitted && hasReplied) this.#metHolder = contact;
+  }
+
+  /** Begins a generation if the present one is contested. That makes every copy an older copy. */
+  onContest(mark: number | undefined): void {
+    const { clusterId, history } = this.#dependencies.notebook.latest;
+    if (mark === history.marks.at(-1)) this.#beginGeneration(clusterId);
+  }
+
+  onSnapshotChunk(nowMs: number): void {
+    this.#snapshotChunkAtMs = nowMs;
+  }
+
+  /**
+   * Updates the generation and the stage. Call it after the messages of a turn, because they may
+   * have filled the store.
+   */
+  review(nowMs: number): void {
+    const { loop, notebook } = this.#dependencies;
+    if (nowMs >= this.#nextGenerationMs) {
+      this.#nextGenerationMs = nowMs + GENERATION_MS;
+      this.#beginGeneration(notebook.latest.clusterId);
+    }
+    if (this.#stage === "member") return;
+    if (!this.hasData) {
+      this.#reviewEmptyStore(nowMs);
+      return;
+    }
+    this.#obstacles.clear();
+    // Other nodes adopt the id of a member, so the first entry must be durable first. Otherwise the
+    // winner of the first election could announce its id, crash, restart empty, and help to form a
+    // second cluster.
+    if (loop.raft.status().durableIndex > 0) this.#stage = "member";
+  }
+
+  /** Returns when {@link review} must be called next. */
+  nextDeadline(nowMs: number): number {
+    const { formUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
+    const expiryMs = nowMs + formUntilMs - wallClock();
+    const waitEnd = waitEndMs({ startedAtMs: this.#startedAtMs });
+    const future = [expiryMs, waitEnd].filter((atMs) => atMs > nowMs);
+    return Math.min(this.#nextGenerationMs, ...future);
+  }
+
+  #reviewEmptyStore(nowMs: number): void {
+    const { loop, incarnation, deployment } = this.#dependencies;
+    this.#latestVote.follow(loop.raft.status(), nowMs);
+    const node: EmptyNode = {
+      id: loop.raft.options.id,
+      incarnation,
+      isEphemeral: this.isEphemeral,
+      founders: this.listed,
+      instances: deployment.instances,
+      permission: this.#permission(),
+      contacts: this.#rememberedContacts(nowMs),
+      metHolder: this.#metHolder,
+      startedAtMs: this.#startedAtMs,
+      nowMs,
+    };
+    const adopted = clusterIdToAdopt(node);
+    // A snapshot is stored with the cluster id, so the id must not change while one arrives.
+    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < CHUNK_PAUSE_MS;
+    const isIdFixed = hasRecentChunk || this.#dependencies.isReceivingSnapshot();
+    if (!isIdFixed) this.#chooseClusterId(node, adopted);
+    this.#isLeftOut = isLeftOut(node);
+    const own = ownObstacle(node);
+    const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
+    const obstacle = own ?? obstacleOfFounders(node);
+    this.#stage = isForming ? "forming" : "waiting";
+    this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
+    if (isForming && node.instances !== undefined) this.#passFoundersToCore();
+    this.#allowForming(isForming && obstacle === undefined, nowMs);
+  }
+
+  /**
+   * Returns the contacts that count for forming. With `peers`, silent contacts are forgotten after
+   * a while.
+   *
+   * A node with a random id never returns if it crashes without a volume. If the others remembered
+   * that it had won the first election, they would wait for it for ever.
+   */
+  #rememberedContacts(nowMs: number): readonly Contact[] {
+    const { contacts, deployment } = this.#dependencies;
+    if (deployment.peerDiscovery === undefined) return contacts.latest();
+    return contacts.latest().filter(({ receivedAtMs }) => nowMs - receivedAtMs < FIRST_START_MS);
+  }
+
+  #passFoundersToCore(): void {
+    const { loop, contacts, deployment } = this.#dependencies;
+    const records = this.listed.map((id) => {
+      const isOwn = id === loop.raft.options.id;
+      const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.hello.address;
+      return address === undefined ? { id } : { id, address };
+    });
+    const founders: Configuration = { voters: this.listed, learners: [], records };
+    const { configuration } = loop.raft.latestConfiguration;
+    if (JSON.stringify(founders) !== JSON.stringify(configuration)) loop.raft.setFounders(founders);
+  }
+
+  #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {
+    if (adopted !== undefined) {
+      this.#hasAdopted = true;
+      this.#changeClusterId(adopted);
+    } else if (this.#hasAdopted && isClusterGone(node)) {
+      // Clients may still have the id of the lost cluster, so a new cluster needs a new id.
+      this.#hasAdopted = false;
+      this.#changeClusterId(randomId(this.#dependencies.random));
+    } else if (!this.#hasAdopted && !this.#latestVote.isBinding(node.nowMs)) {
+      this.#changeFounders(newFounders(node));
+    }
+  }
+
+  /** Stores new founders with a new cluster id, which invalidates messages of earlier elections. */
+  #changeFounders(choice: readonly NodeId[] | undefined): void {
+    const { notebook, random } = this.#dependencies;
+    if (choice === undefined || isSameList(choice, notebook.latest.choice)) return;
+    this.#beginGeneration(randomId(random), choice);
+  }
+
+  /**
+   * Changes the id in a new generation. Its new stamp shows peers which cluster a message is for.
+   */
+  #changeClusterId(clusterId: string): void {
+    if (clusterId !== this.#dependencies.notebook.latest.clusterId) {
+      this.#beginGeneration(clusterId);
+    }
+  }
+
+  #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
+    const { loop, notebook, random } = this.#dependencies;
+    const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
+    const notes = { ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history };
+    notebook.change(choice === undefined ? notes : { ...notes, choice });
+  }
+
+  #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
+    const { wallClock, peers } = this.#dependencies;
+    const obstacle = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
+    if (obstacle === undefined) {
+      this.#obstacles.clear();
+      return;
+    }
+    const warning = notFormed(node, obstacle, { wallMs: wallClock(), peers });
+    this.#obstacles.note(obstacle, warning, node.nowMs);
+  }
+
+  #allowForming(isAllowed: boolean, nowMs: number): void {
+    const { raft } = this.#dependencies.loop;
+    const wasAllowed = this.#isFormingAllowed;
+    this.#isFormingAllowed = isAllowed;
+    raft.allowForming(isAllowed);
+    // A new cluster has no leader to wait for, so one founder starts its first election at once.
+    const isFirstFounder = this.listed.toSorted()[0] === raft.options.id;
+    if (isAllowed && !wasAllowed && isFirstFounder && raft.options.timing.adaptive) {
+      raft.campaign(nowMs);
+    }
+  }
+
+  /** Returns the voters with which this node would form a cluster if it lost its disk. */
+  #founders(): readonly NodeId[] | undefined {
+    const { loop, deployment } = this.#dependencies;
+    const permission = this.#permission();
+    const mayEverForm = permission === "granted" || permission === "later";
+    if (deployment.isAlone || !mayEverForm) return undefined;
+    if (deployment.peerDiscovery !== undefined) return deployment.listedInstances;
+    return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
+  }
+
+  #permission(): EmptyNode["permission"] {
+    const { wallClock, formUntilMs, deployment } = this.#dependencies;
+    if (deployment.isAlone) return "granted";
+    const needsDate = deployment.isBeyondLoopback && !deployment.isEphemeral;
+    if (formUntilMs === undefined && needsDate) return "missing";
+    return permissionAt(wallClock(), formUntilMs);
+  }
+}

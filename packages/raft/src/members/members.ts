@@ -1,0 +1,453 @@
+// The layer between a node's core and its transport. Raft assumes that a node id always means the
+// same server with the same disk. In production, volumes get lost, restored and mixed up. This
+// layer passes on only the messages for which that assumption holds. Start reading here.
+//
+// The normal life of a member:
+//
+// 1. Introduce. The node sends each peer a "hello" with its cluster id, the version of its store
+//    and its address. It sends another hello whenever one of them changes.
+// 2. Form or join. An empty node adopts the cluster id of a leader. If all founders are empty, they
+//    hold a first election, and the id of the winner becomes the cluster id.
+// 3. Exchange messages. Each message carries a "stamp", a number that links it to a hello. The
+//    receiver admits the message only if it has checked that hello (`takeAdmitted` below).
+// 4. Leave. The node announces its departure, transfers its leadership, and waits until the
+//    cluster no longer needs its vote.
+//
+// Work that is not about a single message happens in a "review" (`#review` below). A review runs
+// after each relevant event, and at deadlines.
+//
+//   hellos/     the exchange of hellos, and the admission of messages
+//   identity/   the cluster id, the history of the store, and the detection of older copies
+//   forming/    the rules by which empty nodes form a cluster or join one
+//   forks/      the suspension of a node that meets a copy of itself, or a second cluster
+//   peers/      the addresses of peers, and their discovery through DNS
+//   changes/    adding, promoting and removing members; readiness and departure
+//   problems/   the warnings for operators
+
+import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
+import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
+import type { MemberWarning } from "../api.ts";
+import { lostEntries } from "../errors.ts";
+import type { Loop } from "../driver/loop.ts";
+import { addressChanges } from "./changes/address-changes.ts";
+import { AutomaticChanges } from "./changes/automatic-changes.ts";
+import { Departure } from "./changes/departure.ts";
+import { Suspension } from "./forks/suspension.ts";
+import { admissionOf, type Receiver } from "./hellos/admission.ts";
+import { Contacts } from "./hellos/contacts.ts";
+import type { Leaving } from "./hellos/hello.ts";
+import { HelloExchange } from "./hellos/hello-exchange.ts";
+import { RETRY_MS } from "./hellos/hello-timer.ts";
+import { type Received, WaitingMessages } from "./hellos/waiting-messages.ts";
+import { Identity, type IdentityOptions } from "./identity/identity.ts";
+import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
+import { Notebook, type Notes } from "./identity/notes.ts";
+import { currentRun, stampOf } from "./identity/store-history.ts";
+import { isPromise, Succession } from "./identity/succession.ts";
+import { peerAddressIn } from "./peers/addresses.ts";
+import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
+import type { DiscoveryMode } from "./peers/peer-discovery.ts";
+import { PeerRegistry } from "./peers/peer-registry.ts";
+import { Duplicates } from "./problems/duplicates.ts";
+import { Problems } from "./problems/problems.ts";
+
+export type MembersOptions = IdentityOptions & {
+  /** The notes, including the run that this start added. Already on disk. */
+  readonly notes: Notes;
+  readonly deployment: DeploymentOptions;
+  readonly voters: number | undefined;
+};
+
+/** A message for the core, or for the calls between members. */
+export type Admitted = RaftMessage | CallRequest | CallResponse;
+
+/**
+ * The time between two reviews while there is no leader, a problem lasts, or an address in the log
+ * is outdated.
+ */
+const UNSETTLED_REVIEW_MS = 250;
+const FORK_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
+
+/**
+ * The membership of one node. The driver calls `takeAdmitted`, `tick` and `perform` in each turn.
+ */
+export class Members {
+  readonly #loop: Loop;
+  readonly #notebook: Notebook;
+  readonly #peers: PeerRegistry;
+  readonly #contacts: Contacts;
+  readonly #deployment: Deployment;
+  readonly #identity: Identity;
+  readonly #hellos: HelloExchange;
+  readonly #departure: Departure;
+  readonly #changes: AutomaticChanges;
+  readonly #receiver: Receiver;
+  readonly #problems: Problems;
+  readonly #succession: Succession;
+  readonly #suspension: Suspension;
+  readonly #waiting = new WaitingMessages();
+  readonly #disconnected = new Set<NodeId>();
+  #inbox: Received[] = [];
+  #admitted: Admitted[] = [];
+  /** The highest term that this node has sent, or has loaded from its store. */
+  #sentTerm: number;
+  /** True once this process has admitted a message. */
+  #hasTakenPart = false;
+  /** See `Hello.hasPromised`. */
+  #hasPromised = false;
+  #leaderlessSinceMs: number | undefined;
+  #reviewAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(loop: Loop, options: MembersOptions) {
+    const { raft } = loop;
+    const { notes, voters } = options;
+    const notebook = new Notebook(loop, notes);
+    const { nodeId, peerAddress } = options.deployment;
+    const peers = new PeerRegistry(loop, nodeId === undefined ? peerAddressIn : peerAddress);
+    const onChange = () => this.#reviewSoon();
+    const deployment = new Deployment({ loop, options: options.deployment, peers, onChange });
+    const contacts = new Contacts((id) => peers.isMember(id));
+    const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
+    const clusterId = () => this.clusterId;
+    const run = currentRun(notes.history);
+    const localNode = { raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
+    const departure = new Departure(localNode, peers);
+    const changes = new AutomaticChanges(localNode, departure);
+    const duplicates = new Duplicates();
+    const shared = { loop, identity, contacts, peers, duplicates, changes };
+
+    this.#loop = loop;
+    this.#notebook = notebook;
+    this.#peers = peers;
+    this.#contacts = contacts;
+    this.#deployment = deployment;
+    this.#identity = identity;
+    this.#departure = departure;
+    this.#changes = changes;
+    this.#receiver = { identity, notebook, peers };
+    this.#sentTerm = raft.status().term;
+    this.#succession = new Succession(notebook, contacts);
+    this.#suspension = new Suspension({ ...shared, deployment, notebook, onChange });
+    this.#problems = new Problems({ ...shared, deployment, suspension: this.#suspension });
+    this.#hellos = new HelloExchange({
+      ...shared,
+      incarnation: options.incarnation,
+      random: options.random,
+      notebook,
+      hasPeers: deployment.peerDiscovery !== undefined,
+      sentTerm: () => this.#sentTerm,
+      hasTakenPart: () => this.#hasTakenPart,
+      hasPromised: () => this.#hasPromised,
+      succession: this.#succession,
+      suspension: this.#suspension,
+    });
+    loop.raft.allowForming(false);
+  }
+
+  /**
+   * The id of this node's cluster. It is undefined while the store is empty, and then never
+   * changes.
+   */
+  get clusterId(): string | undefined {
+    return this.#identity.hasData ? this.#identity.clusterId : undefined;
+  }
+
+  /**
+   * The cluster id that a snapshot is stored with. An empty store has such an id too, and does not
+   * change it once the first chunk of a snapshot has arrived.
+   */
+  get storedClusterId(): string {
+    return this.#notebook.durable.clusterId;
+  }
+
+  /** The current problems of this node's membership. */
+  get warnings(): readonly MemberWarning[] {
+    return this.#problems.warnings;
+  }
+
+  /** The reason why an empty node has no cluster. */
+  get obstacle(): MemberWarning | undefined {
+    return this.#identity.obstacle;
+  }
+
+  get isWaitingToBeAdded(): boolean {
+    return this.#identity.isWaitingToBeAdded;
+  }
+
+  /** This node's addresses, in the form that the log stores. */
+  get ownAddress(): string | undefined {
+    return this.#deployment.ownAddress;
+  }
+
+  get isAwaitingVoters(): boolean {
+    return this.#changes.isAwaitingVoters;
+  }
+
+  get isLeaving(): boolean {
+    return this.#departure.leaving !== undefined;
+  }
+
+  /** Gives the transport its first peers. */
+  start(nowMs: number): void {
+    this.#peers.followConfiguration(nowMs);
+    this.#peers.keepListed(nowMs);
+    this.#peers.updateTransport();
+  }
+
+  /** Called when the transport has started. */
+  onListening(): void {
+    this.#deployment.peerDiscovery?.onListening();
+    this.#suspension.onListening();
+    this.#reviewSoon();
+  }
+
+  /** Sends a message with the stamp of this node. */
+  send(message: Admitted): void {
+    this.#sentTerm = Math.max(this.#sentTerm, message.term);
+    this.#hasPromised ||= isPromise(message);
+    const stamp = stampOf(this.#notebook.durable.history);
+    this.#loop.transport.send({ ...message, stamp });
+  }
+
+  /** Queues a message for the next turn. It adds the sender's incarnation, which the core needs. */
+  receive(message: Message, incarnation: string): void {
+    if (this.#suspension.isMuted) return;
+    this.#inbox.push({ ...message, incarnation });
+    this.#loop.scheduleTurn();
+  }
+
+  /**
+   * Handles the received hellos, and returns the other messages that are admitted. Throws
+   * `QUORATE_STORE_OUTDATED` if a peer reports that this store is an older copy.
+   */
+  takeAdmitted(nowMs: number): readonly Admitted[] {
+    const inbox = this.#inbox;
+    this.#inbox = [];
+    for (const message of inbox) {
+      if (message.type === "hello") {
+        const isNew = this.#contacts.of(message.from).length === 0;
+        if (isNew) this.#deployment.peerDiscovery?.onNewContact(message.from);
+        this.#hellos.receive(message, nowMs);
+        this.#reviewSoon();
+      }
+    }
+    const isReviewDue = nowMs >= this.#reviewAtMs;
+    if (isReviewDue) {
+      this.#waiting.retry(nowMs, (message) => this.#handle(message, nowMs) === "waits");
+    }
+    for (const message of inbox) {
+      if (this.#handle(message, nowMs) === "waits") this.#waiting.add(message, nowMs);
+    }
+    const admitted = this.#admitted;
+    this.#admitted = [];
+    return admitted;
+  }
+
+  /**
+   * Called in each turn, after its messages. Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on
+   * the disk of another cluster, and `QUORATE_DUPLICATE_ID` on a copy of a running member.
+   */
+  tick(nowMs: number): void {
+    // Report a closed connection only now, after the messages that the peer sent before it closed.
+    for (const peer of this.#disconnected) {
+      this.#disconnected.delete(peer);
+      this.#loop.raft.reportDisconnect(peer, nowMs);
+    }
+    if (this.#changes.tick(nowMs)) this.#reviewSoon();
+    this.#continueDeparture(nowMs);
+    // An empty node is reviewed in every turn. Any message may have filled its store, and it must
+    // not start a first election on the basis of outdated replies.
+    if (nowMs >= this.#reviewAtMs || this.#identity.stage !== "member") this.#review(nowMs);
+  }
+
+  /**
+   * Returns when `tick` is due. An immediate review has no deadline, because its turn is already
+   * scheduled. A deadline in the past would look like a stalled event loop.
+   */
+  nextDeadline(): number {
+    const isScheduled = this.#reviewAtMs === Number.NEGATIVE_INFINITY;
+    return isScheduled ? Number.POSITIVE_INFINITY : this.#reviewAtMs;
+  }
+
+  /**
+   * Handles the events of the core. Call it before any other output of the same `Ready`, so that
+   * the node stops before it deletes committed entries.
+   */
+  perform({ events }: Ready, nowMs: number): void {
+    for (const event of events) {
+      const { type } = event;
+      checkTruncation(this.#notebook, event);
+      if (type === "configurationChanged") {
+        this.#peers.followConfiguration(nowMs);
+        this.#peers.updateTransport();
+      }
+      if (type === "commitAdvanced" && this.#peers.onCommit(nowMs)) this.#reviewSoon();
+      if (type === "configurationChanged" || type === "leaderChanged") this.#reviewSoon();
+    }
+  }
+
+  /** Throws `QUORATE_WRITES_LOST`. Called if a leader's entries contradict committed entries. */
+  onContradiction(leaderId: NodeId): never {
+    const { commitIndex } = this.#loop.raft.status();
+    return stopForLostWrites(this.#notebook, { leaderId, commitIndex });
+  }
+
+  /** Throws `QUORATE_LOG_CORRUPT`. Called if this store lacks entries that it has acknowledged. */
+  onLostEntries(leaderId: NodeId, nowMs: number): never {
+    this.#hellos.announceOlderCopy(nowMs);
+    throw lostEntries(leaderId, this.#loop.raft.status());
+  }
+
+  /** Announces a step of the departure. Resolves when it is complete, or when the node stops. */
+  leave(step: Leaving, nowMs: number): Promise<void> {
+    const complete = this.#departure.begin(step, nowMs);
+    // Send the announcement now. A node that does not have to wait stops before its next turn.
+    this.#hellos.send(nowMs);
+    this.#continueDeparture(nowMs);
+    this.#reviewSoon();
+    return complete;
+  }
+
+  onStopped(): void {
+    this.#departure.end();
+  }
+
+  /** Begins a last write of the notes. Closing the storage waits for it. */
+  close(): void {
+    const notes = withCommittedIndex(this.#notebook.latest, this.#loop.raft);
+    if (notes !== this.#notebook.latest) this.#notebook.changeAtOnce(notes);
+  }
+
+  onNotesStored(notes: Notes): void {
+    this.#notebook.onStored(notes);
+    this.#reviewSoon();
+  }
+
+  onTransportEvent(event: TransportEvent, nowMs: number): void {
+    const { raft, publish } = this.#loop;
+    // Ignore the end of a connection that this node has closed because it removed the peer.
+    if (event.type === "peerDisconnected" && this.#peers.get(event.peer) === undefined) return;
+    publish(event);
+    // These events also arrive while the transport waits for its port. A review would start the
+    // turns of a node that does not listen yet.
+    if (event.type === "transportWarning" || event.type === "certificateLoaded") return;
+    this.#peers.noteFailure(event);
+    if (event.type === "peerConnected") {
+      // A new connection may lead to another process, or to a machine that was set back.
+      this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);
+    } else if (event.type === "brokerConnected") {
+      this.#succession.isOverBroker = true;
+      for (const { helloTimer } of this.#peers.all()) helloTimer.sendNow(nowMs);
+    } else if (event.type === "peerUnreachable" || event.type === "peerDisconnected") {
+      this.#peers.get(event.peer)?.route.onFailure();
+      const hasEnded = event.code === "QUORATE_PEER_UNREACHABLE" && raft.options.timing.adaptive;
+      if (hasEnded) this.#disconnected.add(event.peer);
+    }
+    this.#reviewSoon();
+  }
+
+  /** Admits a message or drops it, unless it must wait for a hello or for the disk. */
+  #handle(message: Received, nowMs: number): "done" | "waits" {
+    if (message.type === "hello" || this.#suspension.isSuspended) return "done";
+    const sender = this.#contacts.withStamp(message.from, message.stamp, nowMs);
+    const admission = admissionOf(message, sender, this.#receiver);
+    if (admission === "accept") {
+      if (message.type === "snapshotRequest") this.#identity.onSnapshotChunk(nowMs);
+      // The sender may be a leader that this node's log does not contain yet.
+      if (!this.#peers.isMember(message.from)) this.#peers.keep(message.from, nowMs);
+      this.#hasTakenPart = true;
+      this.#admitted.push(message);
+    } else if (admission !== "needsDisk") {
+      // A hello requests the sender's hello, or tells the sender why it is refused.
+      this.#peers.keep(message.from, nowMs)?.helloTimer.sendSoon(nowMs);
+      this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
+    }
+    return admission === "needsDisk" || admission === "needsHello" ? "waits" : "done";
+  }
+
+  #continueDeparture(nowMs: number): void {
+    if (!this.isLeaving) return;
+    const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
+    this.#departure.tick(leaderlessMs, nowMs);
+    this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
+  }
+
+  #reviewSoon(): void {
+    this.#changes.checkAtNextTick();
+    this.#reviewAtMs = Number.NEGATIVE_INFINITY;
+    this.#loop.scheduleTurn();
+  }
+
+  /** Brings every part of the membership up to date, and plans the next review. */
+  #review(nowMs: number): void {
+    const { raft } = this.#loop;
+    const identity = this.#identity;
+    this.#reviewAtMs = Number.POSITIVE_INFINITY;
+    identity.review(nowMs);
+    this.#suspension.review(nowMs);
+    raft.reportFounders(identity.foundersByMember());
+    const isSearching = this.#searchWithoutLeader(nowMs);
+    const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
+    const hasPassingWarnings = this.#problems.review(nowMs, { leaderlessMs });
+    this.#peers.expire(nowMs);
+    this.#hellos.send(nowMs);
+    const isMoving = this.#proposeAddressChanges();
+    const isUnsettled =
+      isSearching || hasPassingWarnings || isMoving || this.#suspension.isUnsettled;
+    // The steps above may have requested another review.
+    const requestedAtMs = this.#reviewAtMs;
+    const discoveryAtMs = this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode());
+    this.#reviewAtMs = Math.min(
+      requestedAtMs,
+      isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
+      discoveryAtMs ?? Number.POSITIVE_INFINITY,
+      identity.nextDeadline(nowMs),
+      this.#peers.nextDeadline(),
+      this.#hellos.nextDeadline(),
+    );
+  }
+
+  /**
+   * Sends hellos to all peers once a second while this node has no leader. Returns true during that
+   * time.
+   *
+   * The peers of a node with data may have lost their disks. They must learn that data exists
+   * before they form a new cluster. An empty node needs recent replies to decide what to do.
+   */
+  #searchWithoutLeader(nowMs: number): boolean {
+    const { hasData } = this.#identity;
+    const hasLeader = hasData && this.#loop.raft.status().leaderId !== undefined;
+    this.#leaderlessSinceMs = hasLeader ? undefined : (this.#leaderlessSinceMs ?? nowMs);
+    if (this.#leaderlessSinceMs === undefined) return false;
+    this.#peers.keepListed(nowMs);
+    // Send no hellos during an ordinary election, which takes less than a second.
+    if (hasData && nowMs - this.#leaderlessSinceMs < RETRY_MS) return true;
+    for (const { helloTimer } of this.#peers.all()) helloTimer.poll(nowMs);
+    return true;
+  }
+
+  #discoveryMode(): DiscoveryMode {
+    const mayBeForked = this.warnings.some(({ code }) => FORK_CODES.includes(code));
+    if (this.#leaderlessSinceMs !== undefined || mayBeForked) return "searching";
+    return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
+  }
+
+  /**
+   * Proposes the changed addresses of members. Returns true while an address in the log is
+   * outdated, so that a refused proposal is repeated in the next review.
+   */
+  #proposeAddressChanges(): boolean {
+    const { raft } = this.#loop;
+    const { clusterId, ownAddress } = this;
+    if (!raft.isLeader || clusterId === undefined) return false;
+    const changes = addressChanges({
+      raft,
+      clusterId,
+      ownAddress,
+      contacts: this.#contacts,
+      peers: this.#peers,
+    });
+    if (changes.length > 0) raft.proposeConfiguration({ changes });
+    return changes.length > 0;
+  }
+}

@@ -1,0 +1,114 @@
+// How this node is deployed: with named members, with `peers`, or alone. From that follow its own
+// address and, with `peers`, the instances that it has discovered.
+
+import { isRemoteAddress } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import { addressOf } from "@quorate/core/internal";
+import type { Loop } from "../../driver/loop.ts";
+import type { RaftNodeOptions } from "../../driver/options.ts";
+import type { Instances } from "../forming/founders.ts";
+import { decodeAddress, encodeOwnAddress, type MemberAddress } from "./addresses.ts";
+import { PeerDiscovery } from "./peer-discovery.ts";
+import type { PeersOptions } from "./peer-options.ts";
+import type { PeerRegistry } from "./peer-registry.ts";
+
+export type DeploymentOptions = Pick<
+  RaftNodeOptions<never, unknown, unknown>,
+  keyof PeersOptions | "nodeId" | "voters" | "peerAddress" | "ephemeral"
+>;
+
+type Dependencies = {
+  readonly loop: Loop;
+  readonly options: DeploymentOptions;
+  readonly peers: PeerRegistry;
+  /** Called when the discovery has a new result. */
+  readonly onChange: () => void;
+};
+
+export class Deployment {
+  /** Undefined without `peers`. */
+  readonly peerDiscovery: PeerDiscovery | undefined;
+  /** True if the options have neither `peers` nor named members. */
+  readonly isAlone: boolean;
+  readonly isEphemeral: boolean;
+  readonly #options: DeploymentOptions;
+  readonly #loop: Loop;
+  readonly #listsRemotePeer: boolean;
+  /** True if a member without an address for peers serves HTTP beyond loopback. */
+  readonly #listsRemoteHttp: boolean;
+  #ownAddress: string | undefined;
+
+  constructor({ loop, options, peers, onChange }: Dependencies) {
+    const { id, configuration } = loop.raft.options;
+    const { discovery } = loop.transport;
+    const { peers: names, address, advertise } = options;
+    const onResult = (): void => {
+      // Keep the last known address. An instance disappears from DNS some time before it stops.
+      const own = address ?? this.peerDiscovery?.ownAddress;
+      if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
+      onChange();
+    };
+    const named = (configuration.records ?? []).map((record) => addressesIn(record.address));
+    this.#listsRemotePeer = [names, ...named.map(({ peer }) => peer)].flat().some(isRemoteAddress);
+    this.#listsRemoteHttp = named.some(({ peer, http }) => !peer && isRemoteAddress(http));
+    this.#loop = loop;
+    this.#options = options;
+    this.isEphemeral = options.ephemeral === true;
+    this.isAlone = options.nodeId === undefined && names === undefined;
+    this.#ownAddress = this.isAlone
+      ? encodeOwnAddress(undefined, advertise)
+      : addressOf(configuration, id);
+    if (names === undefined || discovery === undefined) return;
+    this.peerDiscovery = new PeerDiscovery({
+      id,
+      names,
+      discovery,
+      clock: loop.clock,
+      peers,
+      onChange: onResult,
+    });
+    if (address !== undefined) this.#ownAddress = encodeOwnAddress(address, advertise);
+  }
+
+  /**
+   * This node's addresses, in the form that the log stores. With `peers`, undefined until the
+   * discovery has found them.
+   */
+  get ownAddress(): string | undefined {
+    return this.#ownAddress;
+  }
+
+  /** False only if all nodes run on this machine, where no volume can be missing by accident. */
+  get isBeyondLoopback(): boolean {
+    const isDns = this.peerDiscovery?.result.isDns === true;
+    const { isRemote } = this.#loop.transport;
+    if (isDns || this.#listsRemotePeer || isRemote === true) return true;
+    // A broker on this machine may relay to other machines. A network in memory cannot.
+    return isRemote === false && this.#listsRemoteHttp;
+  }
+
+  /** The instances that `peers` leads to; undefined without `peers`. */
+  get instances(): Instances | undefined {
+    if (this.peerDiscovery === undefined) return undefined;
+    return { ...this.peerDiscovery.result, voters: this.#options.voters ?? 1 };
+  }
+
+  /**
+   * The nodes at the addresses of a list in `peers`. If they all lost their disks, they would form
+   * a second cluster.
+   *
+   * Undefined for DNS, which follows the cluster as it changes, and for a list that is too short to
+   * form any cluster.
+   */
+  get listedInstances(): readonly NodeId[] | undefined {
+    const { instances } = this;
+    if (instances === undefined || instances.isDns) return undefined;
+    const { peers = [] } = this.#options;
+    return peers.length >= instances.voters ? instances.ids : undefined;
+  }
+}
+
+/** With `RaftNode.start`, the address of a member may be a plain `host:port`. */
+function addressesIn(text = ""): MemberAddress {
+  return decodeAddress(text) ?? { peer: text };
+}

@@ -1,0 +1,182 @@
+// The servers that a node sends to, and their addresses.
+//
+// These are the members of the configurations in use, the servers in the node's options, and for a
+// while every server that sends a hello. Those senders are needed because a lagging node's log may
+// lack the newest members, and one of them may be the leader (thesis 4.1).
+
+import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import { addressOf, membersOf } from "@quorate/core/internal";
+import type { Loop } from "../../driver/loop.ts";
+import { HelloTimer } from "../hellos/hello-timer.ts";
+import { Route } from "./route.ts";
+
+/**
+ * Extracts the address for the transport from a member's address in the log. If it returns
+ * undefined, the transport uses its own options.
+ */
+type PeerAddress = (address: string) => string | undefined;
+
+export type Peer = {
+  readonly id: NodeId;
+  readonly route: Route;
+  readonly helloTimer: HelloTimer;
+  /** When the server is removed from the registry, unless it is a member. */
+  keptUntilMs: number;
+  /** Why the transport could not reach the server, if it has not connected since. */
+  failure?: PeerFailure | undefined;
+};
+
+/** How long a server that is not a member stays after the last reason to keep it. */
+const KEEP_MS = 10_000;
+/** Remote hosts choose their own ids, so the registry needs a bound. */
+const MAX_NON_MEMBERS = 64;
+
+export class PeerRegistry {
+  readonly #loop: Loop;
+  readonly #peers = new Map<NodeId, Peer>();
+  /** Extracts the peer address from an address in the form that the log stores. */
+  readonly peerAddressOf: (address: string | undefined) => string | undefined;
+  #members: ReadonlySet<NodeId> = new Set();
+  #committedIndex = 0;
+  /** When the members of the previous configuration stop counting; Infinity if there are none. */
+  #settlesAtMs = Number.POSITIVE_INFINITY;
+  #isChanging = false;
+  /** The directory that was last passed to the transport. */
+  #directory: PeerDirectory | undefined;
+
+  constructor(loop: Loop, peerAddress: PeerAddress = (address) => address) {
+    this.#loop = loop;
+    this.peerAddressOf = (address) => (address === undefined ? undefined : peerAddress(address));
+  }
+
+  /** The index of the oldest configuration whose members count. */
+  get committedIndex(): number {
+    return this.#committedIndex;
+  }
+
+  isMember(id: NodeId): boolean {
+    return this.#members.has(id);
+  }
+
+  get(id: NodeId): Peer | undefined {
+    return this.#peers.get(id);
+  }
+
+  all(): Iterable<Peer> {
+    return this.#peers.values();
+  }
+
+  /**
+   * Adds a server, or extends its stay. Returns undefined for this node, or if the registry is
+   * full.
+   */
+  keep(id: NodeId, nowMs: number): Peer | undefined {
+    if (id === this.#loop.raft.options.id) return undefined;
+    const hasRoom = this.#peers.size < this.#members.size + MAX_NON_MEMBERS;
+    const peer = hasRoom ? this.#add(id, nowMs) : this.#peers.get(id);
+    if (peer !== undefined) peer.keptUntilMs = nowMs + KEEP_MS;
+    return peer;
+  }
+
+  /** True if a server has replied at the address in use, and no reply is overdue. */
+  isReplying(id: NodeId, nowMs: number): boolean {
+    const peer = this.#peers.get(id);
+    return peer !== undefined && peer.route.isConfirmed && !peer.helloTimer.isOverdue(nowMs);
+  }
+
+  /**
+   * Records that the discovery has found a server at an address. A working address stays in use.
+   */
+  onFound(id: NodeId, address: string, nowMs: number): void {
+    const peer = this.keep(id, nowMs);
+    if (peer === undefined || this.isReplying(id, nowMs)) return;
+    peer.route.onFound(address, nowMs);
+    peer.helloTimer.sendNow(nowMs);
+  }
+
+  /** Records the cause of a failed connection, for the warnings. */
+  noteFailure(event: TransportEvent): void {
+    if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
+    const peer = this.#peers.get(event.peer);
+    if (peer !== undefined) peer.failure = "detail" in event ? event : undefined;
+  }
+
+  /** Keeps the servers that the options of this node list, even if they are not members. */
+  keepListed(nowMs: number): void {
+    const { id: ownId, configuration } = this.#loop.raft.options;
+    for (const id of membersOf(configuration)) {
+      if (id === ownId) continue;
+      const peer = this.#add(id, nowMs);
+      peer.keptUntilMs = nowMs + KEEP_MS;
+    }
+  }
+
+  /** Takes the members and their addresses from the configurations in use. */
+  followConfiguration(nowMs: number): void {
+    const { configurationsInUse, options } = this.#loop.raft;
+    this.#isChanging = configurationsInUse.length > 1;
+    this.#settlesAtMs = Number.POSITIVE_INFINITY;
+    this.#committedIndex = configurationsInUse[0]?.index ?? 0;
+    const logged = new Map<NodeId, string | undefined>();
+    for (const { configuration } of configurationsInUse) {
+      for (const id of membersOf(configuration)) logged.set(id, addressOf(configuration, id));
+    }
+    this.#members = new Set(logged.keys());
+    logged.delete(options.id);
+    for (const [id, address] of logged) {
+      this.#add(id, nowMs).route.learn("logged", this.peerAddressOf(address));
+    }
+  }
+
+  /**
+   * Call it when the commit index advances. Returns true if a change of members has just committed.
+   * Removed members then count for one more election timeout, so that the last messages reach them.
+   */
+  onCommit(nowMs: number): boolean {
+    if (!this.#isChanging) return false;
+    const { configurationsInUse, options } = this.#loop.raft;
+    this.#isChanging = configurationsInUse.length > 1;
+    if (this.#isChanging) return false;
+    const [, maxTimeoutMs] = options.timing.electionTimeoutMs;
+    this.#settlesAtMs = nowMs + maxTimeoutMs;
+    return true;
+  }
+
+  /** Returns when {@link expire} must be called next. */
+  nextDeadline(): number {
+    let deadlineMs = this.#settlesAtMs;
+    for (const { id, keptUntilMs } of this.#peers.values()) {
+      if (!this.isMember(id)) deadlineMs = Math.min(deadlineMs, keptUntilMs);
+    }
+    return deadlineMs;
+  }
+
+  expire(nowMs: number): void {
+    if (nowMs >= this.#settlesAtMs) this.followConfiguration(nowMs);
+    for (const { id, keptUntilMs } of this.#peers.values()) {
+      if (!this.isMember(id) && nowMs >= keptUntilMs) this.#peers.delete(id);
+    }
+  }
+
+  /** Passes the addresses to the transport, if they have changed. */
+  updateTransport(): void {
+    const peers = [...this.#peers.values()];
+    const known = this.#directory;
+    const isKnown = ({ id, route }: Peer) => known?.has(id) && known.get(id) === route.address;
+    if (known?.size === peers.length && peers.every(isKnown)) return;
+    this.#directory = new Map(peers.map(({ id, route }) => [id, route.address]));
+    this.#loop.transport.setPeers(this.#directory);
+  }
+
+  #add(id: NodeId, nowMs: number): Peer {
+    const known = this.#peers.get(id);
+    if (known !== undefined) return known;
+    const peer = { id, route: new Route(), helloTimer: new HelloTimer(), keptUntilMs: nowMs };
+    const { configuration } = this.#loop.raft.options;
+    peer.route.learn("configured", this.peerAddressOf(addressOf(configuration, id)));
+    peer.helloTimer.sendNow(nowMs);
+    this.#peers.set(id, peer);
+    return peer;
+  }
+}

@@ -1,0 +1,199 @@
+// Finds the lasting problems of a node's membership, and reports each of them once. Their messages
+// are in warnings.ts and not-ready.ts.
+
+import type { NodeId } from "@quorate/core";
+import { votersOf } from "@quorate/core/internal";
+import type { MemberWarning } from "../../api.ts";
+import type { Loop } from "../../driver/loop.ts";
+import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import type { Suspension } from "../forks/suspension.ts";
+import type { Contacts } from "../hellos/contacts.ts";
+import { isRecent } from "../hellos/hello-timer.ts";
+import type { Identity } from "../identity/identity.ts";
+import type { Deployment } from "../peers/deployment.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import type { Duplicates } from "./duplicates.ts";
+import { noLeader } from "./not-ready.ts";
+import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
+import {
+  duplicate,
+  listsTooFew,
+  otherCluster,
+  otherStorage,
+  superseded,
+  wrongDisk,
+} from "./warnings.ts";
+
+type Dependencies = {
+  readonly loop: Loop;
+  readonly identity: Identity;
+  readonly contacts: Contacts;
+  readonly peers: PeerRegistry;
+  readonly deployment: Deployment;
+  readonly duplicates: Duplicates;
+  readonly suspension: Suspension;
+  readonly changes: AutomaticChanges;
+};
+
+/**
+ * How long a majority of another cluster must last. Over a broker, a foreign node can reply just
+ * before the real member with the same node id does.
+ */
+const WRONG_DISK_MS = 1000;
+/** How long a node may be without a leader before it warns. An election usually takes less. */
+const NO_LEADER_MS = 5000;
+/**
+ * How long a list may be too short before a node with `peers` warns. The members need a moment to
+ * find a new instance at an address of their lists.
+ */
+const SHORT_LIST_MS = 3000;
+const MAX_REMEMBERED = 64;
+
+export class Problems {
+  readonly #dependencies: Dependencies;
+  #warnings: readonly MemberWarning[] = [];
+  /** The published warnings. Each is remembered for as long as any current warning has its code. */
+  #reported: readonly MemberWarning[] = [];
+  #outvotedSinceMs: number | undefined;
+  #shortListSinceMs: number | undefined;
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  /** The current problems. */
+  get warnings(): readonly MemberWarning[] {
+    return this.#warnings;
+  }
+
+  /**
+   * Updates the warnings. Returns true if they can change without any event, as time passes. Throws
+   * `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
+   */
+  review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
+    const { identity, duplicates, suspension } = this.#dependencies;
+    const ofForks = suspension.warnings;
+    const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
+    const ofLists = this.#watchLists(nowMs, leaderlessMs);
+    const ofDuplicates = duplicates.find(nowMs).map(duplicate);
+    const lacksLeader = leaderlessMs >= NO_LEADER_MS && !suspension.isSuspended;
+    const ofElections = lacksLeader ? this.#explainNoLeader(nowMs) : [];
+    const ofEmptyStore = identity.warnings();
+    this.#report(
+      [ofForks, ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat(),
+    );
+    const isListWarningDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
+    return ofOtherClusters.length + ofDuplicates.length > 0 || isListWarningDue;
+  }
+
+  #findOtherStorage(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, contacts } = this.#dependencies;
+    const { hasData, isEphemeral } = identity;
+    // An empty node reports this as its obstacle.
+    if (!hasData) {
+      return [];
+    }
+    const unlike = contacts.filter(
+      ({ hello, receivedAtMs }) =>
+        hello.isEphemeral !== isEphemeral && isRecent(receivedAtMs, nowMs),
+    );
+    const own = { id: loop.raft.options.id, isEphemeral };
+    return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
+  }
+
+  #explainNoLeader(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, peers, deployment } = this.#dependencies;
+    const { id, configuration, isRemoved } = loop.raft.status();
+    // Other reports name these causes: the obstacle of an empty store, and the event `removed`.
+    if (!identity.hasData || isRemoved) return [];
+    const voters = votersOf(configuration);
+    const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
+    const { instances, isAlone } = deployment;
+    const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
+    return [noLeader({ id, voters, silent, replaced, gap: instances?.gap, isAlone, peers })];
+  }
+
+  /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
+  #isReplaced(voter: NodeId, nowMs: number): boolean {
+    const { identity, contacts, peers } = this.#dependencies;
+    if (identity.isEphemeral) return false;
+    const address = peers.get(voter)?.route.address;
+    const isInPlace = (id: NodeId): boolean =>
+      id === voter || (address !== undefined && peers.get(id)?.route.address === address);
+    const found = contacts.filter(
+      ({ nodeId, receivedAtMs }) => isInPlace(nodeId) && isRecent(receivedAtMs, nowMs),
+    );
+    const hasOwnDisk = found.some(
+      ({ nodeId, hello }) => nodeId === voter && hello.stage === "member",
+    );
+    return found.length > 0 && !hasOwnDisk;
+  }
+
+  #watchLists(nowMs: number, leaderlessMs: number): readonly MemberWarning[] {
+    const { loop, identity, deployment, changes } = this.#dependencies;
+    // If most voters have lost their disks, even a complete list of addresses leads to new ids.
+    // The advice to restart the last member with data would not help.
+    const mayLackVoters = deployment.peerDiscovery !== undefined && leaderlessMs > 0;
+    const ofCore = identity.hasData && !mayLackVoters ? loop.raft.membersThatListTooFew : [];
+    const ids = [...new Set([...ofCore, ...changes.listingTooFew])];
+    this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
+    const hasLasted = nowMs - (this.#shortListSinceMs ?? nowMs) >= SHORT_LIST_MS;
+    return deployment.peerDiscovery === undefined || hasLasted ? ids.map(listsTooFew) : [];
+  }
+
+  #watchOtherClusters(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, contacts, peers } = this.#dependencies;
+    const { clusterId } = identity;
+    if (!identity.hasData || clusterId === undefined) return [];
+    const own = { id: loop.raft.options.id, clusterId };
+    const node = { clusterId, listed: this.#referenceNodes(clusterId), contacts, nowMs };
+    const foreignNodes = foreignNodesOf(node);
+    const others = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
+    // A cluster with the other kind of storage does not count, because this node could never join
+    // it.
+    const isJoinable = others?.every(({ hello }) => hello.isEphemeral === identity.isEphemeral);
+    const majority = isJoinable === true ? others : undefined;
+    this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
+    const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
+    for (const { nodeId } of foreignNodes) peers.get(nodeId)?.helloTimer.poll(nowMs);
+    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
+      // An ephemeral node has no disk that an operator could correct. This warning makes
+      // ephemeral/supervisor.ts replace it.
+      if (identity.isEphemeral) {
+        return [superseded(own, majority)];
+      }
+      throw wrongDisk(own, majority);
+    }
+    return foreignNodes.map((foreignNode) => otherCluster(own, foreignNode));
+  }
+
+  /**
+   * Returns the nodes whose majority decides whether this node is on the wrong disk.
+   *
+   * With `peers`, there are none if this node has met a node of its own cluster. Otherwise many new
+   * instances that have formed a cluster by mistake could stop the cluster that has the data.
+   */
+  #referenceNodes(clusterId: string): readonly NodeId[] {
+    const { identity, contacts, deployment } = this.#dependencies;
+    const { instances } = deployment;
+    if (instances === undefined) return identity.listed;
+    const ofOwnCluster = contacts.filter(({ hello }) => hello.clusterId === clusterId);
+    return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
+  }
+
+  /**
+   * Publishes the new warnings. While messages get lost, the wording of one problem can change back
+   * and forth, so recent wordings are not published again.
+   */
+  #report(warnings: readonly MemberWarning[]): void {
+    const codes = new Set(warnings.map(({ code }) => code));
+    const remembered = this.#reported.filter(({ code }) => codes.has(code));
+    const known = new Set([...this.#warnings, ...remembered].map(({ detail }) => detail));
+    const news = warnings.filter(({ detail }) => !known.has(detail));
+    this.#warnings = warnings;
+    this.#reported = [...remembered, ...news].slice(-MAX_REMEMBERED);
+    for (const warning of news) {
+      this.#dependencies.loop.publish({ type: "nodeWarning", ...warning });
+    }
+  }
+}

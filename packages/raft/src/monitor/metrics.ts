@@ -1,0 +1,241 @@
+// The metrics of a node for Prometheus: their names, their help texts, and the functions that read
+// them. Nothing is computed until a registry collects them.
+
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { NodeStatus } from "../api.ts";
+import { DAY_MS, healthOf } from "./health.ts";
+import type { Histogram } from "./histogram.ts";
+import { type Labels, type MetricTable, type MonitoredNode, nodeShape } from "./monitored-node.ts";
+
+/** The value of one series. Undefined omits the series. */
+type Value = number | boolean | Histogram | undefined;
+type Series = readonly [Labels, Value];
+
+/** The metrics of the node itself. Unlike a `MetricTable`, they include histograms. */
+type OwnMetrics = Readonly<
+  Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
+>;
+
+/**
+ * The current values of one metric. In a histogram, `metricName` is the name of the series, such as
+ * `…_bucket`.
+ */
+export type MetricValues = {
+  readonly name: string;
+  readonly help: string;
+  readonly type: "counter" | "gauge" | "histogram";
+  readonly values: readonly {
+    readonly metricName?: string;
+    readonly labels: Labels;
+    readonly value: number;
+  }[];
+};
+
+/** Returns all current metrics as plain data. `more` adds metrics of your own. */
+export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly MetricValues[] {
+  checkArgument(nodeShape, "node", node);
+  return collectors(node, more).map((collector) => collector.get());
+}
+
+/**
+ * Adds the metrics of a node to a registry of `@prometheus-io/client` or `prom-client`. `more` adds
+ * metrics of your own.
+ *
+ * The metrics are read at each scrape, and have the labels `raft_cluster` and `member`. A registry
+ * can take only one node, because it throws if a name is already registered.
+ */
+export function registerMetrics(
+  node: MonitoredNode,
+  registry: { registerMetric(metric: never): void },
+  more: MetricTable = {},
+): void {
+  checkArgument(nodeShape, "node", node);
+  checkArgument(shape.port("a registry", "registerMetric"), "registry", registry);
+  // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.
+  for (const collector of collectors(node, more)) registry.registerMetric(collector as never);
+}
+
+function collectors(node: MonitoredNode, more: MetricTable) {
+  const metrics: OwnMetrics = {
+    ...raftMetrics(node),
+    ...healthMetrics(node),
+    ...measuredMetrics(node),
+    ...node.machine?.diagnostics.metrics(),
+    ...more,
+  };
+  return Object.entries(metrics).map(([name, [help, read, declared]]) => ({
+    name,
+    type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
+    reset: () => {},
+    get(): MetricValues {
+      // Read the id at each scrape, because an ephemeral node changes it.
+      const { clusterName, id } = node.raft.currentStatus();
+      const found = read();
+      const series: readonly Series[] =
+        typeof found === "object" && !("counts" in found) ? found : [[{}, found]];
+      const values = series.flatMap(([labels, value]) =>
+        samples(name, { raft_cluster: clusterName, member: id, ...labels }, value),
+      );
+      // Use `this.name`, because a registry for OpenMetrics renames its counters.
+      return { name: this.name, help, type: this.type, values };
+    },
+  }));
+}
+
+function samples(name: string, labels: Labels, value: Value): MetricValues["values"] {
+  if (typeof value !== "object") {
+    return value === undefined ? [] : [{ labels, value: Number(value) }];
+  }
+  // Durations are measured in milliseconds, and reported in seconds.
+  const unit = name.endsWith("_seconds") ? 1000 : 1;
+  const upperBounds = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"];
+  // The buckets of Prometheus are cumulative.
+  let count = 0;
+  const buckets = [];
+  for (const [bucket, le] of upperBounds.entries()) {
+    count += value.counts[bucket] ?? 0;
+    buckets.push({ metricName: `${name}_bucket`, labels: { ...labels, le }, value: count });
+  }
+  return [
+    ...buckets,
+    { metricName: `${name}_sum`, labels, value: value.sum / unit },
+    { metricName: `${name}_count`, labels, value: count },
+  ];
+}
+
+/** Returns one series for each item, with the item's key as the value of `label`. */
+function by<T>(
+  label: string,
+  items: Iterable<readonly [string, T]>,
+  read: (item: T) => Value,
+): readonly Series[] {
+  return Array.from(items, ([key, item]) => [{ [label]: key }, read(item)]);
+}
+
+function raftMetrics({ raft }: MonitoredNode): OwnMetrics {
+  const now = () => raft.currentStatus();
+  const byPeer = (read: (peer: NodeStatus["peers"][number]) => Value) => () =>
+    now().peers.map((peer): Series => [{ peer: peer.id }, read(peer)]);
+  const roles = ["leader", "follower", "learner", "preCandidate", "candidate"];
+  const roleOf = ({ id, configuration, role }: NodeStatus) =>
+    configuration.learners.includes(id) ? "learner" : role;
+  return {
+    quorate_role: [
+      "1 for the role of this node",
+      () => roles.map((name) => [{ role: name }, name === roleOf(now())]),
+    ],
+    quorate_has_leader: ["1 while this node has a leader", () => now().leaderId !== undefined],
+    quorate_term: ["The current term", () => now().term],
+    quorate_voters: ["Members with a vote", () => now().configuration.voters.length],
+    quorate_commit_index: ["The last committed entry", () => now().commitIndex],
+    quorate_applied_index: ["The last applied entry", () => now().lastApplied],
+    quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],
+    quorate_disk_full: ["1 while the disk is too full for writes", () => now().isShortOfSpace],
+    quorate_incoming_snapshot_bytes: [
+      "Size of the snapshot that this node receives",
+      () => now().incomingSnapshot?.sizeBytes ?? 0,
+    ],
+    quorate_incoming_snapshot_received_bytes: [
+      "The part of that snapshot that has arrived",
+      () => now().incomingSnapshot?.receivedBytes ?? 0,
+    ],
+    quorate_peer_lag_entries: [
+      "Leader: entries that a peer lacks",
+      byPeer((peer) => now().lastIndex - peer.matchIndex),
+    ],
+    quorate_peer_silence_seconds: [
+      "Leader: time since a peer responded",
+      byPeer((peer) => peer.lastContactMs / 1000),
+    ],
+    quorate_peer_inflight_bytes: [
+      "Leader: sent bytes without acknowledgement",
+      byPeer((peer) => peer.inflightBytes),
+    ],
+  };
+}
+
+function healthMetrics(node: MonitoredNode): OwnMetrics {
+  const { monitor, raft } = node;
+  const peerStates = (): readonly Series[] => {
+    const peers = healthOf(node).members.filter(({ id }) => id !== raft.currentStatus().id);
+    return peers.map(({ id, state }) => [{ peer: id, state }, 1]);
+  };
+  const daysUntil = (timeMs: number) => (timeMs - monitor.wallClock()) / DAY_MS;
+  const expiries = () =>
+    by("use", monitor.certificates, ({ validUntilMs }) => daysUntil(validUntilMs));
+  const queues = (): readonly Series[] => {
+    const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
+    const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
+    const lengths = { ...monitor.queues(), ...entries, disk: monitor.traffic.writes.length };
+    return by("queue", Object.entries(lengths), (length) => length);
+  };
+  const warnings = (): readonly Series[] => {
+    const codes = new Set(raft.currentStatus().warnings.map(({ code }) => code));
+    return Array.from(codes, (code) => [{ code }, 1]);
+  };
+  const refuses = () => healthOf(node).problems.some(({ refusesWrites }) => refusesWrites === true);
+  return {
+    quorate_tolerated_failures: [
+      "Leader: voters that may still fail",
+      () => healthOf(node).tolerates,
+    ],
+    quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
+    quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
+    quorate_membership_warning: ["1 for the code of a lasting problem of the members", warnings],
+    quorate_broker_connected: [
+      "1 while the broker is connected",
+      () => monitor.links.broker?.connected,
+    ],
+    quorate_certificate_remaining_days: ["Days until a certificate expires", expiries],
+    quorate_queue_length: ["Calls, entries or disk writes that wait", queues],
+  };
+}
+
+function measuredMetrics({ monitor }: MonitoredNode): OwnMetrics {
+  const { measurements: all, traffic, elections, history } = monitor;
+  const operations = Object.entries(all.operations);
+  const durations = () => by("operation", operations, (each) => each.durationsMs);
+  const errors = () =>
+    operations.flatMap(([operation, each]) =>
+      Array.from(each.errors, ([code, count]): Series => [{ operation, code }, count]),
+    );
+  const trips = () => by("peer", traffic.roundTrips, (each) => each.durationsMs);
+  const byReason = (counts: Readonly<Record<string, number>>) => () =>
+    by("reason", Object.entries(counts), Number);
+  return {
+    quorate_operation_duration_seconds: [
+      "Duration of successful operations",
+      durations,
+      "histogram",
+    ],
+    quorate_operation_errors_total: ["Operations that ended with an error", errors],
+    quorate_peer_round_trip_seconds: ["Time from a heartbeat to its response", trips, "histogram"],
+    quorate_fsync_duration_seconds: [
+      "Time until a write to the log is durable",
+      () => traffic.syncsMs,
+      "histogram",
+    ],
+    quorate_batch_entries: [
+      "Entries in one write to the log",
+      () => traffic.batchEntries,
+      "histogram",
+    ],
+    quorate_batch_bytes: [
+      "Bytes of entries in one write to the log",
+      () => traffic.batchBytes,
+      "histogram",
+    ],
+    quorate_elections_total: ["Election rounds that this node started", byReason(elections.rounds)],
+    quorate_step_downs_total: ["Leaderships that this node gave up", byReason(all.stepDowns)],
+    quorate_leader_changes_total: ["Times that this node found a leader", () => all.leaderChanges],
+    quorate_stalled_seconds_total: [
+      "Time in which the process did not run",
+      () => all.stalledMs / 1000,
+    ],
+    quorate_messages_dropped_total: [
+      "Messages that the transport dropped",
+      byReason(all.droppedMessages),
+    ],
+    quorate_events_skipped_total: ["Repeated events that were not recorded", () => history.skipped],
+  };
+}

@@ -1,0 +1,327 @@
+// Observes one node for its operators. Start reading here.
+//
+// The node reports each event, message and disk write to its monitor. The monitor only records
+// them: it has no timers, and it never influences Raft. Health and metrics are computed from these
+// records when they are requested.
+//
+//   event-history.ts, event-kinds.ts     the recent events, with their levels and descriptions
+//   measurements.ts, traffic.ts          counters and histograms of operations, and of IO
+//   links.ts, commit-times.ts            the errors of connections, and the progress of commits
+//   metrics.ts                           all measurements in the form for Prometheus
+//   health.ts                            the current problems, and the state of each member
+//   slowness.ts, slowness-warnings.ts    slow disks, links and event loops
+//   elections.ts                         the summary of an election
+
+import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
+import { optionRules } from "@quorate/core/internal";
+import type { NodeEvent } from "../api.ts";
+import type { Input } from "../driver/loop.ts";
+import { CommitTimes } from "./commit-times.ts";
+import { type ElectionCompleted, Elections } from "./elections.ts";
+import { EventHistory } from "./event-history.ts";
+import type { Notice } from "./event-kinds.ts";
+import { Links } from "./links.ts";
+import { Measurements } from "./measurements.ts";
+import { Traffic } from "./traffic.ts";
+
+export type MonitorOptions = {
+  /** Default: the id of the node that gets this monitor. */
+  readonly id?: NodeId | undefined;
+  /** Measures durations. Default: the system's monotonic clock. */
+  readonly clock?: Clock;
+  /** Returns milliseconds since 1970. Default: `Date.now`. */
+  readonly wallClock?: () => number;
+};
+
+/**
+ * The records that depend on single messages, writes and commits. Those are too frequent to cross
+ * between threads, so a worker keeps these records, and sends a copy of their fields with a report.
+ */
+export type Readings = Readonly<Record<"traffic" | "links" | "commits" | "elections", object>>;
+
+type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
+type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
+
+/**
+ * The recent events, connection errors and measurements of one node. `startNode` creates a monitor,
+ * and offers it as `node.monitor`.
+ */
+export class NodeMonitor {
+  readonly history: EventHistory = new EventHistory();
+  /** @internal */
+  readonly elections: Elections;
+  /** @internal */
+  readonly measurements: Measurements;
+  /** @internal */
+  readonly traffic: Traffic = new Traffic();
+  /** @internal */
+  readonly links: Links = new Links();
+  /**
+   * The certificates by their use. The transport's use is `peer`, and programs may add others.
+   *
+   * @internal
+   */
+  readonly certificates: Map<string, LoadedCertificate> = new Map();
+  /**
+   * The directory of the node's files, if the log storage or the program has reported it.
+   *
+   * @internal
+   */
+  dataDirectory: string | undefined;
+  /**
+   * Receives each write that the program makes through this member, in the context of its caller.
+   * Returns a promise with the same result. A server replaces it.
+   *
+   * @internal
+   */
+  observeWrite = <Result>(writing: Promise<Result>): Promise<Result> => writing;
+  /** @internal */
+  readonly wallClock: () => number;
+  /** @internal */
+  lastElection: ElectionCompleted | undefined;
+  /**
+   * The timing of the node. These defaults apply until the node has started.
+   *
+   * @internal
+   */
+  timing: Timing = {
+    electionTimeoutMs: optionRules.timing.electionTimeoutMs.default,
+    heartbeatMs: optionRules.timing.heartbeatMs.default,
+  };
+  #calls: Calls | undefined;
+  #commits = new CommitTimes();
+  readonly #clock: Clock;
+  #leaderlessSinceMs: number | undefined;
+  #isFirstCommit = false;
+
+  constructor(options: MonitorOptions) {
+    checkArgument(
+      shape.object({ id: shape.optional(shape.text), wallClock: shape.optional(shape.callback) }),
+      "options",
+      options,
+    );
+    const { id = "this node", clock = systemClock, wallClock = Date.now } = options;
+    this.#clock = clock;
+    this.wallClock = wallClock;
+    this.#leaderlessSinceMs = clock.now();
+    this.measurements = new Measurements(clock);
+    this.elections = new Elections(id, clock.now());
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "NodeMonitor";
+  }
+
+  /**
+   * Called by the node when it has loaded its store, which contains its random id.
+   *
+   * @internal
+   */
+  setNodeId(id: NodeId): void {
+    this.elections.id = id;
+  }
+
+  /**
+   * The time since this node last had a leader; 0 while it has one.
+   *
+   * @internal
+   */
+  get leaderlessMs(): number {
+    if (this.#leaderlessSinceMs === undefined) return 0;
+    return Math.round(this.#clock.now() - this.#leaderlessSinceMs);
+  }
+
+  /**
+   * The time since the last message of a leader, or since the start.
+   *
+   * @internal
+   */
+  get leaderContactMs(): number {
+    return Math.round(this.#clock.now() - this.elections.contactMs);
+  }
+
+  /**
+   * An index that was committed at least a second ago. A member that lacks it is behind.
+   *
+   * @internal
+   */
+  get settledIndex(): number {
+    return this.#commits.settledIndex(this.#clock.now());
+  }
+
+  /**
+   * How long entries have waited without any commit.
+   *
+   * @internal
+   */
+  get commitWaitMs(): number {
+    const { waitsSinceMs } = this.#commits;
+    return waitsSinceMs === undefined ? 0 : Math.round(this.#clock.now() - waitsSinceMs);
+  }
+
+  /**
+   * True if the transport has recently dropped a message to this peer because of its size.
+   *
+   * @internal
+   */
+  hasDroppedLargeMessage(peer: NodeId): boolean {
+    return this.links.hasDroppedLargeMessage(peer, this.#clock.now());
+  }
+
+  /**
+   * Returns the numbers of waiting proposals and reads.
+   *
+   * @internal
+   */
+  queues(): Readonly<Record<keyof Calls, number | undefined>> {
+    return { proposals: this.#calls?.proposals.size, reads: this.#calls?.reads.size };
+  }
+
+  /**
+   * Records an event that does not come from the node itself.
+   *
+   * @internal
+   */
+  record(event: Notice | ElectionCompleted): void {
+    const timeMs = this.wallClock();
+    if (event.type !== "electionCompleted") {
+      this.history.add(event, timeMs);
+    } else if (event.term > (this.lastElection?.term ?? 0)) {
+      this.lastElection = this.elections.withOwnView(event, timeMs - this.#clock.now());
+      this.history.add(this.lastElection, timeMs);
+    }
+  }
+
+  /**
+   * Called by the node when it starts. Returns the operations in which it records its calls.
+   *
+   * @internal
+   */
+  attach(timing: Timing, calls: Calls): Measurements["operations"] {
+    this.timing = timing;
+    this.#calls = calls;
+    return this.measurements.operations;
+  }
+
+  /**
+   * Called by an ephemeral node that has dropped its data. Its terms and indexes start again.
+   *
+   * @internal
+   */
+  restart(id: NodeId): void {
+    this.elections.restart(id);
+    this.lastElection = undefined;
+    this.#commits = new CommitTimes();
+  }
+
+  /**
+   * Called by the node for each event.
+   *
+   * @internal
+   */
+  onEvent(event: NodeEvent): void {
+    const nowMs = this.#clock.now();
+    if (event.type === "commitAdvanced") {
+      this.#onCommit(event, nowMs);
+      return;
+    }
+    if (event.type === "leaderChanged") this.#commits.onLeaderChanged(nowMs);
+    if (event.type === "steppedDown") this.traffic.onSteppedDown();
+    if (event.type === "configurationChanged") this.#forgetRemoved(event.configuration);
+    this.elections.onEvent(event, nowMs);
+    this.links.onEvent(event, { nowMs, wallMs: this.wallClock() });
+    this.addEvent(event, 0);
+  }
+
+  /**
+   * Records an event of `delayMs` ago, which the readings already include.
+   *
+   * @internal
+   */
+  addEvent(event: NodeEvent, delayMs: number): void {
+    if (event.type === "commitAdvanced") {
+      // Record only the first commit under each leader. All commits would flood the history.
+      if (!this.#isFirstCommit) return;
+      this.#isFirstCommit = false;
+    }
+    if (event.type === "leaderChanged") {
+      const atMs = this.#clock.now() - delayMs;
+      this.#isFirstCommit = true;
+      this.#leaderlessSinceMs = event.leaderId === undefined ? atMs : undefined;
+    }
+    if (event.type === "certificateLoaded") {
+      const { type: _type, ...certificate } = event;
+      this.certificates.set("peer", certificate);
+    }
+    this.measurements.onEvent(event);
+    this.history.add(event, this.wallClock() - Math.round(delayMs));
+  }
+
+  /**
+   * Called by the node with each output of the core.
+   *
+   * @internal
+   */
+  onReady({ messages, write }: Ready, nowMs: number): void {
+    for (const message of messages) {
+      this.elections.onSent(message);
+      this.traffic.onSent(message, nowMs);
+    }
+    if (write === undefined) return;
+    this.#commits.onWrite(write.entries.at(-1)?.index, nowMs);
+    this.traffic.onWrite(write, nowMs);
+  }
+
+  /**
+   * Called by the node with each input of its loop.
+   *
+   * @internal
+   */
+  onInput(input: Input): void {
+    if (input.type === "persisted") {
+      this.traffic.onPersisted(input.sequence, this.#clock.now());
+    } else if (input.type === "message") {
+      this.links.onReceived(input.message.from);
+      this.elections.onReceived(input.message, input.now);
+      this.traffic.onReceived(input.message, input.now);
+    }
+  }
+
+  /** @internal */
+  readings(): Readings {
+    const { traffic, links, elections } = this;
+    return { traffic, links, commits: this.#commits, elections };
+  }
+
+  /**
+   * Takes over the readings of a worker's monitor. Their copies have only the public fields.
+   *
+   * @internal
+   */
+  adopt({ traffic, links, commits, elections }: Readings): void {
+    Object.assign(this.traffic, traffic);
+    Object.assign(this.links, links);
+    Object.assign(this.#commits, commits);
+    Object.assign(this.elections, elections);
+  }
+
+  #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {
+    this.#commits.onCommit(event.commitIndex, nowMs);
+    if (!this.#isFirstCommit) return;
+    this.addEvent(event, 0);
+    const election = this.elections.onCommit(nowMs, this.wallClock);
+    if (election !== undefined) this.record(election);
+  }
+
+  #forgetRemoved({ voters, learners, outgoing = [] }: Configuration): void {
+    const members = new Set([...voters, ...learners, ...outgoing]);
+    for (const table of [this.links.peers, this.links.tooLargeAtMs, this.traffic.roundTrips]) {
+      for (const id of table.keys()) {
+        if (!members.has(id)) table.delete(id);
+      }
+    }
+  }
+}

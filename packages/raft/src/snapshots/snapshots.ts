@@ -1,0 +1,219 @@
+// Takes the snapshots of a node, installs the snapshots of its leader, and compacts the log. Thesis
+// chapter 5.
+//
+// growth.ts decides when a snapshot is due. sender.ts and receiver.ts transfer snapshots between
+// nodes.
+
+import { codeOf, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
+import { inEmptyContext } from "@quorate/contracts/internal";
+import type { Entry, Ready } from "@quorate/core";
+import type { IncomingSnapshot, SnapshotTuning } from "../api.ts";
+import type { Loop } from "../driver/loop.ts";
+import type { Replica } from "../driver/replica.ts";
+import { hasOutgrown, LogVolume, type Mark } from "./growth.ts";
+import { SnapshotReceiver } from "./receiver.ts";
+import { SnapshotSender } from "./sender.ts";
+
+const MiB = 2 ** 20;
+
+/** By default, one entry stays in the log for this many bytes of a large snapshot. */
+const STATE_BYTES_PER_RETAINED_ENTRY = 1024;
+/** The pause before the next attempt, after the disk had no space for a snapshot. */
+const RETRY_WHEN_FULL_MS = 10_000;
+
+type Parts = Loop & {
+  readonly store: SnapshotStore;
+  readonly options: SnapshotTuning;
+  readonly replica: Replica<never, unknown, unknown>;
+};
+
+/** The snapshot work of one node. */
+export class SnapshotWork {
+  readonly #parts: Parts;
+  readonly #volume: LogVolume;
+  readonly #sender: SnapshotSender;
+  readonly #receiver: SnapshotReceiver;
+  /** The latest snapshot, taken here or received, and the bytes of the entries up to its index. */
+  #latest: Mark & { readonly sizeBytes: number };
+  /** The number of snapshots that are in progress or wait. Only one is taken at a time. */
+  #pending = 0;
+  #previous: Promise<unknown> = Promise.resolve();
+  /** After a full disk, no snapshot is taken or received before this time. Otherwise Infinity. */
+  #retryAtMs = Number.POSITIVE_INFINITY;
+  #isInstalling = false;
+
+  /**
+   * `sizeBytes` is the size of the snapshot from which the node started, or 0 if there was none.
+   */
+  constructor(parts: Parts, sizeBytes: number) {
+    this.#parts = parts;
+    this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
+    const afterIndex = parts.raft.status().firstIndex - 1;
+    this.#volume = new LogVolume({ afterIndex, count: this.#latest.index - afterIndex });
+    this.#sender = new SnapshotSender(parts, parts.store);
+    this.#receiver = new SnapshotReceiver(parts, parts.store, (error) => this.#onFailed(error));
+  }
+
+  /** The snapshot that is being received or installed. */
+  get incoming(): IncomingSnapshot | undefined {
+    const { latest } = this.#receiver;
+    if (latest === undefined || this.#isInstalling) return latest;
+    const isStillNeeded = latest.index > this.#parts.raft.status().commitIndex;
+    return isStillNeeded ? latest : undefined;
+  }
+
+  /** False for a transfer that only waits for its sender, whose cluster may be gone. */
+  get isReceiving(): boolean {
+    return this.#receiver.isBusy;
+  }
+
+  /** Begins the transfers that the core requests, and passes on the messages of transfers. */
+  perform({ snapshotNeeded, snapshotAnswers, snapshotChunks }: Ready): void {
+    for (const peer of snapshotNeeded) this.#sender.begin(peer);
+    for (const answer of snapshotAnswers) this.#sender.onResponse(answer);
+    if (this.#isPostponed) return;
+    for (const chunk of snapshotChunks) this.#receiver.onRequest(chunk);
+  }
+
+  /**
+   * Retries a postponed snapshot, and continues or ends transfers. Returns the time of the next
+   * `tick`, or Infinity.
+   */
+  tick(nowMs: number): number {
+    if (nowMs >= this.#retryAtMs) {
+      this.#retryAtMs = Number.POSITIVE_INFINITY;
+      this.#takeIfDue();
+    }
+    if (!this.#parts.raft.isLeader) this.#sender.close();
+    else if (nowMs >= this.#sender.nextDeadline()) this.#sender.tick(nowMs);
+    return Math.min(this.#sender.nextDeadline(), this.#receiver.tick(nowMs), this.#retryAtMs);
+  }
+
+  /** Takes a snapshot if the log has grown enough. */
+  afterApply(entries: readonly Entry[]): void {
+    this.#volume.add(entries);
+    this.#takeIfDue();
+  }
+
+  /** Takes a snapshot now, or after the snapshot in progress. The log is compacted afterwards. */
+  async take(): Promise<StoredSnapshot | undefined> {
+    this.#pending += 1;
+    const persist = () => this.#parts.replica.whenIdle(() => this.#persist());
+    const taken = this.#pending === 1 ? persist() : this.#previous.then(persist);
+    const onSettled = (): void => {
+      this.#pending -= 1;
+    };
+    this.#previous = taken.then(onSettled, onSettled);
+    try {
+      const stored = await taken;
+      this.#parts.input({ type: "snapshotStored", index: stored.index });
+      return stored;
+    } catch (error) {
+      // A newer snapshot has arrived from the leader meanwhile.
+      if (codeOf(error) === "QUORATE_SNAPSHOT_STALE") return undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * Compacts the log up to a durable snapshot, except for the entries that peers may still need.
+   */
+  onStored(snapshotIndex: number): void {
+    const { raft, replica, storage, options, publish } = this.#parts;
+    // A log up to the size of the state is cheaper to send than the state. A log in memory is too
+    // expensive to keep for that reason.
+    const stateBytes = storage.supports.durable ? this.#latest.sizeBytes : 0;
+    const {
+      retainEntries = Math.max(10_000, Math.floor(stateBytes / STATE_BYTES_PER_RETAINED_ENTRY)),
+      retainBytes = Math.max(32 * MiB, stateBytes),
+      pinnedBytes = Math.max(256 * MiB, stateBytes),
+    } = options;
+    const indexBeforeTail = Math.max(
+      snapshotIndex - retainEntries,
+      this.#volume.reach(snapshotIndex, retainBytes),
+    );
+    // A peer that is receiving an older snapshot will need the entries after that snapshot. If they
+    // exceed `pinnedBytes`, they are dropped anyway, and the peer needs the latest snapshot too.
+    const sendingIndex = this.#sender.oldestIndex;
+    // The transfer of a state that is larger than the tail may take longer than the tail lasts. If
+    // its entries were dropped as soon as it ends, one transfer would follow another for ever.
+    const isLarge = this.#latest.sizeBytes > retainBytes;
+    const catchUpIndex = isLarge ? this.#sender.oldestCatchingUp(indexBeforeTail) : Infinity;
+    const indexBeforePinned = Math.max(
+      Math.min(sendingIndex, catchUpIndex),
+      this.#volume.reach(replica.last.index, pinnedBytes),
+    );
+    const { index } = raft.compact(Math.min(indexBeforeTail, indexBeforePinned));
+    this.#volume.forget(index);
+    if (sendingIndex < index) {
+      publish({ type: "snapshotOutrun", sendingIndex, firstIndex: index + 1, pinnedBytes });
+    }
+    this.#takeIfDue();
+  }
+
+  /**
+   * Installs a snapshot from the leader, unless the log has overtaken it while it was being stored.
+   */
+  onReceived(snapshot: StoredSnapshot, onHandled: () => void): void {
+    const { raft, replica } = this.#parts;
+    const { index, term, configuration } = snapshot;
+    this.#noteLatest(snapshot, this.#volume.totalBytes);
+    // The core continues after the snapshot at once, so that a slow install delays no commit.
+    if (!raft.snapshotInstalled({ index, term, configuration })) {
+      onHandled();
+      return;
+    }
+    this.#isInstalling = true;
+    replica.install(snapshot, () => {
+      this.#isInstalling = false;
+      onHandled();
+    });
+  }
+
+  /** Ends all transfers to peers. */
+  close(): void {
+    this.#sender.close();
+  }
+
+  get #isPostponed(): boolean {
+    return this.#retryAtMs !== Number.POSITIVE_INFINITY;
+  }
+
+  #takeIfDue(): void {
+    const { everyEntries = Number.POSITIVE_INFINITY } = this.#parts.options;
+    const entries = this.#parts.replica.last.index - this.#latest.index;
+    if (this.#isPostponed || this.#pending > 0 || entries <= 0) return;
+    const bytes = this.#volume.totalBytes - this.#latest.totalBytes;
+    const { freeBytes } = this.#parts.storage;
+    const isDue =
+      entries >= everyEntries || hasOutgrown({ entries, bytes, freeBytes }, this.#latest.sizeBytes);
+    if (isDue) this.take().catch((error: unknown) => this.#onFailed(error));
+  }
+
+  /** Makes the state of this moment durable. The node continues to work meanwhile. Thesis 5.1. */
+  async #persist(): Promise<StoredSnapshot> {
+    const { raft, replica, clusterId } = this.#parts;
+    const { index, term } = replica.last;
+    const { totalBytes } = this.#volume;
+    const configuration = raft.configurationAt(index);
+    const position = { clusterId: clusterId(), index, term, configuration };
+    const stored = await inEmptyContext(() => replica.machine.persist(position));
+    this.#noteLatest(stored, totalBytes);
+    return stored;
+  }
+
+  #noteLatest({ index, sizeBytes }: StoredSnapshot, totalBytes: number): void {
+    if (index > this.#latest.index) this.#latest = { index, sizeBytes, totalBytes };
+  }
+
+  /** A full disk only postpones snapshots. Every other error of the store stops the node. */
+  #onFailed(error: unknown): void {
+    const { clock, onStorageFailed, publish } = this.#parts;
+    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) {
+      onStorageFailed(error);
+      return;
+    }
+    this.#retryAtMs = clock.now() + RETRY_WHEN_FULL_MS;
+    publish({ type: "snapshotPostponed", detail: error.message, retryInMs: RETRY_WHEN_FULL_MS });
+  }
+}

@@ -1,0 +1,23 @@
+// A member handles each call of another member once, however late a copy of it arrives.
+import { VirtualClock } from "@quorate/memory";
+import { expect, test, vi } from "vitest";
+import { PeerCalls } from "../../src/driver/peer-calls.ts";
+
+const run = 2 ** 40;
+
+test.each([
+  { name: "a copy after 1,024 later calls", ids: [run, run + 1024, run], served: 2 },
+  { name: "a copy after a call of an earlier process", ids: [run, 2 * run, run], served: 2 },
+  { name: "calls out of order", ids: [run + 1, run], served: 2 },
+  { name: "a restart with lower ids", ids: [2 * run, run, 0], served: 3 },
+])("each call is handled once: $name", ({ ids, served }) => {
+  const onCall = vi.fn<() => undefined>();
+  const clock = new VirtualClock();
+  const raft = { lastCommitted: { index: 0, term: 0 }, reportCommitted() {} };
+  const peers = new PeerCalls({ nodeId: "a", raft, send() {}, clock, random: () => 0, onCall });
+  const data = new Uint8Array(1);
+  for (const requestId of ids) {
+    peers.receive({ type: "callRequest", from: "b", to: "a", term: 0, requestId, data });
+  }
+  expect(onCall).toHaveBeenCalledTimes(served);
+});

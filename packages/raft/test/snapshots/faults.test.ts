@@ -1,0 +1,115 @@
+// The snapshots and the log are stored independently. One store may be slow, full or damaged while
+// the other store works.
+import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
+import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { afterEach, expect, test } from "vitest";
+import {
+  rejectionOf,
+  TestCluster,
+  type TestNode,
+  type TestOptions,
+  word,
+} from "../support/cluster.ts";
+
+let cluster: TestCluster;
+afterEach(() => cluster.close());
+
+function start(id: string, options: TestOptions = {}): Promise<TestNode> {
+  const store = memorySnapshotStore(cluster.disks.get(id));
+  return cluster.start(id, { snapshots: { store, retainEntries: 0 }, ...options });
+}
+
+/**
+ * Stops the first leader and returns its id. The next leader compacts entries that the first leader
+ * lacks.
+ */
+async function leftBehind(text = "a"): Promise<string> {
+  cluster = new TestCluster(3);
+  for (const id of cluster.ids) await start(id);
+  const behind = await cluster.elect();
+  await cluster.node(behind).close();
+  const leader = cluster.node(await cluster.elect());
+  const written = leader.propose(word(text));
+  await cluster.clock.run(50);
+  await written;
+  await Promise.all([leader.takeSnapshot(), cluster.clock.run(200)]);
+  return behind;
+}
+
+/** The log of a node whose writes and compactions never reach the disk. */
+function stalled(id: string): LogStorage {
+  const never = new Promise<void>(() => {});
+  return { ...cluster.storage(id), write: () => never, compact: () => never };
+}
+
+test("a node that stopped after it stored a snapshot, and before it stored its term, starts again", async () => {
+  const id = await leftBehind();
+  await start(id, { storage: stalled(id) });
+  await cluster.clock.run(2_000);
+  await cluster.node(id).close();
+  expect(cluster.disks.get(id)).toMatchObject({
+    hardState: { term: 1 },
+    snapshot: { stored: { term: 2 } },
+  });
+  await (await start(id)).close();
+  const node = await start(id);
+  await cluster.clock.run(500);
+  expect((await node.query("all", { consistency: "stale" })).answer).toEqual(["a"]);
+});
+
+test("a snapshot without a log is refused, and the store stays without an identity", async () => {
+  const id = await leftBehind();
+  const disk = { ...memoryDisk(), snapshot: cluster.disks.get(await cluster.elect())?.snapshot };
+  cluster.disks.set(id, disk);
+  expect(await rejectionOf(start(id))).toMatchObject({
+    code: "QUORATE_LOG_CORRUPT",
+    message: "the store has a snapshot but no identity",
+  });
+  expect(disk.identity).toBeUndefined();
+});
+
+test("a node whose disk damages a received snapshot stops instead of rejecting its repetitions forever", async () => {
+  const id = await leftBehind();
+  const inner = memorySnapshotStore(cluster.disks.get(id));
+  const store: SnapshotStore = {
+    load: () => inner.load(),
+    create: (position) => inner.create(position),
+    openLatest: () =>
+      Promise.reject(new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "damaged" })),
+    close: () => inner.close(),
+  };
+  const node = await start(id, { snapshots: { store } });
+  await cluster.clock.run(2_000);
+  expect(node.currentStatus().state).toBe("failed");
+});
+
+test("a node deletes a snapshot whose transfer has stopped for a minute, and can receive it again", async () => {
+  const text = "a".repeat(600_000);
+  const id = await leftBehind(text);
+  const inner = memorySnapshotStore(cluster.disks.get(id));
+  const calls: string[] = [];
+  const store: SnapshotStore = {
+    load: () => inner.load(),
+    openLatest: () => inner.openLatest(),
+    close: () => inner.close(),
+    async create(position) {
+      if (calls.push("create") === 1) cluster.isolate(id);
+      const writer = await inner.create(position);
+      const abort = writer.abort.bind(writer);
+      writer.abort = () => {
+        calls.push("abort");
+        return abort();
+      };
+      return writer;
+    },
+  };
+  const node = await start(id, { snapshots: { store } });
+  await cluster.clock.run(55_000);
+  expect(calls).toEqual(["create"]);
+  await cluster.clock.run(10_000);
+  expect(calls).toEqual(["create", "abort"]);
+  expect(node.currentStatus().incomingSnapshot).toBeUndefined();
+  cluster.network.heal();
+  await cluster.clock.run(3_000);
+  expect((await node.query("all", { consistency: "stale" })).answer).toEqual([text]);
+});

@@ -1,0 +1,130 @@
+// `withSnapshots` keeps the contract of a durable state machine, and never needs a whole snapshot.
+
+import { durableStateMachineConformance } from "@quorate/conformance";
+import {
+  QuorateError,
+  type SnapshotStore,
+  type StoredSnapshot,
+  systemClock,
+} from "@quorate/contracts";
+import { type MemoryDisk, memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { describe, expect, test } from "vitest";
+import { asStreaming, type StreamingStateMachine, withSnapshots } from "../../src/index.ts";
+import { rejectionOf, WordList, word } from "../support/cluster.ts";
+
+/** A store that can crash before and after it replaces its snapshot. */
+function crashingStore(disk: MemoryDisk, step: () => void): SnapshotStore {
+  const set = (target: MemoryDisk, key: string, value: unknown): boolean => {
+    step();
+    Reflect.set(target, key, value);
+    step();
+    return true;
+  };
+  return memorySnapshotStore(new Proxy(disk, { set }));
+}
+
+durableStateMachineConformance(
+  { describe, test },
+  {
+    name: "a StateMachine with snapshots",
+    newDisk() {
+      const disk = memoryDisk();
+      const open = (step: () => void) =>
+        withSnapshots(asStreaming(new WordList()), {
+          store: crashingStore(disk, step),
+          clock: systemClock,
+        });
+      return { open, crash: () => {} };
+    },
+    command: (random) => word(`${Math.floor(random() * 100)}`),
+    queries: ["all" as const],
+  },
+);
+
+const PIECE_BYTES = 64 * 1024;
+const PIECES = 16;
+
+const positionAt = (index: number) => ({
+  clusterId: "cluster",
+  index,
+  term: 1,
+  configuration: { voters: ["a"], learners: [] },
+});
+
+/** A large state that records the calls of its methods. `changes` replaces methods. */
+async function largeState(changes: Partial<StreamingStateMachine<never, never, never>> = {}) {
+  const done: string[] = [];
+  const store = memorySnapshotStore();
+  await store.load();
+  const snapshot = (): Iterable<Uint8Array> => {
+    let made = 0;
+    const iterator: Iterator<Uint8Array> = {
+      next: () =>
+        made++ < PIECES ? { value: new Uint8Array(PIECE_BYTES) } : { done: true, value: undefined },
+      return: () => ({ done: true, value: done.push("release") }),
+    };
+    return { [Symbol.iterator]: () => iterator };
+  };
+  const restore = async (chunks: AsyncIterable<Uint8Array>): Promise<void> => {
+    for await (const chunk of chunks) done.push(`${chunk.byteLength / 1024} KiB`);
+  };
+  const defer = (work: () => void): void => {
+    done.push("turn");
+    setImmediate(work);
+  };
+  const clock = { now: () => 0, wallTime: () => 0, schedule: () => () => {}, defer };
+  const inner = { apply: () => [], query: () => undefined, snapshot, restore, ...changes };
+  return { machine: withSnapshots(inner, { store, clock }), store, done };
+}
+
+async function receive(store: SnapshotStore, index: number): Promise<StoredSnapshot> {
+  const writer = await store.create(positionAt(index));
+  await writer.write(new Uint8Array(1024));
+  return writer.commit();
+}
+
+test("install passes the state in chunks, and lets other work run between them", async () => {
+  const { machine, done } = await largeState();
+  const stored = await machine.persist(positionAt(1));
+  done.length = 0;
+  await machine.install(stored);
+  expect(done.join()).toBe("256 KiB,turn,256 KiB,turn,256 KiB,turn,256 KiB");
+});
+
+test("install ends a running persist before it restores", async () => {
+  const { machine, store, done } = await largeState();
+  const persisted = rejectionOf(machine.persist(positionAt(1)));
+  await machine.install(await receive(store, 5));
+  expect(done.filter((step) => step !== "turn")).toEqual(["release", "1 KiB"]);
+  expect(await persisted).toMatchObject({ code: "QUORATE_SNAPSHOT_STALE" });
+});
+
+test("a persist that the store refuses releases the state, although it read no piece", async () => {
+  const { machine, store, done } = await largeState();
+  await receive(store, 5);
+  await rejectionOf(machine.persist(positionAt(1)));
+  expect(done).toEqual(["release"]);
+});
+
+test.each([
+  [new QuorateError({ code: "QUORATE_BUSY", message: "own" }), "QUORATE_BUSY"],
+  [new Error("plain"), "QUORATE_SNAPSHOT_FAILED"],
+])("%s of snapshot or restore has the code %s", async (error, code) => {
+  const fail = (): never => {
+    throw error;
+  };
+  const { machine, store } = await largeState({ snapshot: fail, restore: fail });
+  expect(await rejectionOf(machine.persist(positionAt(1)))).toMatchObject({ code });
+  expect(await rejectionOf(machine.install(await receive(store, 5)))).toMatchObject({ code });
+});
+
+test("install fails if the store fails, even if restore catches the error", async () => {
+  const { machine, store } = await largeState({
+    async restore(chunks) {
+      await store.close();
+      await rejectionOf(chunks[Symbol.asyncIterator]().next());
+    },
+  });
+  const installed = machine.install(await receive(store, 5));
+  expect(await rejectionOf(installed)).toMatchObject({ code: "QUORATE_CLOSED" });
+});
