@@ -6,8 +6,8 @@
 // - MEMBERS: all instances as JSON, {"id": "host:port", …}.
 // - DATA: the data directory.
 // - TLS: a directory of certificates. Required unless all addresses are loopback addresses.
-// - FORM_UNTIL: empty instances form a cluster only in the 24 hours before this time. Required
-//   unless all addresses are loopback addresses.
+// - BOOTSTRAP_UNTIL: empty instances bootstrap a cluster only in the 24 hours before this time.
+//   Required unless all addresses are loopback addresses.
 
 import { rmSync, writeFileSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -17,7 +17,7 @@ import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
 import { counters } from "./shop.ts";
 
-const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS, FORM_UNTIL } = process.env;
+const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS, BOOTSTRAP_UNTIL } = process.env;
 const members = JSON.parse(MEMBERS) as Record<string, string>; // startNode checks them
 const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
 // The DNS name of a new container may not resolve yet, so the node listens on all addresses.
@@ -28,7 +28,7 @@ rmSync(`${DATA}/ready`, { force: true });
 const place = {
   id,
   members,
-  formUntil: FORM_UNTIL,
+  bootstrapUntil: BOOTSTRAP_UNTIL,
   ...files(`${DATA}/raft`),
   transport: tcp({ codec: msgpackCodec(), ...remote }),
 };

@@ -1,6 +1,6 @@
 // A replicated state: a table, a command and a query. Everything else is the same for every state.
 
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, rejection, table } from "@quorate/state";
 
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
@@ -8,7 +8,7 @@ export const counters = defineState({
     add({ counters }, { name, by }: { name: string; by: number }) {
       const value = (counters.get(name) ?? 0) + by;
       if (!Number.isSafeInteger(value)) {
-        return refusal("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
+        return rejection("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
       }
       counters.set(name, value);
       return value;

@@ -32,7 +32,7 @@ spec:
   serviceName: members
   # Pods beyond "voters" of cluster.json are learners. Lower "voters" before you scale below it.
   replicas: 3
-  # Start all pods at once, because no node is ready before all three have formed the cluster.
+  # Start all pods at once, because no node is ready before all three have bootstrapped the cluster.
   # Updates still replace one pod at a time.
   podManagementPolicy: Parallel
   minReadySeconds: 10

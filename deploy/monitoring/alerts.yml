@@ -18,14 +18,14 @@ groups:
           summary: "{{ $labels.raft_cluster }} has no leader"
           description: Writes fail. Run quorate doctor.
 
-      - alert: QuorateWritesRefused
+      - alert: QuorateWritesRejected
         expr: >-
-          quorate_writes_refused == 1
+          quorate_writes_rejected == 1
           and on (raft_cluster, member) quorate_role{role="leader"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The leader {{ $labels.member }} refuses writes"
+          summary: "The leader {{ $labels.member }} rejects writes"
           description: A disk or a quota is full, or commits have stalled. Run quorate doctor.
 
       - alert: QuorateStateDiverged
@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: "The state of {{ $labels.member }} differs from that of the leader"
           description: >-
-            Run quorate doctor. If all followers report this, the damaged state is the leader's.
+            Run quorate doctor. If all followers report this, the corrupted state is the leader's.
 
       - alert: QuorateNoFailureTolerated
         expr: >-
@@ -55,17 +55,17 @@ groups:
           summary: "{{ $labels.peer }} is silent, behind or not readmitted"
           description: quorate status shows its last error.
 
-      - alert: QuorateNotFormed
-        expr: quorate_membership_warning{code="QUORATE_NOT_FORMED"} == 1
+      - alert: QuorateNotBootstrapped
+        expr: quorate_membership_warning{code="QUORATE_NOT_BOOTSTRAPPED"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.member }} has no data and forms no cluster"
+          summary: "{{ $labels.member }} has no data and bootstraps no cluster"
           description: Check that its volume is mounted. quorate doctor names the remedy.
 
       - alert: QuorateMembershipProblem
         expr: >-
-          max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_FORMED"}) == 1
+          max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_BOOTSTRAPPED"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

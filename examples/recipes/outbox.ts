@@ -2,7 +2,7 @@
 // with its other writes. One instance sends it, and deletes it afterwards.
 
 import { setTimeout as pause } from "node:timers/promises";
-import { defineState, locks, refusal, start, type StateNode, table } from "quorate";
+import { defineState, locks, rejection, start, type StateNode, table } from "quorate";
 
 export type Mail = { readonly to: string; readonly subject: string };
 /** Pass `key` as the provider's idempotency key: the provider then drops a repetition. */
@@ -12,7 +12,7 @@ const accounts = defineState({
   tables: { users: table<true>("users"), outbox: table<Mail>("outbox") },
   commands: {
     signUp({ users, outbox }, email: string) {
-      if (users.has(email)) return refusal("USER_EXISTS");
+      if (users.has(email)) return rejection("USER_EXISTS");
       users.set(email, true);
       // Only one run of a command takes effect, so the e-mail has only one key.
       outbox.set(crypto.randomUUID(), { to: email, subject: "Welcome" });

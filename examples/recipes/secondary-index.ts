@@ -1,7 +1,14 @@
 // Find users by their e-mail address, and list them by team. An index is a second table. One
 // command writes the record and its indexes, so they cannot differ, even after a failover.
 
-import { defineState, type PageRequest, refusal, start, table, type WritableTables } from "quorate";
+import {
+  defineState,
+  type PageRequest,
+  rejection,
+  start,
+  table,
+  type WritableTables,
+} from "quorate";
 
 type User = { readonly id: string; readonly email: string; readonly team: string };
 
@@ -28,9 +35,9 @@ export const directory = defineState({
   tables,
   commands: {
     save(all, user: User) {
-      // The old record has keys in the indexes. A refusal undoes this removal too.
+      // The old record has keys in the indexes. A rejection undoes this removal too.
       remove(all, user.id);
-      if (all.byEmail.has(user.email)) return refusal("EMAIL_TAKEN", { email: user.email });
+      if (all.byEmail.has(user.email)) return rejection("EMAIL_TAKEN", { email: user.email });
       all.users.set(user.id, user);
       all.byEmail.set(user.email, user.id);
       all.byTeam.set(teamPrefix(user.team) + user.id, user.id);

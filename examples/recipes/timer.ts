@@ -2,7 +2,7 @@
 // failovers. One command deletes it and cancels the order, so it fires once, without a lock.
 
 import { setTimeout as pause } from "node:timers/promises";
-import { defineState, type ReadableTable, refusal, start, type StateNode, table } from "quorate";
+import { defineState, type ReadableTable, rejection, start, type StateNode, table } from "quorate";
 
 /** Keys are sorted as strings. With equal lengths, the earliest time comes first. */
 const sortable = (timeMs: number) => String(Math.ceil(timeMs)).padStart(16, "0");
@@ -20,13 +20,13 @@ export const shop = defineState({
   },
   commands: {
     order({ orders, timers }, { id, payWithinMs }: { id: string; payWithinMs: number }, { now }) {
-      if (orders.has(id)) return refusal("ORDER_EXISTS");
+      if (orders.has(id)) return rejection("ORDER_EXISTS");
       orders.set(id, "open");
       timers.set(`${sortable(now + payWithinMs)}/${id}`, id);
       return id;
     },
     pay({ orders }, id: string) {
-      if (orders.get(id) !== "open") return refusal("ORDER_NOT_OPEN");
+      if (orders.get(id) !== "open") return rejection("ORDER_NOT_OPEN");
       orders.set(id, "paid");
       return id;
     },

@@ -16,7 +16,8 @@ export const allowList: readonly Allowance[] = [
   {
     rule: "importArrows",
     path: "packages/quorate/test/ports.ts",
-    reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
+    reason:
+      "The demo depends on this package, so a dependency on the demo would bootstrap a cycle.",
   },
   {
     rule: "lintExceptions",

@@ -2,8 +2,8 @@
 
 import { createRequire } from "node:module";
 import type { ServiceDefinition } from "@quorate/cli/service";
-import type { RefusalsOf } from "@quorate/state";
-import { describeRefusal, type ServiceState, serviceState } from "./state/service-state.ts";
+import type { RejectionsOf } from "@quorate/state";
+import { describeRejection, type ServiceState, serviceState } from "./state/service-state.ts";
 
 // Read at run time, because a copy in the source would be outdated after the next release.
 const manifest: { readonly version: string } = createRequire(import.meta.url)("../package.json");
@@ -13,6 +13,7 @@ export const definition: ServiceDefinition<ServiceState> = {
   version: manifest.version,
   // Only a node needs the routes. The other commands start faster without them.
   routes: async () => (await import("./routes/service-routes.ts")).serviceRoutes,
-  // The code and the facts come from a refusal of this state.
-  describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<ServiceState>),
+  // The code and the facts come from a rejection of this state.
+  describeRejection: (code, details) =>
+    describeRejection({ code, details } as RejectionsOf<ServiceState>),
 };

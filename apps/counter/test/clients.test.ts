@@ -2,7 +2,7 @@
 // leader changes.
 
 import { connect, type StateClient } from "@quorate/client";
-import { refusalOf } from "@quorate/state";
+import { rejectionOf } from "@quorate/state";
 import { expect, onTestFinished, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
@@ -26,20 +26,20 @@ function clientOf(cluster: MemoryCluster, ids: readonly string[]): StateClient<S
   return connect({ endpoints, fetch: (url, init) => cluster.fetch(url, init), timeoutMs: 20_000 });
 }
 
-async function refusedWith(call: Promise<unknown>): Promise<unknown> {
+async function rejectedWith(call: Promise<unknown>): Promise<unknown> {
   return call.then(
     () => "accepted",
-    (error: unknown) => refusalOf<ServiceState>(error),
+    (error: unknown) => rejectionOf<ServiceState>(error),
   );
 }
 
-test("registers are written on condition, and refusals carry the present state", async () => {
+test("registers are written on condition, and rejections carry the present state", async () => {
   const { call, read } = (await start()).client;
   const first = await call.registers.set({ key: "r", value: { b: [1, null], a: 1.5 } });
   expect(first.created).toBe(true);
-  expect(await refusedWith(call.registers.set({ key: "r", value: 1, expected: "none" }))).toEqual({
+  expect(await rejectedWith(call.registers.set({ key: "r", value: 1, expected: "none" }))).toEqual({
     code: "QUORATE_PRECONDITION",
-    facts: { exists: true, revision: first.revision },
+    details: { exists: true, revision: first.revision },
   });
   const second = await call.registers.compareAndSet({
     key: "r",
@@ -47,34 +47,34 @@ test("registers are written on condition, and refusals carry the present state",
     expected: { a: 1.5, b: [1, null] },
   });
   expect(second.revision).toBeGreaterThan(first.revision);
-  expect(await refusedWith(call.registers.compareAndSet({ key: "r", value: 3 }))).toMatchObject({
-    facts: { revision: second.revision, value: 2 },
+  expect(await rejectedWith(call.registers.compareAndSet({ key: "r", value: 3 }))).toMatchObject({
+    details: { revision: second.revision, value: 2 },
   });
   expect(await read.registers.get("r")).toEqual({ value: 2, revision: second.revision });
   expect(
-    await refusedWith(call.registers.delete({ key: "r", expected: first.revision })),
+    await rejectedWith(call.registers.delete({ key: "r", expected: first.revision })),
   ).toMatchObject({
     code: "QUORATE_PRECONDITION",
   });
   await call.registers.delete({ key: "r", expected: second.revision });
-  expect(await refusedWith(call.registers.delete({ key: "r" }))).toMatchObject({
+  expect(await rejectedWith(call.registers.delete({ key: "r" }))).toMatchObject({
     code: "QUORATE_NOT_FOUND",
   });
 });
 
-test("names and values that HTTP could not express are refused", async () => {
+test("names and values that HTTP could not express are rejected", async () => {
   const { call } = (await start()).client;
   for (const name of ["", "ü".repeat(129)]) {
-    expect(await refusedWith(call.counters.add({ name, by: 1 }))).toMatchObject({
+    expect(await rejectedWith(call.counters.add({ name, by: 1 }))).toMatchObject({
       code: "QUORATE_NAME_INVALID",
     });
   }
   await call.counters.add({ name: "ü".repeat(128), by: 1 });
-  expect(await refusedWith(call.counters.add({ name: "hits", by: 0.5 }))).toMatchObject({
+  expect(await rejectedWith(call.counters.add({ name: "hits", by: 0.5 }))).toMatchObject({
     code: "QUORATE_COUNTER_RANGE",
   });
   const value = [new Uint8Array(1)] as never; // programs in JavaScript have no types
-  expect(await refusedWith(call.registers.set({ key: "r", value }))).toMatchObject({
+  expect(await rejectedWith(call.registers.set({ key: "r", value }))).toMatchObject({
     code: "QUORATE_REQUEST_INVALID",
   });
 });

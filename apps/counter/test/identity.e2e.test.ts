@@ -41,7 +41,7 @@ class Operator {
     await this.site.start(ids, "~/cluster.json");
   }
 
-  /** Forms a cluster, and sets its counter. */
+  /** Bootstraps a cluster, and sets its counter. */
   async form(ids: readonly string[], hits: number, more: object = {}): Promise<void> {
     await this.start(ids, ids, more);
     await this.run(ids, `counter add hits ${hits}`);
@@ -119,13 +119,13 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     const { site } = operator;
     await operator.form(three, 7);
     await site.stop(three);
-    await operator.start(["n1", "n2"], three, { formUntil: passed });
-    await operator.start(["n4", "n5"], ["n1", "n4", "n5"], { formUntil: passed });
+    await operator.start(["n1", "n2"], three, { bootstrapUntil: passed });
+    await operator.start(["n4", "n5"], ["n1", "n4", "n5"], { bootstrapUntil: passed });
     await operator.run(["n1"], `members add n4 ${operator.flagsOf("n4")} --learner --wait`);
     await operator.run(["n1"], `members add n5 ${operator.flagsOf("n5")} --learner --wait`);
-    // The others have stored that n3 may form a cluster with its old list.
+    // The others have stored that n3 may bootstrap a cluster with its old list.
     await operator.prints(["n1"], "members change --promote n4,n5 --remove n1,n2", "OUTDATED");
-    await operator.start(["n3"], three, { formUntil: passed });
+    await operator.start(["n3"], three, { bootstrapUntil: passed });
     await operator.run(["n1"], "members wait n3");
     await site.stop(["n3"]);
     await operator.prints(["n1"], "members change --promote n4,n5", "5 voters");
@@ -134,9 +134,9 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await site.stop(["n1"]);
     await operator.run(["n4", "n5"], "counter add hits 10");
 
-    await operator.start(["n3"], three, { formUntil: passed });
+    await operator.start(["n3"], three, { bootstrapUntil: passed });
     await operator.prints(["n3"], "counter get hits --consistency stale", "17");
-    await operator.start(["n2"], three, { formUntil: passed });
+    await operator.start(["n2"], three, { bootstrapUntil: passed });
     await operator.logs("n2", "n2 was removed from the cluster");
     expect(await operator.run(["n3"], "members list")).toContain("3 voters");
   });
@@ -206,26 +206,28 @@ test("all nodes are replaced in turn if they list the old and the new ones", {
   expect(await operator.run(all, "counter get hits")).toBe("7\n");
 });
 
-test("empty nodes form no cluster after formUntil, and print the line to set", {
+test("empty nodes bootstrap no cluster after bootstrapUntil, and print the line to set", {
   timeout,
 }, async () => {
   const operator = await Operator.create("tcp");
-  await operator.start(three, three, { formUntil: passed });
+  await operator.start(three, three, { bootstrapUntil: passed });
   for (const id of three) await operator.logs(id, "missing volumes look the same");
-  const cause = /Cause: .*its formUntil has passed.*"formUntil": "([^"]+)"/;
+  const cause = /Cause: .*its bootstrapUntil has passed.*"bootstrapUntil": "([^"]+)"/;
   // A node reports the cause a moment after it has logged it.
   const readHint = async () => {
     const diagnosis = await operator.run(three, "doctor", /./);
     expect(diagnosis).toMatch(cause);
     return cause.exec(diagnosis)?.[1];
   };
-  const formUntil = await vi.waitFor(readHint, { timeout: 60_000, interval: 50 });
+  const bootstrapUntil = await vi.waitFor(readHint, { timeout: 60_000, interval: 50 });
   const check = "config check ~/cluster.json";
-  expect(await operator.site.quorate(check)).toContain("has passed: empty nodes form no cluster");
-  expect(await operator.site.quorate(`${check} --form-until ${formUntil}`)).toContain(
+  expect(await operator.site.quorate(check)).toContain(
+    "has passed: empty nodes bootstrap no cluster",
+  );
+  expect(await operator.site.quorate(`${check} --bootstrap-until ${bootstrapUntil}`)).toContain(
     "is in force",
   );
 
   await operator.site.stop(three);
-  await operator.form(three, 7, { formUntil });
+  await operator.form(three, 7, { bootstrapUntil });
 });

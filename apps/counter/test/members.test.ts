@@ -120,7 +120,7 @@ test("a follower that was removed while it was cut off learns of it when the lin
   expect(notice.detail).toContain(`add it again: quorate members add ${removed} --http`);
 });
 
-test("a change under the condition of an older list is refused", async () => {
+test("a change under the condition of an older list is rejected", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const other = cluster.ids.find((id) => id !== leader) ?? "";
@@ -143,8 +143,8 @@ test("a change under the condition of an older list is refused", async () => {
 test("two voters are replaced by two others in one step, through a joint configuration", async () => {
   await using cluster = await MemoryCluster.start(3);
   await cluster.leader();
-  // The remaining founder will list only one of the three voters.
-  cluster.formUntil = "2000-01-01T00:00Z";
+  // The remaining initial voter will list only one of the three voters.
+  cluster.bootstrapUntil = "2000-01-01T00:00Z";
   for (const id of cluster.ids) {
     await cluster.stopNode(id);
     await cluster.startNode(id);
@@ -180,7 +180,7 @@ test("two voters are replaced by two others in one step, through a joint configu
   ]);
 });
 
-test("a change that would leave no responsive majority is refused unless it is forced", async () => {
+test("a change that would leave no responsive majority is rejected unless it is forced", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const [dead = "", alive = ""] = cluster.ids.filter((id) => id !== leader);
@@ -190,8 +190,8 @@ test("a change that would leave no responsive majority is refused unless it is f
     // The longest time for which adaptive timing counts a silent peer as responsive.
     return (silent?.lastContactMs ?? 0) > 2800 ? true : undefined;
   });
-  const refused = await cluster.request(leader, "DELETE", `${members}/${alive}`);
-  expect(refused).toMatchObject({ status: 422, json: { code: "QUORATE_WOULD_LOSE_QUORUM" } });
+  const rejected = await cluster.request(leader, "DELETE", `${members}/${alive}`);
+  expect(rejected).toMatchObject({ status: 422, json: { code: "QUORATE_WOULD_LOSE_QUORUM" } });
   expect(await cluster.request(leader, "DELETE", `${members}/${dead}`)).toMatchObject({
     status: 200,
   });
@@ -234,7 +234,7 @@ test("with manual readmission, a node that lost its disk has no vote until it is
   );
 });
 
-test("two of three founders form no cluster, and name the missing founder", async () => {
+test("two of three initial voters bootstrap no cluster, and name the missing initial voter", async () => {
   await using cluster = new MemoryCluster(3);
   await cluster.startNode("n1");
   await cluster.startNode("n2");
@@ -243,7 +243,7 @@ test("two of three founders form no cluster, and name the missing founder", asyn
       .noticesOf("n1")
       .find(({ type, detail }) => type === "noLeader" && detail.includes("No answer: n3")),
   );
-  expect(notice.detail).toContain("forming a cluster requires all 3 voters");
+  expect(notice.detail).toContain("bootstrapping a cluster requires all 3 voters");
   const diagnosis = await eventually("the status says so", async () => {
     const { json } = await cluster.request("n1", "GET", "/v1/status");
     return String(json["diagnosis"]).includes("No answer: n3") ? json : undefined;

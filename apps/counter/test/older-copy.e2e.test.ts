@@ -25,42 +25,45 @@ async function startOn(data: string, storage: object, cluster = "demo"): Promise
   );
 }
 
-/** Stores the refusal as a node does: it closes the storage without waiting for the write. */
-async function refusedDirectory(type: StorageType): Promise<string> {
+/** Stores the rejection as a node does: it closes the storage without waiting for the write. */
+async function rejectedDirectory(type: StorageType): Promise<string> {
   const parent = mkdtempSync(join(tmpdir(), "quorate-older-copy-"));
   onTestFinished(() => rmSync(parent, { recursive: true }));
   const data = join(parent, "n1");
   await startOn(data, { type });
   await using stores = storesIn(type, data);
-  const { notes = "" } = await stores.storage.load();
-  void stores.storage.writeNotes(
+  const { metadata = "" } = await stores.storage.load();
+  void stores.storage.writeMetadata(
     JSON.stringify({
-      ...JSON.parse(notes),
-      refusal: { nodeId: "n1", peer: "n2", writesMayBeLost: false },
+      ...JSON.parse(metadata),
+      rejection: { nodeId: "n1", peer: "n2", writesMayBeLost: false },
     }),
   );
   return data;
 }
 
-test("a start on a refused copy names the remedy, and does not suggest a search for damage", async () => {
-  await expect(startOn(await refusedDirectory("file"), { type: "file" })).rejects.toMatchObject({
+test("a start on a rejected copy names the remedy, and does not suggest a search for corruption", async () => {
+  await expect(startOn(await rejectedDirectory("file"), { type: "file" })).rejects.toMatchObject({
     code: "QUORATE_STORE_OUTDATED",
-    hint: expect.stringMatching(/^(?!.*(verify|damage)).*--rebuild/),
+    hint: expect.stringMatching(/^(?!.*(verify|corruption)).*--rebuild/),
   });
 });
 
 test.each([
   ["file", "sqlite"],
   ["sqlite", "file"],
-] as const)("a refused copy stays refused after a conversion from %s to %s", async (from, type) => {
-  const started = startOn(await refusedDirectory(from), { type, convert: true });
-  await expect(started).rejects.toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
-});
+] as const)(
+  "a rejected copy stays rejected after a conversion from %s to %s",
+  async (from, type) => {
+    const started = startOn(await rejectedDirectory(from), { type, convert: true });
+    await expect(started).rejects.toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
+  },
+);
 
 test.each(["file", "sqlite"] as const)(
-  "a new cluster can be recovered from a refused copy (%s)",
+  "a new cluster can be recovered from a rejected copy (%s)",
   async (type) => {
-    const data = await refusedDirectory(type);
+    const data = await rejectedDirectory(type);
     await recoverInto(`${data}-new`, data, { clusterName: "second", nodeId: "n1" });
     await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
   },

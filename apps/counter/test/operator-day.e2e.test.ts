@@ -25,7 +25,7 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   onTestFailed(() =>
     console.error(site.commands, ...Object.values(site.logs).map((log) => `\n${log.slice(-3000)}`)),
   );
-  await formCluster();
+  await bootstrapCluster();
   const load = startLoad();
   await load.during(() => addNodes(["n4", "n5"]));
   await load.during(updateLists);
@@ -52,7 +52,7 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   expect(used.filter((words) => !guides.includes(words))).toEqual([]);
 });
 
-async function formCluster(): Promise<void> {
+async function bootstrapCluster(): Promise<void> {
   const ids = all.slice(0, 3);
   const tls = {
     ca: site.path("~/tls/ca.pem"),
@@ -94,7 +94,7 @@ async function addNodes(ids: readonly string[]): Promise<void> {
   await site.quorate("members wait");
 }
 
-/** Without this update, the founders would list only two of four voters. */
+/** Without this update, the initial voters would list only two of four voters. */
 async function updateLists(): Promise<void> {
   for (const id of all.slice(0, 3)) {
     await site.stop([id]);

@@ -114,18 +114,18 @@ function flagForDnsServer({ address }: DnsServer): string {
   return `--import=data:text/javascript,import dns from "node:dns"; dns.setServers(["${address}"])`;
 }
 
-test("instances form a cluster, replace a lost disk, and grow from a restored backup", async () => {
+test("instances bootstrap a cluster, replace a lost disk, and grow from a restored backup", async () => {
   const site = await Site.create();
   const instances = new Instances(site);
   instances.start("n1", "--data ~/n1");
   const waiting = () => site.quorate("doctor", /./);
   await soon(async () => expect(await waiting()).toMatch(/Cause: .*127\.0\.0\.1:\d+/));
   for (const place of ["n2", "n3"]) instances.start(place, `--data ~/${place}`);
-  const founders = await instances.settled();
-  expect(instances.log).toContain(`"node":"${founders[0]?.id}"`);
+  const initialVoters = await instances.settled();
+  expect(instances.log).toContain(`"node":"${initialVoters[0]?.id}"`);
 
   // Each instance redirects to the leader, or passes a change on.
-  for (const { id, http } of founders) {
+  for (const { id, http } of initialVoters) {
     await site.quorate(`counter add hits --endpoints ${http}`);
     const init = { method: "PATCH", body: '{"priority":1}', redirect: "error" } as const;
     const headers = { "content-type": "application/json" };
@@ -141,7 +141,9 @@ test("instances form a cluster, replace a lost disk, and grow from a restored ba
   expect(await instances.stop(["n1"], "SIGTERM")).toEqual([0]);
   instances.start("n1", "--data ~/empty");
   const voters = await instances.settled();
-  expect(voters.filter(({ id }) => founders.some((founder) => founder.id === id))).toHaveLength(2);
+  expect(
+    voters.filter(({ id }) => initialVoters.some((initialVoter) => initialVoter.id === id)),
+  ).toHaveLength(2);
   await site.quorate("snapshot backup ~/backups");
   await site.quorate("snapshot save ~/saved");
   const shown = await site.quorate("doctor --bundle ~/bundle", /./);
@@ -169,17 +171,18 @@ test("ephemeral instances keep their data while one of them is replaced", async 
   expect(instances.log).toContain("two holders");
 });
 
-test("instances behind a DNS name form a cluster, and are all replaced in turn", async () => {
+test("instances behind a DNS name bootstrap a cluster, and are all replaced in turn", async () => {
   await using dns = await startDnsServer();
   const site = await Site.create();
   const instances = new Instances(site, dns);
-  const formUntil = new Date(Date.now() + 3_600_000).toISOString();
-  for (const place of places) instances.start(place, `--data ~/${place} --form-until ${formUntil}`);
+  const bootstrapUntil = new Date(Date.now() + 3_600_000).toISOString();
+  for (const place of places)
+    instances.start(place, `--data ~/${place} --bootstrap-until ${bootstrapUntil}`);
   await instances.settled();
   await site.quorate("counter add hits");
 
   for (const [old, next] of Object.entries({ n1: "n4", n2: "n5", n3: "n6" })) {
-    instances.start(next, `--data ~/${next} --form-until 2020-01-01T00:00Z`);
+    instances.start(next, `--data ~/${next} --bootstrap-until 2020-01-01T00:00Z`);
     await instances.ready(next);
     expect(await instances.stop([old], "SIGTERM")).toEqual([0]);
     await site.quorate("counter add hits");

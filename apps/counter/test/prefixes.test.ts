@@ -38,7 +38,7 @@ test("HTTP lists the keys with a prefix page by page", async () => {
   expect((await get("/v1/counters?prefix=&after=&limit="))["counters"]).toHaveLength(100);
 });
 
-test.each(["0", "1001", "1.5", "1&limit=2"])("limit=%s is refused", async (limit) => {
+test.each(["0", "1001", "1.5", "1&limit=2"])("limit=%s is rejected", async (limit) => {
   expect(await get(`/v1/counters?limit=${limit}`)).toMatchObject({ status: 400, field: "limit" });
 });
 
@@ -101,7 +101,7 @@ test("quorate counter watch prints the keys, then additions and deletions", asyn
   expect(await Promise.all(printed)).toEqual(["w/1\t1\n", "w/2\t1\n", "w/1\tdeleted\n"]);
 });
 
-test("quorate counter watch refuses a prefix whose changes it would miss", async () => {
+test("quorate counter watch rejects a prefix whose changes it would miss", async () => {
   expect(await quorate("counter watch many/")).toMatchObject({
     stdout: "",
     stderr: expect.stringContaining("longer"),

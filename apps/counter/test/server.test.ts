@@ -196,7 +196,7 @@ describe("the client port's certificate", () => {
     );
     expect(told).toMatchObject({
       level: "warn",
-      code: "QUORATE_CERTIFICATE_REFUSED",
+      code: "QUORATE_CERTIFICATE_REJECTED",
       client: expect.any(String),
     });
     await expect(client.call.counters.add(hit)).rejects.toMatchObject({
@@ -324,13 +324,13 @@ test.each(["http", "client"])(
   },
 );
 
-test("a data directory in use is refused", async () => {
+test("a data directory in use is rejected", async () => {
   await using first = await start();
   await expect(start()).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
   expect((await fetch(`${first.url}/livez`)).status).toBe(200);
 });
 
-test("data of another cluster is refused, but the list of members may change", async () => {
+test("data of another cluster is rejected, but the list of members may change", async () => {
   await (await start()).close();
   await expect(start({ cluster: "other" })).rejects.toMatchObject({
     code: "QUORATE_CLUSTER_MISMATCH",

@@ -86,7 +86,7 @@ test("all nodes come to the same state, including those that were down", async (
   expect(hashes).toHaveLength(3);
 });
 
-test("without a majority a write is refused or unknown, never acknowledged", async () => {
+test("without a majority a write is rejected or unknown, never acknowledged", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   await Promise.all(cluster.ids.filter((id) => id !== leader).map((id) => cluster.stopNode(id)));
@@ -141,7 +141,7 @@ function failingStorage(storage: LogStorage, disk: { readonly failing: boolean }
     supports: storage.supports,
     load: () => storage.load(),
     initialise: (identity) => storage.initialise(identity),
-    writeNotes: (notes) => storage.writeNotes(notes),
+    writeMetadata: (notes) => storage.writeMetadata(notes),
     read: (range) => storage.read(range),
     compact: (base) => storage.compact(base),
     close: () => storage.close(),
@@ -191,27 +191,27 @@ test("a transfer to a named node makes that node the leader, and the old one poi
   expect(write.headers.get("location")).toBe(`http://${target}.test${increments}`);
 });
 
-test("a transfer to the current leader or to an unknown node is refused", async () => {
+test("a transfer to the current leader or to an unknown node is rejected", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const already = await cluster.request(leader, "POST", leaderTransfer, { body: { to: leader } });
   expect(already).toMatchObject({
     status: 409,
-    json: { code: "QUORATE_TRANSFER_REFUSED", reason: "alreadyLeader" },
+    json: { code: "QUORATE_TRANSFER_REJECTED", reason: "alreadyLeader" },
   });
   const unknown = await cluster.request(leader, "POST", leaderTransfer, { body: { to: "n9" } });
   expect(unknown).toMatchObject({
     status: 422,
-    json: { code: "QUORATE_TRANSFER_REFUSED", reason: "notAVoter" },
+    json: { code: "QUORATE_TRANSFER_REJECTED", reason: "notAVoter" },
   });
 });
 
-test("a cluster of one node refuses a transfer", async () => {
+test("a cluster of one node rejects a transfer", async () => {
   await using cluster = await MemoryCluster.start(1);
   const reply = await cluster.request(await cluster.leader(), "POST", leaderTransfer);
   expect(reply).toMatchObject({
     status: 422,
-    json: { code: "QUORATE_TRANSFER_REFUSED", reason: "noOtherVoter" },
+    json: { code: "QUORATE_TRANSFER_REJECTED", reason: "noOtherVoter" },
   });
 });
 
@@ -248,7 +248,7 @@ test.each([
   expect(reply).toMatchObject({ status: 200, json: { value: 4 } });
 });
 
-test("when the state is full, writes that make it larger are refused, and reads and deletions go on", async () => {
+test("when the state is full, writes that make it larger are rejected, and reads and deletions go on", async () => {
   await using service = await startService({
     cluster: "test",
     id: "n1",
@@ -270,9 +270,9 @@ test("when the state is full, writes that make it larger are refused, and reads 
       }),
     );
   expect((await request("PUT", "first", "x".repeat(9_000))).status).toBe(201);
-  const refused = await request("PUT", "second", "x".repeat(9_000));
-  expect(refused.status).toBe(507);
-  expect(await refused.json()).toMatchObject({ code: "QUORATE_STATE_FULL", outcome: "none" });
+  const rejected = await request("PUT", "second", "x".repeat(9_000));
+  expect(rejected.status).toBe(507);
+  expect(await rejected.json()).toMatchObject({ code: "QUORATE_STATE_FULL", outcome: "none" });
   expect((await request("GET", "first")).status).toBe(200);
   expect((await request("DELETE", "first")).status).toBe(204);
   expect((await request("PUT", "second", "x".repeat(9_000))).status).toBe(201);

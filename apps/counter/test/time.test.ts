@@ -148,10 +148,10 @@ test("a watch on a register that expires gets its write and its deletion, and no
   expect(answers).toEqual([{ value: 1, revision: 1, ttlMs: 3000 }, undefined]);
 });
 
-test.each([0, -1, 1.5, "1000", null, 1e15])("the time to live %j is refused", async (ttlMs) => {
+test.each([0, -1, 1.5, "1000", null, 1e15])("the time to live %j is rejected", async (ttlMs) => {
   await using cluster = await VirtualCluster.start();
-  const refused = { code: "QUORATE_REQUEST_INVALID", field: "ttlMs", status: 400 };
+  const rejected = { code: "QUORATE_REQUEST_INVALID", field: "ttlMs", status: 400 };
   const put = await send(cluster, "PUT n1/v1/registers/k", { value: 1, ttlMs });
   const call = await send(cluster, "POST n1/v1/call/registers/set", { key: "k", value: 1, ttlMs });
-  expect([put.json, call.json]).toMatchObject([refused, refused]);
+  expect([put.json, call.json]).toMatchObject([rejected, rejected]);
 });

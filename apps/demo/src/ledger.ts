@@ -16,16 +16,16 @@ type Addition = { readonly counter: string; readonly value: number };
 type RegisterSet = { readonly key: string; readonly value: JsonValue; readonly revision: number };
 
 /** The facts that a proof starts from. */
-export type LedgerFacts = {
+export type LedgerDetails = {
   readonly additions: readonly Addition[];
   readonly sets: readonly RegisterSet[];
   /** Writes that may or may not have taken effect. */
   readonly open: readonly OpenWrite[];
   /**
-   * The error of each write that the cluster refused. Every write of the load is valid, so a
-   * refusal fails the proof.
+   * The error of each write that the cluster rejected. Every write of the load is valid, so a
+   * rejection fails the proof.
    */
-  readonly refusals: readonly string[];
+  readonly rejections: readonly string[];
 };
 
 type Period = { readonly fromMs: number; readonly toMs: number };
@@ -43,10 +43,10 @@ type CounterProgress = {
 };
 
 /** Collects the writes that the workers report, and counts lost and duplicated additions. */
-export class Ledger implements LedgerFacts {
+export class Ledger implements LedgerDetails {
   readonly additions: Addition[] = [];
   readonly sets: RegisterSet[] = [];
-  readonly refusals: string[] = [];
+  readonly rejections: string[] = [];
   /** When acknowledgements arrived, ascending, in monotonic milliseconds. */
   readonly acknowledgedAtMs: number[] = [];
   readonly #open = new Set<OpenWrite>();
@@ -126,9 +126,9 @@ export class Ledger implements LedgerFacts {
     this.#acknowledge(write, position);
   }
 
-  refused(write: OpenWrite, reason: string): void {
+  rejected(write: OpenWrite, reason: string): void {
     this.#open.delete(write);
-    this.refusals.push(reason);
+    this.rejections.push(reason);
   }
 
   #acknowledge(write: OpenWrite, { index, term }: LogPosition): void {
@@ -141,7 +141,7 @@ export class Ledger implements LedgerFacts {
 }
 
 /** Returns the number of additions to a counter that may or may not have taken effect. */
-export function openAdditions({ open }: LedgerFacts, counter: string): number {
+export function openAdditions({ open }: LedgerDetails, counter: string): number {
   return open.filter((write) => write.kind === "addition" && write.counter === counter).length;
 }
 

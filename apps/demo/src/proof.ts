@@ -10,7 +10,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { JsonValue } from "@quorate/counter";
-import { type LedgerFacts, openAdditions } from "./ledger.ts";
+import { type LedgerDetails, openAdditions } from "./ledger.ts";
 
 /** The content of one replica, read from that replica alone. */
 export type ReplicaContents = {
@@ -25,7 +25,7 @@ export type ReplicaContents = {
 
 /** The outcome of the proof. */
 export type Verdict = {
-  /** True only if nothing is lost, duplicated, open, refused or different between replicas. */
+  /** True only if nothing is lost, duplicated, open, rejected or different between replicas. */
   readonly holds: boolean;
   readonly acknowledged: number;
   /** Acknowledged writes that are missing on some replica. */
@@ -39,11 +39,11 @@ export type Verdict = {
 };
 
 /** Checks every acknowledged write against every replica. */
-export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]): Verdict {
+export function prove(details: LedgerDetails, replicas: readonly ReplicaContents[]): Verdict {
   const findings = { lost: new Set<string>(), duplicated: new Set<string>() };
   const { lost, duplicated } = findings;
-  checkCounters(facts, replicas, findings);
-  for (const { key, value, revision } of facts.sets) {
+  checkCounters(details, replicas, findings);
+  for (const { key, value, revision } of details.sets) {
     for (const { registers } of replicas) {
       const held = registers.get(key);
       if (held === undefined || !isDeepStrictEqual(held.value, value)) lost.add(key);
@@ -51,18 +51,19 @@ export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]):
     }
   }
 
-  const acknowledged = facts.additions.length + facts.sets.length;
+  const acknowledged = details.additions.length + details.sets.length;
   const hashes = new Set(
     replicas.map(({ lastApplied, stateHash }) => `${stateHash} at index ${lastApplied}`),
   );
-  const { open, refusals } = facts;
+  const { open, rejections } = details;
   const problems: string[] = [];
   if (acknowledged === 0) problems.push("no write was acknowledged, so there is nothing to prove");
   if (replicas.length === 0) problems.push("no replica was read");
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
   if (open.length > 0) problems.push(`the outcome of ${open.length} writes is still unknown`);
-  if (refusals.length > 0) problems.push(`${refusals.length} writes were refused: ${refusals[0]}`);
+  if (rejections.length > 0)
+    problems.push(`${rejections.length} writes were rejected: ${rejections[0]}`);
   if (hashes.size > 1) problems.push(`the replicas differ: ${[...hashes].join("; ")}`);
   return {
     holds: problems.length === 0,
@@ -87,11 +88,14 @@ export function describeVerdict(verdict: Verdict, nodes: number): readonly strin
 type Findings = { readonly lost: Set<string>; readonly duplicated: Set<string> };
 
 function checkCounters(
-  facts: LedgerFacts,
+  details: LedgerDetails,
   replicas: readonly ReplicaContents[],
   { lost, duplicated }: Findings,
 ): void {
-  for (const [counter, additions] of Map.groupBy(facts.additions, (addition) => addition.counter)) {
+  for (const [counter, additions] of Map.groupBy(
+    details.additions,
+    (addition) => addition.counter,
+  )) {
     const answers = new Set<number>();
     for (const [each, { value }] of additions.entries()) {
       // If two additions return the same value, the counter went back between them, and the first
@@ -110,7 +114,7 @@ function checkCounters(
       }
       // Each open addition may have produced one of these values. The remaining values come from
       // additions that took effect twice.
-      for (const value of unexplained.slice(openAdditions(facts, counter))) {
+      for (const value of unexplained.slice(openAdditions(details, counter))) {
         duplicated.add(`${counter} = ${value}`);
       }
     }

@@ -62,7 +62,7 @@ export class Session {
     this.#signal = signal;
   }
 
-  /** Starts the processes, and resolves when they have formed the cluster. */
+  /** Starts the processes, and resolves when they have bootstrapped the cluster. */
   static async start(options: SessionOptions): Promise<Session> {
     const { demo, log, signal, onFailure } = options;
     const cluster = await Cluster.create({ ...demo, command: demoNodeCommand(), onFailure });
@@ -72,8 +72,8 @@ export class Session {
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
       await session.observer.leader(0, signal);
-      // The cluster has formed only when every member has the first entry. A fault before that
-      // could keep it from forming.
+      // The cluster has bootstrapped only when every member has the first entry. A fault before
+      // that could keep it from bootstrapping.
       await session.observer.applied(1, cluster.ids, signal);
       for (const { id, url } of cluster.members) log.write(`${id}  ${url}`);
       await session.#sample();

@@ -102,9 +102,9 @@ export class Workload {
       } catch (error) {
         if (signal.aborted) return;
         if (!(error instanceof QuorateError)) throw error;
-        const isRefused = !error.retryable && error.outcome === "none";
-        if (isRefused) {
-          this.#ledger.refused(write, `${error.code}: ${error.message}`);
+        const isRejected = !error.retryable && error.outcome === "none";
+        if (isRejected) {
+          this.#ledger.rejected(write, `${error.code}: ${error.message}`);
           return;
         }
       }

@@ -125,7 +125,7 @@ describe("a node that receives the plan", () => {
     ["a chance above 1", { type: "network", links: [linkWith({ drop: 1.5 })] }],
     ["a negative delay", { type: "network", links: [linkWith({ delayMs: [-1, 2] })] }],
     ["a link without an end", { type: "network", links: [{ ...linkWith({}), to: undefined }] }],
-  ])("refuses %s", (_what, message) => {
+  ])("rejects %s", (_what, message) => {
     expect(() => applyOrder(makeNetwork(), message)).toThrow("Invalid");
   });
 });

@@ -14,7 +14,7 @@ const lastElection: Election = {
   rounds: 1,
   asked: ["n1", "n2"],
   votes: ["n1", "n3"],
-  refusals: [],
+  rejections: [],
   startedAtMs: 5214,
   wonAtMs: 5230,
   committedAtMs: 5240,

@@ -8,7 +8,7 @@ const ben = { id: 2, customer: "Ben", ...tea };
 const cy = { id: 3, customer: "Cy", ...tea };
 const sent: readonly SentOrder[] = [
   { customer: "Ada", ...tea, outcome: { kind: "acknowledged", id: 1 } },
-  { customer: "Ben", ...tea, outcome: { kind: "refused" } },
+  { customer: "Ben", ...tea, outcome: { kind: "rejected" } },
   { customer: "Cy", ...tea, outcome: { kind: "unknown" } },
 ];
 
@@ -31,7 +31,7 @@ test.each([
   ["1 writes lost: Ada", fileWith({ ...ada, id: 7 })],
   ["1 writes applied more than once: Ada", fileWith(ada, { ...ada, id: 7 })],
   ["1 writes applied more than once: Cy", fileWith(ada, cy, { ...cy, id: 7 })],
-  ["1 writes refused or never sent, but stored: Ben", fileWith(ada, ben)],
+  ["1 writes rejected or never sent, but stored: Ben", fileWith(ada, ben)],
   ["n2 has sold 2 of 6 tea, and 6 remain", { ...fileWith(), orders: [ada] }],
   ["integrity_check of n2: page 3 is unused", { ...fileWith(ada), integrity: "page 3 is unused" }],
   ["the files differ: abc, def", { ...fileWith(ada), sha256: "def" }],

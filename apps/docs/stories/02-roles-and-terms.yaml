@@ -55,11 +55,11 @@ scenes:
         en: After one more election, s1 leads term 3. s3 has missed both elections.
         zh: 又经过一次选举，s1 成为任期 3 的领导者。这两次选举 s3 都错过了。
       - do: [cut s1 s3, start s3, fire s3]
-        until: s2 refuses s3 because olderTerm
+        until: s2 rejects s3 because olderTerm
         expect: s3 is in term 2
         en: >-
-          s3 returns and requests votes for term 2, which is over. s2 refuses the lower term, and
-          its refusal carries term 3.
+          s3 returns and requests votes for term 2, which is over. s2 rejects the lower term, and
+          its rejection carries term 3.
         zh: s3 重新启动，为早已结束的任期 2 请求投票。s2 拒绝了这个较低的任期，并在回复中带上任期 3。
       - until: s3 is in term 3
         expect: [s3 is follower, s1 is leader]

@@ -48,9 +48,9 @@ scenes:
         expect: [s2 is in term 1, s3 voted for s1]
         en: The vote is lost on its way, and s3 restarts. Now s2 campaigns for the same term.
         zh: 这张选票在途中丢失，s3 也重启了。现在 s2 参加同一个任期的选举。
-      - until: s3 refuses s2 because alreadyVoted
+      - until: s3 rejects s2 because alreadyVoted
         en: >-
-          s3 finds its vote on its disk and refuses s2. It would repeat its yes only to s1. A second
+          s3 finds its vote on its disk and rejects s2. It would repeat its yes only to s1. A second
           vote could give one term two leaders.
         zh: s3 从磁盘读到自己投过的票，于是拒绝 s2；只有 s1 再来请求，它才会再次同意。如果投两次票，一个任期就可能有两个领导者。
   - title: { en: Two nodes, zh: 两个节点 }

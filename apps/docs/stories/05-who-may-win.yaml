@@ -10,7 +10,7 @@ rule:
 exercise:
   en: Go back to the second step, and fire the timer of s3 as often as you like. Can s3 ever win?
   zh: 回到第二步，随意多次触发 s3 的计时器。s3 有可能当选吗？
-source: { path: packages/core/src/rules/election.ts, name: logRefusal }
+source: { path: packages/core/src/rules/election.ts, name: logRejection }
 scenes:
   - title: { en: A candidate that is behind, zh: 日志落后的候选人 }
     scenarios: [S11, S20]
@@ -28,10 +28,10 @@ scenes:
         en: >-
           s1 stops, and s3 times out first. Its request names the end of its log: index 1, term 1.
         zh: s1 宕机，s3 最先超时。它在请求中写明自己日志的末尾：索引 1，任期 1。
-      - until: s2 refuses s3 because logBehind
+      - until: s2 rejects s3 because logBehind
         expect: s2 is in term 2
         en: >-
-          s2 adopts term 2 but refuses the vote, because its own log is more up to date. A refusal
+          s2 adopts term 2 but rejects the vote, because its own log is more up to date. A rejection
           does not restart its timer.
         zh: s2 采用了任期 2，但拒绝投票，因为它自己的日志比 s3 的新。拒绝投票不会重置它的计时器。
       - until: s2 is leader
@@ -58,8 +58,8 @@ scenes:
           log of s3 is shorter and ends in term 2.
         zh: s1 的日志最长，但末尾属于任期 1，那些写入没有到达其他节点。s3 的日志较短，末尾属于任期 2。
       - do: [fire s1, drop s1 to s2, drop s1 to s3, fire s1]
-        until: s3 refuses s1 because logBehind
-        en: s3 refuses s1. The later last term counts as more up to date, whatever the lengths are.
+        until: s3 rejects s1 because logBehind
+        en: s3 rejects s1. The later last term counts as more up to date, whatever the lengths are.
         zh: s3 拒绝了 s1。不论长短，最后一条日志的任期较高的一方，日志较新。
       - until: s3 is leader
         expect: s1 voted for s3

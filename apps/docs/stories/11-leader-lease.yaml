@@ -4,7 +4,7 @@ question:
   zh: 只断了一条链路，领导者仍能联系到多数派。它为什么还会被赶下台？
 rule:
   en: >-
-    A node that has heard from its leader within the minimum election timeout refuses every vote and
+    A node that has heard from its leader within the minimum election timeout rejects every vote and
     keeps its term.
   zh: 节点只要在最小选举超时之内收到过领导者的消息，就拒绝所有投票请求，并保持自己的任期不变。
 exercise:
@@ -33,10 +33,10 @@ scenes:
       - until: [s2 is leader, s1 is follower]
         en: s2 wins. s1 learns term 2 from s3 and steps down, although it was a healthy leader.
         zh: s2 当选。s1 从 s3 那里得知任期 2，只好退位，尽管它本是一个健康的领导者。
-      - until: s3 refuses s1 because logBehind
+      - until: s3 rejects s1 because logBehind
         expect: [s3 is in term 3, s2 is leader]
         en: >-
-          Now s1 gets no heartbeats, and campaigns for term 3. s3 refuses the vote, because s1 lacks
+          Now s1 gets no heartbeats, and campaigns for term 3. s3 rejects the vote, because s1 lacks
           an entry. But s3 adopts term 3.
         zh: 现在轮到 s1 收不到心跳，它参加任期 3 的选举。s1 缺少一条日志，所以 s3 拒绝投票，但仍然采用了任期 3。
       - until: s2 is follower
@@ -61,18 +61,18 @@ scenes:
         expect: [s2 is in term 2, s3 is bound by the lease]
         en: The same link is cut, but the leader lease is on. Again s2 campaigns for term 2.
         zh: 断开的还是同一条链路，但这次打开了领导者租约。s2 又一次参加任期 2 的选举。
-      - until: s3 refuses s2 because hearsLeader
+      - until: s3 rejects s2 because hearsLeader
         expect: [s3 is in term 1, s3 follows s1]
         en: >-
           Each heartbeat gives s3 a lease for the minimum election timeout, 150 ms. While it lasts,
-          s3 refuses the vote, and does not even adopt term 2.
+          s3 rejects the vote, and does not even adopt term 2.
         zh: 每次心跳都在 s3 上续一次租约，时长为最小选举超时，即 150 毫秒。租约有效期间，s3 拒绝投票，连任期 2 也不采用。
       - do: x = 4 at s1
-        until: [call 1 returns 4, s2 is in term 3, s3 refuses s2 because hearsLeader]
+        until: [call 1 returns 4, s2 is in term 3, s3 rejects s2 because hearsLeader]
         expect: [s1 is leader, s1 is in term 1]
         en: >-
-          s2 is refused again. s1 stays leader in term 1, and commits with s3. This lease only
-          refuses votes. The lease read of chapter 10 is a separate option that relies on it.
+          s2 is rejected again. s1 stays leader in term 1, and commits with s3. This lease only
+          rejects votes. The lease read of chapter 10 is a separate option that relies on it.
         zh: s2 再次参选，再次被拒绝。s1 一直是任期 1 的领导者，并和 s3 一起提交写入。这里的租约只用来拒绝投票；第 10 章的租约读是建立在它之上的另一个选项。
   - title: { en: PreVote, zh: PreVote }
     scenarios: S30
@@ -102,9 +102,9 @@ scenes:
           term only if a majority says that it would vote for the node.
         zh: 经过一次不必要的选举，s1 成为任期 5 的领导者。现在打开 PreVote：只有多数派表示愿意投票，节点才增加任期。
       - do: cut s1 s2
-        until: s3 refuses s2 because hearsLeader
+        until: s3 rejects s2 because hearsLeader
         expect: [s2 is preCandidate, s2 is in term 5]
-        en: The link fails again. s2 asks whether it would win, is refused, and keeps term 5.
+        en: The link fails again. s2 asks whether it would win, is rejected, and keeps term 5.
         zh: 链路再次断开。s2 先询问自己能否当选，被拒绝后，任期保持为 5。
       - do: mend s1 s2
         until: s2 follows s1

@@ -28,14 +28,14 @@ scenes:
           The leader s1 reaches only s2. Two of five nodes are no majority, so s1 cannot commit
           anything. s2, s3 and s4 reach each other, and s5 is isolated.
         zh: 领导者 s1 只能联系到 s2。五个节点中的两个不是多数派，所以 s1 无法提交任何写入。s2、s3、s4 彼此连通，s5 被隔离。
-      - until: s2 refuses s3 because hearsLeader
+      - until: s2 rejects s3 because hearsLeader
         expect: [s4 voted for s3, s2 is bound by the lease]
         en: >-
           s3 times out and campaigns. s4 votes for it, and s2 would complete a majority. But s2
-          still gets heartbeats from s1, and the leader lease makes s2 refuse.
+          still gets heartbeats from s1, and the leader lease makes s2 reject.
         zh: s3 超时后参选。s4 投了它，再加上 s2 就是多数派。但 s2 仍能收到 s1 的心跳，领导者租约使它拒绝投票。
       - do: x = 4 at s1
-        until: [s3 is in term 4, s2 refuses s3 because hearsLeader]
+        until: [s3 is in term 4, s2 rejects s3 because hearsLeader]
         expect: [s1 is leader, s1 is in term 1, call 1 is waiting]
         en: >-
           Every further election fails the same way. A write to s1 waits forever, and the heartbeats
@@ -49,10 +49,10 @@ scenes:
     favour: s3
     steps:
       - do: [cut s1 s3, cut s1 s4, isolate s5]
-        until: s2 refuses s3 because hearsLeader
+        until: s2 rejects s3 because hearsLeader
         expect: s1 is leader
         en: >-
-          The same links are cut, and s2 refuses again. But with CheckQuorum, s1 counts the nodes
+          The same links are cut, and s2 rejects again. But with CheckQuorum, s1 counts the nodes
           that respond: only s2, so two of five with s1 itself.
         zh: 断开的还是那些链路，s2 也再次拒绝。但有了 CheckQuorum，s1 会清点有响应的节点：只有 s2，算上自己是五个中的两个。
       - until: s1 is follower
@@ -89,7 +89,7 @@ scenes:
       - expect: [s3 is in term 4, s1 is in term 1]
         en: >-
           In a new cluster of three without PreVote, the isolated s3 has reached term 4. The others
-          would refuse it their votes, and it would reject heartbeats of term 1. Can it rejoin?
+          would reject it their votes, and it would reject heartbeats of term 1. Can it rejoin?
         zh: 在一个没有 PreVote 的新三节点集群里，被隔离的 s3 已涨到任期 4。即使链路恢复，租约也会拒绝它的投票请求，它又不接受任期 1 的心跳。它还能重新加入吗？
       - do: reconnect s3
         until: s1 is follower

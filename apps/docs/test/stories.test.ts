@@ -47,6 +47,6 @@ test("Chinese captions are Chinese, and have no space where their lines were joi
   }
 });
 
-test("a sentence of an unknown form is refused with the known forms", () => {
+test("a sentence of an unknown form is rejected with the known forms", () => {
   expect(() => parse(facts, "s1 rules")).toThrow(/"s1 rules" has none of these forms: no node/);
 });

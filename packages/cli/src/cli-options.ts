@@ -1,7 +1,7 @@
 // The options of `runCli`: everything that differs from one service to another.
 
 import type { Transport } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import { checkState } from "@quorate/state/internal";
 import type { CommandContext } from "./program/command-context.ts";
@@ -27,7 +27,7 @@ export type CliOptions<S extends State> = ServiceDefinition<S> & {
   readonly descriptors?: readonly number[];
 };
 
-const { anyObject, callback, count, exactObject, is, listOf, optional, port, text } = shape;
+const { anyObject, callback, count, exactObject, is, listOf, optional, port, text } = schema;
 
 const honoApp = port("a Hono app", "fetch", "route");
 
@@ -43,7 +43,7 @@ const cliOptions = exactObject<CliOptions<State>>({
     typeof value === "function" ? undefined : honoApp(value, path),
   ),
   beforeAuthentication: optional(listOf(callback)),
-  describeRefusal: optional(callback),
+  describeRejection: optional(callback),
   commands: optional(callback),
   wrapTransport: optional(callback),
   descriptors: optional(listOf(count)),

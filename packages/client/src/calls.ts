@@ -144,7 +144,7 @@ export class ClientCalls {
     if (this.isClosed) return;
     this.failure = error;
     this.isClosed = true;
-    // That node refuses all commands on this connection, so they have had no effect there.
+    // That node rejects all commands on this connection, so they have had no effect there.
     this.#connections.get(endpoint)?.abandon(error);
     this.close();
   }

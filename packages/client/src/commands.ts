@@ -302,7 +302,7 @@ class KeyedCommand implements Identity {
     return this.hasRandomKey;
   }
 
-  /** A retry after the key window would be refused. Half of it allows for network delay. */
+  /** A retry after the key window would be rejected. Half of it allows for network delay. */
   get retryWithinMs(): number {
     return (this.#calls.keyWindowMs ?? DEFAULT_KEY_WINDOW_MS) / 2;
   }

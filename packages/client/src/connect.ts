@@ -2,7 +2,7 @@
 // the arguments of each call. Commands continue in `commands.ts`, watches in `query-watch.ts`, and
 // all other requests in `pending-call.ts`.
 
-import { checkArgument, needsLeader, shape } from "@quorate/contracts/internal";
+import { checkArgument, needsLeader, schema } from "@quorate/contracts/internal";
 import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
 import {
   answerOf,
@@ -16,7 +16,7 @@ import {
 import { ClientCalls } from "./calls.ts";
 import { Commands } from "./commands.ts";
 import { Endpoints } from "./endpoints.ts";
-import { argumentShapes, completeConnectOptions, endpointOf } from "./options.ts";
+import { argumentSchemas, completeConnectOptions, endpointOf } from "./options.ts";
 import type {
   ClientCallOptions,
   ClientChangesOptions,
@@ -68,7 +68,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * The commands of the state. A call resolves with the command's answer. It takes effect once,
    * even if the leader fails.
    *
-   * It rejects with the refusal of the command (see `refusalOf`), or with an error of
+   * It rejects with the rejection of the command (see `rejectionOf`), or with an error of
    * `@quorate/state`. If no result arrives in time, it rejects with `QUORATE_UNREACHABLE`,
    * `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT`.
    */
@@ -130,7 +130,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     this.watch = watches as Watches<S, ClientWatchOptions>;
     this.changes = feeds as Changes<S, ClientChangesOptions>;
     this.batch = batchCaller(planned as PlannedCalls<S>, (calls, given?: ClientCallOptions) => {
-      checkArgument(argumentShapes.call, "options", given);
+      checkArgument(argumentSchemas.call, "options", given);
       return this.#commands.submit("a batch", calls, given);
     });
   }
@@ -173,7 +173,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * not answer within a second.
    */
   async status(endpoint: string, options: ClientRequestOptions = {}): Promise<ServerStatus> {
-    checkArgument(argumentShapes.bounds, "options", options);
+    checkArgument(argumentSchemas.bounds, "options", options);
     const address = endpointOf(endpoint);
     const endpoints = new Endpoints([address]);
     const kind: CallKind = {
@@ -192,13 +192,13 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * Resolves with the next leader. Calls wait during the transfer: for at most an election timeout,
    * or longer if that voter has a slow link or disk.
    *
-   * Rejects with `QUORATE_TRANSFER_REFUSED`, or with `QUORATE_TRANSFER_ABORTED` if the voter does
+   * Rejects with `QUORATE_TRANSFER_REJECTED`, or with `QUORATE_TRANSFER_ABORTED` if the voter does
    * not take over in time. A transfer that may have taken effect is not retried, and rejects with
    * `outcome: "unknown"`.
    */
   async transferLeadership(to?: string, options: ClientRequestOptions = {}): Promise<Transferred> {
-    checkArgument(argumentShapes.memberId, "to", to);
-    checkArgument(argumentShapes.bounds, "options", options);
+    checkArgument(argumentSchemas.memberId, "to", to);
+    checkArgument(argumentSchemas.bounds, "options", options);
     const pending = this.#begin(transferring, options);
     this.#commands.whenClusterKnown(pending, () => void pending.send({ type: "transfer", to }));
     return answerOf(await pending.result) as Transferred; // made by `@quorate/server`
@@ -209,7 +209,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * limit its own time. Its error is ignored. Returns a function that removes the hook.
    */
   beforeClose(hook: () => Promise<void>): () => void {
-    checkArgument(shape.callback, "hook", hook);
+    checkArgument(schema.callback, "hook", hook);
     this.#closeHooks.add(hook);
     return () => void this.#closeHooks.delete(hook);
   }
@@ -233,7 +233,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     // Not `async`, which would cost a second promise for each command.
     return (input?: unknown, options?: ClientCallOptions): Promise<unknown> => {
       try {
-        checkArgument(argumentShapes.call, "options", options);
+        checkArgument(argumentSchemas.call, "options", options);
         return this.#commands.call({ path, input }, options);
       } catch (error) {
         return Promise.reject(error);
@@ -243,7 +243,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
 
   #query(path: string) {
     return async (input?: unknown, options: ClientReadOptions = {}): Promise<unknown> => {
-      checkArgument(argumentShapes.read, "options", options);
+      checkArgument(argumentSchemas.read, "options", options);
       const {
         consistency = "linearizable",
         forward = false,
@@ -278,14 +278,14 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   #watch(call: Call, options: ClientWatchOptions = {}): AsyncGenerator {
-    checkArgument(argumentShapes.watch, "options", options);
+    checkArgument(argumentSchemas.watch, "options", options);
     const onStatus = changesOfStatus(options.onStatus);
     return new QueryWatch(this.#calls, call, { ...options, onStatus }).answers();
   }
 
   /** Runs a change feed as a series of watches, which share one status. */
   #follow(table: string, options: ClientChangesOptions = {}): AsyncGenerator {
-    checkArgument(argumentShapes.changes, "options", options);
+    checkArgument(argumentSchemas.changes, "options", options);
     const { onStatus: listener, ...others } = options;
     const onStatus = changesOfStatus(listener);
     return followChanges((call, given) => this.#watch(call, { ...given, onStatus }), table, others);

@@ -1,9 +1,9 @@
 // The options of `connect` and of each kind of call, with their checks and defaults.
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
-import { check, consistencies, shape } from "@quorate/contracts/internal";
+import { check, consistencies, schema } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
-import { type CallResult, keyShape } from "@quorate/state/internal";
+import { type CallResult, keySchema } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import { baseOf, type FetchFunction, isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";
@@ -111,10 +111,10 @@ const {
   signal,
   text,
   wholeNumber,
-} = shape;
+} = schema;
 
 const connectOptions = exactObject<ConnectOptions>({
-  // `tokenFor` checks the token, because the error of a shape would contain it.
+  // `tokenFor` checks the token, because the error of a schema would contain it.
   token: () => undefined,
   insecure: optional(flag),
   endpoints: listOf(text),
@@ -146,14 +146,14 @@ const readOptions = exactObject<ClientReadOptions>({
   onResult: optional(callback),
 });
 
-/** The shapes of the arguments of a client's functions. Each argument may be undefined. */
-export const argumentShapes: Readonly<
-  Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", shape.Shape>
+/** The schemas of the arguments of a client's functions. Each argument may be undefined. */
+export const argumentSchemas: Readonly<
+  Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", schema.Schema>
 > = {
   call: optional(
     exactObject<ClientCallOptions>({
       ...bounds,
-      idempotencyKey: optional(keyShape),
+      idempotencyKey: optional(keySchema),
       onResult: optional(callback),
     }),
   ),

@@ -242,11 +242,11 @@ export class PendingCall {
       this.#continueAfter(attempt, asFailure(error, attempt));
       return;
     }
-    // Only Quorate's own refusals have a message. A refusal by the user's command is final, even if
-    // it has one of the codes below.
+    // Only Quorate's own rejections have a message. A rejection by the user's command is final,
+    // even if it has one of the codes below.
     const rejection =
-      result.type === "refused" && result.message !== undefined ? errorOf(result) : undefined;
-    // The leader does not record these refusals, so an earlier attempt may still take effect.
+      result.type === "rejected" && result.message !== undefined ? errorOf(result) : undefined;
+    // The leader does not record these rejections, so an earlier attempt may still take effect.
     if (rejection !== undefined && overloaded.has(rejection.code)) {
       this.onFailure(attempt, rejection);
       return;
@@ -262,7 +262,7 @@ export class PendingCall {
     }
     const isDiscarded = rejection?.code === "QUORATE_ANSWER_DISCARDED";
     if (isDiscarded && this.#retriesLateKey(attempt, result, rejection)) return;
-    // This leader's release lacks the command, but a later leader may have it. The refusal is
+    // This leader's release lacks the command, but a later leader may have it. The rejection is
     // recorded under the current identity, so the retry needs a new identity.
     if (rejection !== undefined && dependsOnRelease(result) && this.identity?.canRenew) {
       this.#renewAfterPause(attempt, rejection);
@@ -346,7 +346,7 @@ export class PendingCall {
   }
 
   /** Returns true if the call continues after the leader has found it too late for its key. */
-  #retriesLateKey(attempt: Attempt, result: CallResult, refusal: QuorateError): boolean {
+  #retriesLateKey(attempt: Attempt, result: CallResult, rejection: QuorateError): boolean {
     const { start, hasRandomKey } = this.identity ?? {};
     if (start === undefined) return false;
     this.#attempts.ruleOut(attempt);
@@ -356,7 +356,7 @@ export class PendingCall {
       return true;
     }
     const mayRenew = hasRandomKey === true && !this.#isOutcomeUnknown;
-    if (mayRenew) this.#renewAfterPause(attempt, refusal);
+    if (mayRenew) this.#renewAfterPause(attempt, rejection);
     return mayRenew;
   }
 
@@ -371,16 +371,17 @@ export class PendingCall {
   /**
    * Retries under a new identity. No attempt under the current identity may be able to take effect.
    */
-  #renewAfterPause({ endpoint }: Attempt, refusal: QuorateError): void {
+  #renewAfterPause({ endpoint }: Attempt, rejection: QuorateError): void {
     this.#discardAttempts();
     this.identity?.release(false);
     this.#request = undefined;
     this.#failed = undefined;
-    this.#errors = new Map([[endpoint, refusal]]);
+    this.#errors = new Map([[endpoint, rejection]]);
     const waitMs = backoffMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
     this.#rounds += 1;
-    // An attempt that is open at the deadline would turn a certain refusal into an unknown outcome.
-    if (waitMs + HEDGE_MS >= this.leftMs) this.end(refusal);
+    // An attempt that is open at the deadline would turn a certain rejection into an unknown
+    // outcome.
+    if (waitMs + HEDGE_MS >= this.leftMs) this.end(rejection);
     else this.#wakeIn(waitMs);
   }
 
@@ -491,15 +492,15 @@ export class PendingCall {
     const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
     const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attemptCount} attempts`;
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
-    const facts = { message, details: { attempts: this.#attemptCount }, cause: errors.at(-1) };
+    const fields = { message, details: { attempts: this.#attemptCount }, cause: errors.at(-1) };
     const hint = "read back before you repeat it, or give it an idempotency key";
     if (this.#isOutcomeUnknown) {
-      return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });
+      return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...fields });
     }
     const code = errors.some((error) => aboutLeader.has(error.code))
       ? "QUORATE_NO_LEADER"
       : "QUORATE_UNREACHABLE";
-    return errors.find(isSpecificError) ?? new QuorateError({ code, ...facts });
+    return errors.find(isSpecificError) ?? new QuorateError({ code, ...fields });
   }
 }
 

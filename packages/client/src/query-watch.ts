@@ -90,13 +90,13 @@ export class QueryWatch implements Receiver {
       }
       this.#report({ isCurrent: true });
     } catch (cause) {
-      const facts = {
+      const fields = {
         code: "QUORATE_CLOSED",
         message: "the watch has ended",
         hint: "watch again",
         cause,
       };
-      this.onLost(isQuorateError(cause) ? cause : new QuorateError(facts));
+      this.onLost(isQuorateError(cause) ? cause : new QuorateError(fields));
     }
   }
 

@@ -59,9 +59,9 @@ test.each<[string, unknown, RegExp]>([
   ],
   ["a name as cluster id", { endpoints: ["tcp://a:1"], clusterId: "shop" }, /^clusterId must be /],
   ["a time of a wrong type", { endpoints: ["tcp://a:1"], timeoutMs: "1s" }, /^timeoutMs must be /],
-])("%s: the options are refused with the remedy", (_, options, message) => {
-  const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
-  expect(() => connect(options as ConnectOptions)).toThrow(expect.objectContaining(refused));
+])("%s: the options are rejected with the remedy", (_, options, message) => {
+  const rejected = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
+  expect(() => connect(options as ConnectOptions)).toThrow(expect.objectContaining(rejected));
 });
 
 test("where there are no sockets, calls reject with the reason", async () => {
@@ -110,7 +110,7 @@ test("a command that waits for the session of an earlier one ends at its own dea
   expect(clock.now()).toBeLessThan(200);
 });
 
-test("a command is refused at once if there is no room for the call that opens its session", async () => {
+test("a command is rejected at once if there is no room for the call that opens its session", async () => {
   // This clock never moves, so the call cannot end at its deadline.
   const clock = new VirtualClock();
   await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });

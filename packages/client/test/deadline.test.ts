@@ -15,7 +15,7 @@ const cluster = { endpoints: ["http://a"], clusterId: "5f0c2a9e41d7b386" };
 const RESPONSE_MS = 30;
 
 test.each([300, 1000, 3000])(
-  "a command that every node has refused ends without an effect after %i ms, whatever its pauses",
+  "a command that every node has rejected ends without an effect after %i ms, whatever its pauses",
   async (timeoutMs) => {
     for (let step = 0; step < 20; step++) {
       const clock = new VirtualClock();

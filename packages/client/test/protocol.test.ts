@@ -69,9 +69,9 @@ describe("requests", () => {
     ["with an unknown consistency", 2, `03${"00".repeat(24)}`],
     ["with a fraction as index", 2, `00${double(0.5)}${"00".repeat(16)}`],
     ["with a negative time", 2, `00${"00".repeat(16)}${double(-1)}`],
-  ])("a request %s is refused", (_, kind, content) => {
-    const refused = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
-    expect(() => decodeRequest({ kind, content: Buffer.from(content, "hex") })).toThrow(refused);
+  ])("a request %s is rejected", (_, kind, content) => {
+    const rejected = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
+    expect(() => decodeRequest({ kind, content: Buffer.from(content, "hex") })).toThrow(rejected);
   });
 });
 
@@ -101,10 +101,10 @@ describe("messages", () => {
   });
 
   test.each(["00", "0000000900", "00000008000000000000000000", "ffffffff"])(
-    "the payload %s is refused",
+    "the payload %s is rejected",
     (payload) => {
-      const refused = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
-      expect(() => new MessageReader(Buffer.from(payload, "hex")).next()).toThrow(refused);
+      const rejected = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
+      expect(() => new MessageReader(Buffer.from(payload, "hex")).next()).toThrow(rejected);
     },
   );
 });
@@ -125,8 +125,8 @@ describe("streams over HTTP", () => {
     );
   });
 
-  test("an answer beyond the limit is refused when its length arrives", () => {
-    const refused = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
-    expect(() => new StreamReader(300).push(Uint8Array.of(0, 0, 1, 45))).toThrow(refused);
+  test("an answer beyond the limit is rejected when its length arrives", () => {
+    const rejected = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
+    expect(() => new StreamReader(300).push(Uint8Array.of(0, 0, 1, 45))).toThrow(rejected);
   });
 });

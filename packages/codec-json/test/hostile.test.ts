@@ -14,7 +14,7 @@ const entry = { index: 42, term: 6, kind: "command", data: Uint8Array.of(0) } as
 const messages: Readonly<Record<string, Message>> = {
   heartbeat: { type: "heartbeatRequest", ...header, commitIndex: 40, round: 12 },
   granted: { type: "preVoteResponse", ...header, campaignTerm: 8, granted: true },
-  refused: {
+  rejected: {
     type: "preVoteResponse",
     ...header,
     campaignTerm: 8,
@@ -42,7 +42,7 @@ function looseEnvelope(
   return JSON.parse(new TextDecoder().decode(codec.encode(envelope)));
 }
 
-function refusalOf(bytes: Uint8Array): QuorateError {
+function rejectionOf(bytes: Uint8Array): QuorateError {
   try {
     codec.decode(bytes);
   } catch (error) {
@@ -53,13 +53,13 @@ function refusalOf(bytes: Uint8Array): QuorateError {
 }
 
 /** Replaces fields by their paths, and returns the error of `decode`. Undefined removes a field. */
-function refusalWith(name: string, changes: Readonly<Record<string, unknown>>): QuorateError {
+function rejectionWith(name: string, changes: Readonly<Record<string, unknown>>): QuorateError {
   const envelope = looseEnvelope(name);
   for (const [path, value] of Object.entries(changes)) {
     const field = path.replace("message.", "");
     (path === field ? envelope : envelope.message)[field] = value;
   }
-  return refusalOf(utf8(JSON.stringify(envelope)));
+  return rejectionOf(utf8(JSON.stringify(envelope)));
 }
 
 test.each([
@@ -79,15 +79,15 @@ test.each([
   ["heartbeat", { "message.round": undefined }, "round", /is missing/],
   ["granted", { "message.granted": 1 }, "granted", /true or false/],
   ["granted", { "message.reason": "logBehind" }, "reason", /granted/],
-  ["refused", { "message.reason": "mood" }, "reason", /not/],
+  ["rejected", { "message.reason": "mood" }, "reason", /not/],
   ["accepted", { "message.accepted": false }, "prevLogIndex", /is missing/],
   ["append", { "message.entries": {} }, "entries", /not an array/],
   ["append", { "message.entries": [null] }, "entries[0]", /not an entry/],
-])("refuses %s with %j", (name, changes, field, problem) => {
-  const refusal = refusalWith(name, changes);
-  expect(refusal.code).toBe("QUORATE_DECODE_FAILED");
-  expect(refusal.details["field"]).toBe(field);
-  expect(refusal.message).toMatch(problem);
+])("rejects %s with %j", (name, changes, field, problem) => {
+  const rejection = rejectionWith(name, changes);
+  expect(rejection.code).toBe("QUORATE_DECODE_FAILED");
+  expect(rejection.details["field"]).toBe(field);
+  expect(rejection.message).toMatch(problem);
 });
 
 test.each([
@@ -100,11 +100,11 @@ test.each([
   [{ data: "AB==" }, "data", /not bytes/],
   [{ data: "_-==" }, "data", /not bytes/],
   [{ data: [1] }, "data", /not bytes/],
-])("refuses an entry with %j", (change, field, problem) => {
+])("rejects an entry with %j", (change, field, problem) => {
   const changed = { index: 42, term: 6, kind: "command", data: "AA==", ...change };
-  const refusal = refusalWith("append", { "message.entries": [changed] });
-  expect(refusal.details["field"]).toBe(`entries[0].${field}`);
-  expect(refusal.message).toMatch(problem);
+  const rejection = rejectionWith("append", { "message.entries": [changed] });
+  expect(rejection.details["field"]).toBe(`entries[0].${field}`);
+  expect(rejection.message).toMatch(problem);
 });
 
 test.each([
@@ -114,17 +114,17 @@ test.each([
   ["a byte order mark", '\ufeff{"v":1}'],
   ["two envelopes", "{}{}"],
   ["minus zero", JSON.stringify(looseEnvelope("heartbeat")).replace('"term":7', '"term":-0')],
-])("refuses %s", (_what, text) => {
-  expect(refusalOf(utf8(text)).code).toBe("QUORATE_DECODE_FAILED");
+])("rejects %s", (_what, text) => {
+  expect(rejectionOf(utf8(text)).code).toBe("QUORATE_DECODE_FAILED");
 });
 
-test("refuses text that is not UTF-8", () => {
-  expect(refusalOf(Uint8Array.of(0x7b, 0x22, 0xc3, 0x28, 0x22, 0x7d)).message).toMatch(/utf-8/);
+test("rejects text that is not UTF-8", () => {
+  expect(rejectionOf(Uint8Array.of(0x7b, 0x22, 0xc3, 0x28, 0x22, 0x7d)).message).toMatch(/utf-8/);
 });
 
-test("refuses endless nesting without running out of stack", () => {
-  expect(refusalOf(utf8(`{"v":${"[".repeat(1_000_000)}}`)).code).toBe("QUORATE_DECODE_FAILED");
-  expect(refusalOf(utf8(`{"v":${"[".repeat(500_000)}${"]".repeat(500_000)}}`)).code).toBe(
+test("rejects endless nesting without running out of stack", () => {
+  expect(rejectionOf(utf8(`{"v":${"[".repeat(1_000_000)}}`)).code).toBe("QUORATE_DECODE_FAILED");
+  expect(rejectionOf(utf8(`{"v":${"[".repeat(500_000)}${"]".repeat(500_000)}}`)).code).toBe(
     "QUORATE_DECODE_FAILED",
   );
 });

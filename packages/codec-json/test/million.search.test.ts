@@ -25,7 +25,7 @@ function keptBytes(): number {
   return heapUsed + arrayBuffers;
 }
 
-test(`${runs} hostile inputs (seed ${seed}) are refused or understood at once, and nothing of them is kept`, () => {
+test(`${runs} hostile inputs (seed ${seed}) are rejected or understood at once, and nothing of them is kept`, () => {
   const codec = jsonCodec();
   fuzzCodec({ codec, runs: 2000, seed });
   const before = keptBytes();

@@ -18,7 +18,7 @@ describe("structure", () => {
     ["a 64-bit unsigned integer", [0xcf, 0, 0, 0, 0, 0, 0, 0, 5]],
     ["a 64-bit signed integer", [0xd3, 0, 0, 0, 0, 0, 0, 0, 5]],
     ["the unused byte 0xc1", [0xc1]],
-  ])("refuses %s inside the array", (_what, element) => {
+  ])("rejects %s inside the array", (_what, element) => {
     const error = catchDecodeError(codec, Uint8Array.of(0x51, 1, 0x91, ...element));
     expect(error.message).toMatch(/this format does not use/);
     expect(error.details["offset"]).toBe(3);
@@ -31,7 +31,7 @@ describe("structure", () => {
     ["text of 2^32 - 1 bytes", [0xdb, 0xff, 0xff, 0xff, 0xff]],
     ["bytes of 2^31 length", [0xc6, 0x80, 0, 0, 0]],
     ["bytes of 255 length", [0xc4, 0xff]],
-  ])("refuses %s that are not there, without allocating for them", (_what, element) => {
+  ])("rejects %s that are not there, without allocating for them", (_what, element) => {
     const bytes = Uint8Array.of(0x51, 1, 0x91, ...element);
     const before = process.memoryUsage();
     for (let round = 0; round < 100; round += 1) catchDecodeError(codec, bytes);
@@ -40,13 +40,13 @@ describe("structure", () => {
     expect(grown).toBeLessThan(1024 * 1024);
   });
 
-  test("refuses 100,000 nested arrays without running out of stack", () => {
+  test("rejects 100,000 nested arrays without running out of stack", () => {
     const bytes = new Uint8Array(100_002).fill(0x91);
     bytes.set([0x51, 1]);
     expect(catchDecodeError(codec, bytes).message).toMatch(/more than 8 nested arrays/);
   });
 
-  test("refuses 8 MiB of empty byte strings at the start of their array", () => {
+  test("rejects 8 MiB of empty byte strings at the start of their array", () => {
     const bytes = Buffer.alloc(8 * 1024 * 1024 - 1, Uint8Array.of(0, 0xc4));
     bytes.set([0x51, 1, 0xdd]);
     bytes.writeUInt32BE((bytes.length - 7) / 2, 3);
@@ -65,13 +65,13 @@ describe("structure", () => {
     expect(catchDecodeError(codec, bytes).message).toMatch(/2 bytes after its end/);
   });
 
-  test.each([2, 20, 200])("refuses text of %i bytes that is not UTF-8", (length) => {
+  test.each([2, 20, 200])("rejects text of %i bytes that is not UTF-8", (length) => {
     const bytes = envelopeBytes(fieldsOf.heartbeat.fields.with(0, "x".repeat(length)));
     bytes.set([0xc3, 0x28], bytes.indexOf(0x78));
     expect(catchDecodeError(codec, bytes).details["field"]).toBe("clusterName");
   });
 
-  test("refuses text longer than any name", () => {
+  test("rejects text longer than any name", () => {
     const bytes = envelopeBytes(["x".repeat(1025)]);
     expect(catchDecodeError(codec, bytes).message).toMatch(/text of 1025 bytes/);
   });
@@ -109,25 +109,25 @@ describe("shape", () => {
     ["a sender as bytes", 4, Buffer.from("n1"), "from"],
     ["a group id as a list", 1, [0], "groupId"],
     ["a cluster name as a number", 0, 5, "clusterName"],
-  ])("refuses %s and names the field", (_what, position, value, field) => {
+  ])("rejects %s and names the field", (_what, position, value, field) => {
     const error = catchDecodeError(codec, envelopeBytes(fields.with(position, value)));
     expect(error.details["field"]).toBe(field);
   });
 
-  test("refuses minus zero", () => {
+  test("rejects minus zero", () => {
     // MessagePack libraries write it as 0: change the float64 of 1.5.
     const bytes = envelopeBytes(fields.with(1, 1.5));
     bytes.set([0x80, 0], 6);
     expect(catchDecodeError(codec, bytes).details["field"]).toBe("groupId");
   });
 
-  test("refuses a message without its last required field", () => {
+  test("rejects a message without its last required field", () => {
     expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -3))).message).toMatch(
       /round is missing/,
     );
   });
 
-  test("refuses a granted vote that carries a reason for refusal", () => {
+  test("rejects a granted vote that carries a reason for rejection", () => {
     const error = catchDecodeError(
       codec,
       envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, true, 1]),
@@ -135,7 +135,7 @@ describe("shape", () => {
     expect(error.message).toMatch(/the vote is granted/);
   });
 
-  test("refuses an unknown reason", () => {
+  test("rejects an unknown reason", () => {
     const error = catchDecodeError(
       codec,
       envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, false, 9]),
@@ -158,13 +158,13 @@ describe("entries", () => {
     ["data on an empty entry", [first.with(2, 0)], /has 3 bytes in an empty entry/],
     ["an entry that is a number", [5], /entries\[0\] is not an entry/],
     ["a list that is a number", 5, /entries is not an array/],
-  ])("refuses %s", (_what, list, message) => {
+  ])("rejects %s", (_what, list, message) => {
     expect(catchDecodeError(codec, envelopeBytes([...before, list])).message).toMatch(message);
   });
 });
 
 describe("size", () => {
-  test("refuses a limit that no message fits into", () => {
+  test("rejects a limit that no message fits into", () => {
     expect(() => msgpackCodec({ maxBytes: 10 })).toThrow(
       /maxBytes must be a whole number of at least 1024, not 10/,
     );

@@ -5,10 +5,10 @@
 // fixture of one law, such as an open store.
 
 import { codeOf, messageOf } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { type TestFramework, TestPlan } from "./test-plan.ts";
 
-const { object, port, text } = shape;
+const { object, port, text } = schema;
 
 export type { TestFramework };
 

@@ -1,11 +1,11 @@
 // Closes every store that a test has opened, even if the test fails. A store that stayed open would
 // keep its lock or its thread, so later tests would fail or the test runner would hang.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { failureOf, withDeadline } from "./harness.ts";
 import type { StoreSetup } from "./stores.ts";
 
-const { port } = shape;
+const { port } = schema;
 
 type Closable = { close(): Promise<void> };
 

@@ -1,5 +1,5 @@
 // The parts that the suites for log storages and snapshot stores share: the setup, the session, and
-// the tests of closing, damaged files, read-only disks and a second process.
+// the tests of closing, corrupted files, read-only disks and a second process.
 
 import { codeOf, messageOf } from "@quorate/contracts";
 import {
@@ -127,7 +127,7 @@ export function declareCloseLaws({ law, options }: StoreSuite<{ readonly store: 
 }
 
 type StoredContent = {
-  /** The error code for damaged data. */
+  /** The error code for corrupted data. */
   readonly corrupt: string;
   /** Selects the flipped bits. */
   readonly seed: number;
@@ -140,8 +140,8 @@ type StoredContent = {
   verify(location: unknown): Promise<void>;
 };
 
-/** Yields damaged versions of a file, each with its description. */
-type Damages = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
+/** Yields corrupted versions of a file, each with its description. */
+type Corruptions = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
 
 export function declareFileLaws(
   { lawWith, options }: StoreSuite<unknown>,
@@ -151,15 +151,18 @@ export function declareFileLaws(
   const codes = [content.corrupt, "QUORATE_FORMAT_UNSUPPORTED"];
 
   /**
-   * Damages one file at a time, in a copy of the store. Fails unless each damage is rejected or
-   * harmless. Returns the number of rejections.
+   * Corrupts one file at a time, in a copy of the store. Fails unless each corruption is rejected
+   * or harmless. Returns the number of rejections.
    */
-  const countRejected = async (files: StoreFiles<unknown>, damages: Damages): Promise<number> => {
+  const countRejected = async (
+    files: StoreFiles<unknown>,
+    corruptions: Corruptions,
+  ): Promise<number> => {
     const location = await options.newLocation();
     await content.fill(location);
     let rejected = 0;
     for (const name of await files.list(location)) {
-      for (const [what, bytes] of damages(name, await files.read(location, name))) {
+      for (const [what, bytes] of corruptions(name, await files.read(location, name))) {
         const copy = await files.copy(location);
         await files.write(copy, name, bytes);
         const failure = await failureOf(content.verify(copy));
@@ -195,7 +198,7 @@ export function declareFileLaws(
         Uint8Array.from(bytes, (_, at) => 65 + (at % 23)),
       ];
     });
-    assertThat(rejected > 0, "at least one damaged file is detected");
+    assertThat(rejected > 0, "at least one corrupted file is detected");
   });
 
   law("unrelated files are not modified", async (files) => {

@@ -1,5 +1,5 @@
 // A small durable snapshot store in a simulated file with a checksum. A test can select defects
-// that only crashes, damaged files, full disks or a second process reveal.
+// that only crashes, corrupted files, full disks or a second process reveal.
 
 import {
   QuorateError,
@@ -16,7 +16,7 @@ import type { Place } from "./checked-storage.ts";
 export type SnapshotMistake =
   | "none"
   | "ignores the checksum"
-  | "treats a damaged file as an empty store"
+  | "treats a corrupted file as an empty store"
   | "shows half a snapshot"
   | "resolves before it has stored"
   | "deletes files that it does not know"
@@ -40,9 +40,9 @@ export class CheckedSnapshots implements SnapshotStore {
   }
 
   async load(): Promise<StoredSnapshot | undefined> {
-    if (this.#place.isReadOnly) throw this.#refusal("QUORATE_STORAGE_FAILED");
+    if (this.#place.isReadOnly) throw this.#rejection("QUORATE_STORAGE_FAILED");
     if (this.#place.isOpen && this.#mistake !== "has no lock") {
-      throw this.#refusal("QUORATE_DATA_LOCKED");
+      throw this.#rejection("QUORATE_DATA_LOCKED");
     }
     const latest = this.#read();
     this.#place.isOpen = true;
@@ -78,7 +78,7 @@ export class CheckedSnapshots implements SnapshotStore {
   }
 
   async openLatest(): Promise<SnapshotReader | undefined> {
-    if (this.#hasFailed) throw this.#refusal("QUORATE_STORAGE_FAILED");
+    if (this.#hasFailed) throw this.#rejection("QUORATE_STORAGE_FAILED");
     const latest = this.#read();
     if (latest === undefined) return undefined;
     const { stored, content } = latest;
@@ -96,7 +96,7 @@ export class CheckedSnapshots implements SnapshotStore {
   #checkRoom(sizeBytes: number): void {
     if (sizeBytes <= this.#place.roomBytes) return;
     this.#hasFailed = this.#mistake !== "goes on after a failed write";
-    throw this.#refusal("QUORATE_STORAGE_FAILED");
+    throw this.#rejection("QUORATE_STORAGE_FAILED");
   }
 
   #store(stored: Stored): void {
@@ -110,14 +110,14 @@ export class CheckedSnapshots implements SnapshotStore {
     if (bytes === undefined) return undefined;
     const [, checksum, text = ""] = /^(\d+) (.*)$/s.exec(new TextDecoder().decode(bytes)) ?? [];
     const isWhole = crc32(new TextEncoder().encode(text)) === Number(checksum);
-    if (!isWhole && this.#mistake === "treats a damaged file as an empty store") return undefined;
+    if (!isWhole && this.#mistake === "treats a corrupted file as an empty store") return undefined;
     if (!isWhole && this.#mistake !== "ignores the checksum") {
-      throw this.#refusal("QUORATE_SNAPSHOT_CORRUPT");
+      throw this.#rejection("QUORATE_SNAPSHOT_CORRUPT");
     }
     return JSON.parse(text) as Stored;
   }
 
-  #refusal(code: string): QuorateError {
+  #rejection(code: string): QuorateError {
     const hint = this.#mistake === "gives no hint" ? "" : "Do something about it.";
     return new QuorateError({ code, message: code, hint });
   }

@@ -1,5 +1,6 @@
 // A small durable log storage that rewrites one simulated file, with a checksum, on every call. A
-// test can select defects that only crashes, damaged files, full disks or a second process reveal.
+// test can select defects that only crashes, corrupted files, full disks or a second process
+// reveal.
 
 import {
   type Entry,
@@ -26,7 +27,7 @@ export type Place = {
 export type Mistake =
   | "none"
   | "ignores the checksum"
-  | "treats a damaged file as an empty store"
+  | "treats a corrupted file as an empty store"
   | "resolves before it has stored"
   | "stores half a write first"
   | "deletes files that it does not know"
@@ -40,7 +41,7 @@ type Content = {
   readonly hardState: HardState;
   readonly base: EntryId;
   readonly entries: readonly Entry[];
-  readonly notes?: string;
+  readonly metadata?: string;
 };
 
 const fileName = "store.json";
@@ -72,10 +73,10 @@ export class CheckedStorage implements LogStorage {
   }
 
   async load(): Promise<StoredState> {
-    if (this.#isClosed) throw this.#refusal("QUORATE_CLOSED");
-    if (this.#place.isReadOnly) throw this.#refusal("QUORATE_STORAGE_FAILED");
+    if (this.#isClosed) throw this.#rejection("QUORATE_CLOSED");
+    if (this.#place.isReadOnly) throw this.#rejection("QUORATE_STORAGE_FAILED");
     if (this.#place.isOpen && this.#mistake !== "has no lock") {
-      throw this.#refusal("QUORATE_DATA_LOCKED");
+      throw this.#rejection("QUORATE_DATA_LOCKED");
     }
     this.#content = this.#stored();
     this.#place.isOpen = true;
@@ -83,13 +84,13 @@ export class CheckedStorage implements LogStorage {
     if (this.#mistake === "deletes files that it does not know") {
       this.#place.files.delete("unrelated-note");
     }
-    const { identity, hardState, base, entries, notes } = this.#content;
+    const { identity, hardState, base, entries, metadata } = this.#content;
     const termRuns = entries
       .filter(({ term }, position) => term !== entries[position - 1]?.term)
       .map(({ index, term }) => ({ firstIndex: index, term }));
     const configurations = entries.filter(({ kind }) => kind === "configuration");
     const log = { base, lastIndex: base.index + entries.length, termRuns };
-    return { identity, hardState, log, configurations, notes };
+    return { identity, hardState, log, configurations, metadata };
   }
 
   initialise(identity: StoreIdentity): Promise<void> {
@@ -113,14 +114,14 @@ export class CheckedStorage implements LogStorage {
     return this.#change(next);
   }
 
-  writeNotes(notes: string): Promise<void> {
-    return this.#change({ ...this.#content, notes });
+  writeMetadata(metadata: string): Promise<void> {
+    return this.#change({ ...this.#content, metadata });
   }
 
   async read({ firstIndex, lastIndex }: LogRange): Promise<readonly Entry[]> {
-    if (this.#hasFailed) throw this.#refusal("QUORATE_STORAGE_FAILED");
+    if (this.#hasFailed) throw this.#rejection("QUORATE_STORAGE_FAILED");
     const { base, entries } = this.#content;
-    if (firstIndex <= base.index) throw this.#refusal("QUORATE_OUT_OF_RANGE");
+    if (firstIndex <= base.index) throw this.#rejection("QUORATE_OUT_OF_RANGE");
     return entries.slice(firstIndex - base.index - 1, lastIndex - base.index);
   }
 
@@ -138,7 +139,7 @@ export class CheckedStorage implements LogStorage {
   }
 
   async #change(content: Content): Promise<void> {
-    if (this.#hasFailed) throw this.#refusal("QUORATE_STORAGE_FAILED");
+    if (this.#hasFailed) throw this.#rejection("QUORATE_STORAGE_FAILED");
     this.#content = content;
     if (this.#mistake === "resolves before it has stored") {
       setTimeout(() => this.#store(content), 0);
@@ -153,7 +154,7 @@ export class CheckedStorage implements LogStorage {
     if (bytes.length > this.#place.roomBytes) {
       if (this.#mistake !== "goes on after a failed write") this.#hasFailed = true;
       if (this.#mistake === "forgets on a full disk") this.#place.files.delete(fileName);
-      throw this.#refusal("QUORATE_STORAGE_FAILED");
+      throw this.#rejection("QUORATE_STORAGE_FAILED");
     }
     this.#place.files.set(fileName, bytes);
   }
@@ -163,9 +164,9 @@ export class CheckedStorage implements LogStorage {
     if (bytes === undefined) return fresh;
     const [, checksum, text = ""] = /^(\d+) (.*)$/s.exec(new TextDecoder().decode(bytes)) ?? [];
     const isWhole = crc32(new TextEncoder().encode(text)) === Number(checksum);
-    if (!isWhole && this.#mistake === "treats a damaged file as an empty store") return fresh;
+    if (!isWhole && this.#mistake === "treats a corrupted file as an empty store") return fresh;
     if (!isWhole && this.#mistake !== "ignores the checksum") {
-      throw this.#refusal("QUORATE_LOG_CORRUPT");
+      throw this.#rejection("QUORATE_LOG_CORRUPT");
     }
     const content = JSON.parse(text) as Content;
     const entries = content.entries.map((entry) => ({
@@ -179,7 +180,7 @@ export class CheckedStorage implements LogStorage {
     };
   }
 
-  #refusal(code: string): QuorateError {
+  #rejection(code: string): QuorateError {
     const hint = this.#mistake === "gives no hint" ? "" : "Do something about it.";
     return new QuorateError({ code, message: code, hint });
   }

@@ -24,7 +24,7 @@ type Mistake =
   | "accepts bytes after the end"
   | "has no limit";
 
-const refuse = (code: string): QuorateError =>
+const reject = (code: string): QuorateError =>
   new QuorateError({ code, message: code, hint: code });
 
 class JsonCodec implements Codec {
@@ -47,7 +47,7 @@ class JsonCodec implements Codec {
     if (known !== undefined) return known;
     const written = this.#write(envelope);
     if (written.length > this.#maxBytes && this.#mistake !== "has no limit") {
-      throw refuse("QUORATE_TOO_LARGE");
+      throw reject("QUORATE_TOO_LARGE");
     }
     if (key !== undefined) this.#remembered.set(key, written);
     if (this.#mistake !== "writes into its last result") return written;
@@ -59,7 +59,7 @@ class JsonCodec implements Codec {
     const bytes =
       this.#mistake === "reads the buffer around its input" ? new Uint8Array(input.buffer) : input;
     if (bytes.length > this.#maxBytes && this.#mistake !== "has no limit") {
-      throw refuse("QUORATE_DECODE_FAILED");
+      throw reject("QUORATE_DECODE_FAILED");
     }
     try {
       const envelope = this.#read(bytes);
@@ -67,11 +67,11 @@ class JsonCodec implements Codec {
       return envelope;
     } catch (error) {
       if (this.#mistake === "throws a code instead of an error") {
-        throw refuse("QUORATE_DECODE_FAILED").code;
+        throw reject("QUORATE_DECODE_FAILED").code;
       }
       throw this.#mistake === "throws errors without a code"
         ? error
-        : refuse("QUORATE_DECODE_FAILED");
+        : reject("QUORATE_DECODE_FAILED");
     }
   }
 
@@ -106,7 +106,7 @@ class JsonCodec implements Codec {
     if (this.#mistake === "accepts whatever can be parsed") return envelope;
     const isCanonical = Buffer.from(this.#write(envelope)).equals(new TextEncoder().encode(whole));
     if (!isCanonical || findMalformed(envelope) !== undefined) {
-      throw refuse("QUORATE_DECODE_FAILED");
+      throw reject("QUORATE_DECODE_FAILED");
     }
     return envelope;
   }

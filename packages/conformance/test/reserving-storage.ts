@@ -39,7 +39,7 @@ export class ReservingStorage implements LogStorage {
     this.#inner = new CheckedStorage(place, "none");
   }
 
-  get isShortOfSpace(): boolean {
+  get isDiskLow(): boolean {
     if (this.#mistake === "never reports a lack of space") return false;
     return (
       this.#mistake === "always reports a lack of space" ||
@@ -65,8 +65,8 @@ export class ReservingStorage implements LogStorage {
     return new Promise((_resolve, reject) => this.#waiting.push(reject));
   }
 
-  writeNotes(notes: string): Promise<void> {
-    return this.#inner.writeNotes(notes);
+  writeMetadata(metadata: string): Promise<void> {
+    return this.#inner.writeMetadata(metadata);
   }
 
   read(range: LogRange): Promise<readonly Entry[]> {

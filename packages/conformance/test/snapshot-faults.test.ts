@@ -84,7 +84,7 @@ describe("the fault tests of snapshot stores", () => {
       reports: "is rejected with QUORATE_SNAPSHOT_CORRUPT",
     },
     {
-      mistake: "treats a damaged file as an empty store",
+      mistake: "treats a corrupted file as an empty store",
       law: broken,
       reports: "snapshot truncated to half",
     },

@@ -26,7 +26,7 @@ type Mistake =
   | "loses the last byte"
   | "computes another checksum"
   | "takes whatever was expected"
-  | "drops the old one when it refuses the new one"
+  | "drops the old one when it rejects the new one"
   | "takes stale snapshots"
   | "lets the slower one win"
   | "writes on after commit"
@@ -37,7 +37,7 @@ type Mistake =
   | "goes on after close"
   | "fails the second close";
 
-const refuse = (code: string): QuorateError =>
+const reject = (code: string): QuorateError =>
   new QuorateError({ code, message: code, hint: code });
 
 class ArraySnapshotStore implements SnapshotStore {
@@ -58,12 +58,12 @@ class ArraySnapshotStore implements SnapshotStore {
 
   async create(position: SnapshotPosition): Promise<SnapshotWriter> {
     this.#check();
-    this.#refuseStale(position, "takes stale snapshots");
+    this.#rejectStale(position, "takes stale snapshots");
     const content: number[] = this.#mistake === "mixes two writers" ? this.#mixed : [];
     let isOver = false;
     const check = (): void => {
       this.#check();
-      if (isOver && this.#mistake !== "writes on after commit") throw refuse("QUORATE_CLOSED");
+      if (isOver && this.#mistake !== "writes on after commit") throw reject("QUORATE_CLOSED");
     };
     const describeContent = (): StoredSnapshot => this.#describe(position, content);
     const mistake = this.#mistake;
@@ -85,12 +85,12 @@ class ArraySnapshotStore implements SnapshotStore {
         const fits =
           stored.sizeBytes === expected?.sizeBytes && stored.checksum === expected.checksum;
         if (expected !== undefined && !fits && mistake !== "takes whatever was expected") {
-          if (mistake === "drops the old one when it refuses the new one") {
+          if (mistake === "drops the old one when it rejects the new one") {
             this.#disk.latest = undefined;
           }
-          throw refuse("QUORATE_SNAPSHOT_CORRUPT");
+          throw reject("QUORATE_SNAPSHOT_CORRUPT");
         }
-        this.#refuseStale(position, "lets the slower one win");
+        this.#rejectStale(position, "lets the slower one win");
         this.#disk.latest = { stored, content };
         return stored;
       },
@@ -107,7 +107,7 @@ class ArraySnapshotStore implements SnapshotStore {
       snapshot: opened.stored,
       read: async (offsetBytes, lengthBytes) => {
         this.#check();
-        if (isClosed) throw refuse("QUORATE_CLOSED");
+        if (isClosed) throw reject("QUORATE_CLOSED");
         const { content } =
           this.#mistake === "reads the newer one" ? (this.#disk.latest ?? opened) : opened;
         const found = Uint8Array.from(content.slice(offsetBytes, offsetBytes + lengthBytes));
@@ -122,19 +122,19 @@ class ArraySnapshotStore implements SnapshotStore {
 
   async close(): Promise<void> {
     if (this.#isClosed && this.#mistake === "fails the second close") {
-      throw refuse("QUORATE_CLOSED");
+      throw reject("QUORATE_CLOSED");
     }
     this.#isClosed = true;
     if (this.#mistake === "forgets the latest on restart") this.#disk.latest = undefined;
   }
 
   #check(): void {
-    if (this.#isClosed && this.#mistake !== "goes on after close") throw refuse("QUORATE_CLOSED");
+    if (this.#isClosed && this.#mistake !== "goes on after close") throw reject("QUORATE_CLOSED");
   }
 
-  #refuseStale({ index }: SnapshotPosition, mistake: Mistake): void {
+  #rejectStale({ index }: SnapshotPosition, mistake: Mistake): void {
     if (this.#mistake === mistake || index > (this.#disk.latest?.stored.index ?? 0)) return;
-    throw refuse("QUORATE_SNAPSHOT_STALE");
+    throw reject("QUORATE_SNAPSHOT_STALE");
   }
 
   #describe(position: SnapshotPosition, content: number[]): StoredSnapshot {
@@ -180,7 +180,7 @@ describe("the snapshot suite", () => {
       law: "rejects another checksum than expected, and keeps the previous snapshot",
     },
     {
-      mistake: "drops the old one when it refuses the new one",
+      mistake: "drops the old one when it rejects the new one",
       law: "rejects fewer bytes than expected, and keeps the previous snapshot",
     },
     {

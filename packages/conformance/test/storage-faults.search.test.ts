@@ -89,9 +89,9 @@ describe("the fault tests of log storages", () => {
 
   test.each<{ mistake: Mistake; law: string; reports: string }>([
     { mistake: "ignores the checksum", law: bits, reports: "is rejected with QUORATE_LOG_CORRUPT" },
-    { mistake: "treats a damaged file as an empty store", law: bits, reports: "bit" },
+    { mistake: "treats a corrupted file as an empty store", law: bits, reports: "bit" },
     {
-      mistake: "treats a damaged file as an empty store",
+      mistake: "treats a corrupted file as an empty store",
       law: "a truncated or replaced file is rejected or harmless",
       reports: "store.json truncated to half",
     },
@@ -174,10 +174,10 @@ describe("the test of stores that reserve space", () => {
   });
 
   test.each<{ mistake: ReservingMistake; reports: string }>([
-    { mistake: "never reports a lack of space", reports: "while isShortOfSpace is false" },
+    { mistake: "never reports a lack of space", reports: "while isDiskLow is false" },
     {
       mistake: "always reports a lack of space",
-      reports: "isShortOfSpace of a store that has space",
+      reports: "isDiskLow of a store that has space",
     },
     { mistake: "fails instead of waiting", reports: "waits for space" },
     { mistake: "stops reading while it waits", reports: "no space" },

@@ -20,7 +20,7 @@ type Disk = {
   hardState: HardState;
   base: EntryId;
   entries: readonly Entry[];
-  notes: string | undefined;
+  metadata: string | undefined;
 };
 
 /** The defects that a test can select. */
@@ -28,14 +28,14 @@ type Mistake =
   | "none"
   | "answers that it is durable"
   | "initialises twice"
-  | "forgets the notes"
-  | "drops notes in flight when it closes"
+  | "forgets the metadata"
+  | "drops metadata in flight when it closes"
   | "forgets the identity"
   | "forgets the vote"
   | "keeps what a truncation removes"
   | "truncates one entry too many"
   | "takes entries that leave a gap"
-  | "takes a hard state although it refuses the entries"
+  | "takes a hard state although it rejects the entries"
   | "loses the last write"
   | "resolves writes in reverse"
   | "applies a write late"
@@ -57,7 +57,7 @@ type Mistake =
   | "resolves a compaction late"
   | "takes a compaction's base for an entry of term 0";
 
-const refuse = (code: string): QuorateError =>
+const reject = (code: string): QuorateError =>
   new QuorateError({ code, message: code, hint: code });
 
 class ArrayStorage implements LogStorage {
@@ -96,21 +96,21 @@ class ArrayStorage implements LogStorage {
         this.#mistake === "keeps configurations that were truncated"
           ? this.#configurations
           : configurations,
-      notes: this.#mistake === "forgets the notes" ? undefined : this.#disk.notes,
+      metadata: this.#mistake === "forgets the metadata" ? undefined : this.#disk.metadata,
     };
   }
 
   async initialise(identity: StoreIdentity): Promise<void> {
     this.#checkOpen();
     const isAllowed = this.#disk.identity === undefined || this.#mistake === "initialises twice";
-    if (!isAllowed) throw refuse("QUORATE_ALREADY_INITIALISED");
+    if (!isAllowed) throw reject("QUORATE_ALREADY_INITIALISED");
     this.#disk.identity = identity;
   }
 
-  async writeNotes(notes: string): Promise<void> {
+  async writeMetadata(metadata: string): Promise<void> {
     this.#checkOpen();
-    if (this.#mistake === "drops notes in flight when it closes") await Promise.resolve();
-    if (!this.#isClosed) this.#disk.notes = notes;
+    if (this.#mistake === "drops metadata in flight when it closes") await Promise.resolve();
+    if (!this.#isClosed) this.#disk.metadata = metadata;
   }
 
   async write(write: Parameters<LogStorage["write"]>[0]): Promise<void> {
@@ -127,17 +127,17 @@ class ArrayStorage implements LogStorage {
       ...(this.#mistake === "keeps what a truncation removes" ? disk.entries : keptEntries),
       ...write.entries,
     ];
-    if (this.#mistake === "takes a hard state although it refuses the entries") {
+    if (this.#mistake === "takes a hard state although it rejects the entries") {
       this.#takeHardState(write.hardState);
     }
-    if (kept < 0 || kept > disk.entries.length) throw refuse("QUORATE_WRITE_REFUSED");
+    if (kept < 0 || kept > disk.entries.length) throw reject("QUORATE_WRITE_REJECTED");
     const isGap = log.some(
       (entry, position) =>
         entry.index !== disk.base.index + position + 1 ||
         entry.term < (log[position - 1] ?? disk.base).term,
     );
     if (isGap && this.#mistake !== "takes entries that leave a gap") {
-      throw refuse("QUORATE_WRITE_REFUSED");
+      throw reject("QUORATE_WRITE_REJECTED");
     }
     this.#takeHardState(write.hardState);
     disk.entries = log;
@@ -151,7 +151,7 @@ class ArrayStorage implements LogStorage {
     const isOutside =
       firstIndex <= base.index || lastIndex < firstIndex || lastIndex > base.index + entries.length;
     if (isOutside && this.#mistake !== "reads outside of the log") {
-      throw refuse("QUORATE_OUT_OF_RANGE");
+      throw reject("QUORATE_OUT_OF_RANGE");
     }
     if (this.#mistake === "reads what is there later") {
       for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
@@ -212,7 +212,7 @@ class ArrayStorage implements LogStorage {
   }
 
   #checkOpen(): void {
-    if (this.#isClosed && this.#mistake !== "goes on after close") throw refuse("QUORATE_CLOSED");
+    if (this.#isClosed && this.#mistake !== "goes on after close") throw reject("QUORATE_CLOSED");
   }
 
   #takeHardState(hardState: HardState | undefined): void {
@@ -254,7 +254,7 @@ async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
       hardState: { term: 0, votedFor: undefined },
       base: { index: 0, term: 0 },
       entries: [],
-      notes: undefined,
+      metadata: undefined,
     }),
     open: (disk) => new ArrayStorage(disk, mistake),
     supports: { durable: false },
@@ -274,14 +274,14 @@ async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
 /** The law that each mistake breaks. */
 const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   { mistake: "answers that it is durable", law: "reports the expected guarantees" },
-  { mistake: "initialises twice", law: "a second identity is refused" },
+  { mistake: "initialises twice", law: "a second identity is rejected" },
   {
-    mistake: "forgets the notes",
-    law: "only the latest notes are kept, and they leave log, term and vote unchanged",
+    mistake: "forgets the metadata",
+    law: "only the latest metadata is kept, and they leave log, term and vote unchanged",
   },
   {
-    mistake: "drops notes in flight when it closes",
-    law: "close waits for the notes that were written before it",
+    mistake: "drops metadata in flight when it closes",
+    law: "close waits for the metadata that were written before it",
   },
   {
     mistake: "forgets the identity",
@@ -298,10 +298,10 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   },
   {
     mistake: "takes entries that leave a gap",
-    law: "a refusal does not disturb the writes in flight around it",
+    law: "a rejection does not disturb the writes in flight around it",
   },
   {
-    mistake: "takes a hard state although it refuses the entries",
+    mistake: "takes a hard state although it rejects the entries",
     law: "rejects the whole write, and stays usable: entries that overlap the log",
   },
   { mistake: "loses the last write", law: "entries of many writes make one log" },

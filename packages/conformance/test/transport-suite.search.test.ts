@@ -29,7 +29,7 @@ type Mistake =
   | "delivers to itself"
   | "keeps everything for a peer that is down"
   | "mixes clusters"
-  | "refuses servers that are not peers"
+  | "rejects servers that are not peers"
   | "uses a new peer only after a pause"
   | "keeps only the latest process of an id"
   | "reports only the first link"
@@ -214,7 +214,7 @@ class HandOver implements Transport {
       return false;
     }
     const isUnknown = target.peers?.has(self) === false;
-    if (isUnknown && this.#mistake === "refuses servers that are not peers") return false;
+    if (isUnknown && this.#mistake === "rejects servers that are not peers") return false;
     const isReplaced = this.#network.members.get(self) !== this.#self;
     if (isReplaced && this.#mistake === "keeps only the latest process of an id") return false;
     const isSame =
@@ -268,11 +268,11 @@ const stressMistakes: readonly { mistake: Mistake; law: string }[] = [
 
 const addressBookMistakes: readonly { mistake: Mistake; law: string }[] = [
   {
-    mistake: "refuses servers that are not peers",
+    mistake: "rejects servers that are not peers",
     law: "delivers messages of a server that was never a peer",
   },
   {
-    mistake: "refuses servers that are not peers",
+    mistake: "rejects servers that are not peers",
     law: "loses no message of a peer that is removed",
   },
   {

@@ -4,7 +4,7 @@
 // That buffer grows with the received bytes, and not with the length that the header declares.
 // Otherwise a peer could reserve megabytes by sending 20 bytes.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import {
   checkPayload,
   type FrameHeader,
@@ -37,8 +37,8 @@ export class FrameReader {
 
   /** `onFrame` may keep the payload, because the reader never writes to it again. */
   constructor(limits: FrameLimits, onFrame: (type: FrameType, payload: Uint8Array) => void) {
-    checkArgument(shape.anyObject, "limits", limits);
-    checkArgument(shape.callback, "onFrame", onFrame);
+    checkArgument(schema.anyObject, "limits", limits);
+    checkArgument(schema.callback, "onFrame", onFrame);
     this.limits = limits;
     this.#onFrame = onFrame;
   }

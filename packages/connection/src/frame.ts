@@ -7,7 +7,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
-import { BytePool, checkArgument, shape } from "@quorate/contracts/internal";
+import { BytePool, checkArgument, schema } from "@quorate/contracts/internal";
 
 /**
  * The type of a frame. Members send `message` frames to each other. Clients send `requests`, and
@@ -19,7 +19,7 @@ export type FrameType = (typeof frameTypes)[number];
 const frameTypes = [
   "hello",
   "welcome",
-  "refusal",
+  "rejection",
   "message",
   "ping",
   "alive",
@@ -48,8 +48,8 @@ export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
 
 /** Returns a complete frame: the header, and a copy of the payload. */
 export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8Array {
-  checkArgument(shape.text, "type", type);
-  checkArgument(shape.bytes, "payload", payload);
+  checkArgument(schema.text, "type", type);
+  checkArgument(schema.bytes, "payload", payload);
   const frame = new Uint8Array(headerBytes + payload.length);
   frame.set(payload, headerBytes);
   fillHeader(frame, type, payload);

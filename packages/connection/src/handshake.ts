@@ -1,32 +1,32 @@
 // The first frames of a connection. The dialling side sends a hello. The other side responds with a
-// welcome, or sends a refusal and closes the connection.
+// welcome, or sends a rejection and closes the connection.
 //
 // All three are JSON of at most 1 KiB, so that a packet capture is readable. Each protocol defines
 // its own fields. Unknown fields are ignored, so later versions can add some.
 
 import { QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import { encodeFrame, protocolVersion } from "./frame.ts";
 
-/** The largest payload of a hello, welcome or refusal. */
+/** The largest payload of a hello, welcome or rejection. */
 export const maxHandshakeBytes = 1024;
 const maxDetailLength = 150;
 
-type HandshakeType = "hello" | "welcome" | "refusal";
+type HandshakeType = "hello" | "welcome" | "rejection";
 
 /** The last frame before a server closes a connection. It may also be sent after the handshake. */
-export type Refusal = {
+export type Rejection = {
   readonly code: string;
   /** The reason, as a sentence. */
   readonly detail: string;
-  /** The server that refuses. */
+  /** The server that rejects. */
   readonly clusterName: string;
   readonly nodeId: string;
 };
 
 /**
- * Returns a hello, welcome or refusal as a frame.
+ * Returns a hello, welcome or rejection as a frame.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long.
  */
@@ -42,26 +42,26 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
   });
 }
 
-/** Returns a refusal as a frame. A long `detail` is truncated. */
-export function refusalFrame(refusal: Refusal): Uint8Array {
-  return handshakeFrame("refusal", {
-    ...refusal,
-    detail: refusal.detail.slice(0, maxDetailLength),
+/** Returns a rejection as a frame. A long `detail` is truncated. */
+export function rejectionFrame(rejection: Rejection): Uint8Array {
+  return handshakeFrame("rejection", {
+    ...rejection,
+    detail: rejection.detail.slice(0, maxDetailLength),
   });
 }
 
 /**
- * Reads the payload of a hello, welcome or refusal that must have these fields.
+ * Reads the payload of a hello, welcome or rejection that must have these fields.
  *
  * @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong.
  */
 export function readHandshake<Content>(
   type: HandshakeType,
   payload: Uint8Array,
-  fields: Parameters<typeof shape.object<Content>>[0],
+  fields: Parameters<typeof schema.object<Content>>[0],
 ): Content {
   const content = parse(payload);
-  const mismatch = shape.object<Content>(fields)(content, "");
+  const mismatch = schema.object<Content>(fields)(content, "");
   if (mismatch === undefined) return content as Content; // Just validated.
   const field = mismatch.path || "JSON";
   throw new QuorateError({
@@ -74,13 +74,13 @@ export function readHandshake<Content>(
   });
 }
 
-/** Reads a refusal, and makes its strings safe to log. Throws `QUORATE_DECODE_FAILED`. */
-export function readRefusal(payload: Uint8Array): Refusal {
-  const { code, detail, clusterName, nodeId } = readHandshake<Refusal>("refusal", payload, {
-    code: shape.string,
-    detail: shape.string,
-    clusterName: shape.string,
-    nodeId: shape.string,
+/** Reads a rejection, and makes its strings safe to log. Throws `QUORATE_DECODE_FAILED`. */
+export function readRejection(payload: Uint8Array): Rejection {
+  const { code, detail, clusterName, nodeId } = readHandshake<Rejection>("rejection", payload, {
+    code: schema.string,
+    detail: schema.string,
+    clusterName: schema.string,
+    nodeId: schema.string,
   });
   const sender = { clusterName: printable(clusterName), nodeId: printable(nodeId) };
   return { code: printable(code), detail: printable(detail), ...sender };

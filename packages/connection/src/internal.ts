@@ -11,10 +11,10 @@ export {
   handshakeFrame,
   maxHandshakeBytes,
   readHandshake,
-  readRefusal,
-  refusalFrame,
+  readRejection,
+  rejectionFrame,
 } from "./handshake.ts";
-export type { Refusal } from "./handshake.ts";
+export type { Rejection } from "./handshake.ts";
 export { describeAddress, listenError } from "./listen-error.ts";
 export type { Address } from "./listen-error.ts";
 export { Liveness } from "./liveness.ts";

@@ -1,4 +1,4 @@
-// Splits PEM strings into their blocks. Every part must be readable, because skipping a damaged
+// Splits PEM strings into their blocks. Every part must be readable, because skipping a corrupted
 // part could silently omit a certificate.
 
 import { QuorateError } from "@quorate/contracts";

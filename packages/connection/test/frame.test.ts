@@ -50,7 +50,7 @@ describe("a frame", () => {
     expect(frames.map((frame) => frame.payload[49])).toEqual([0, 1, 2]);
   });
 
-  test("is refused if any of its bits is flipped", () => {
+  test("is rejected if any of its bits is flipped", () => {
     for (let bit = 0; bit < bytes.length * 8; bit += 1) {
       const flipped = Uint8Array.from(bytes, (byte, index) =>
         index === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte,
@@ -85,7 +85,7 @@ describe("a header", () => {
     ["a wrong magic", { offset: 0, bytes: [0x47, 0x45, 0x54] }, /does not begin with QRFT/],
     ["another version", { offset: 4, bytes: [2] }, /frame version 2, expected 1/],
     ["a wrong checksum", { offset: 16, bytes: [0, 0, 0, 0] }, /header's checksum/],
-  ])("with %s is refused", (_what, changes, message) => {
+  ])("with %s is rejected", (_what, changes, message) => {
     expect(() => read([header(changes)])).toThrow(message);
   });
 
@@ -104,7 +104,7 @@ describe("a header", () => {
       { offset: 8, bytes: [0xff, 0xff, 0xff, 0xff] },
       /declares 4294967295 bytes/,
     ],
-  ])("with %s and a checksum that fits is refused", async (_what, changes, message) => {
+  ])("with %s and a checksum that fits is rejected", async (_what, changes, message) => {
     const bytes = await forged(changes);
     expect(() => read([bytes])).toThrow(message);
   });

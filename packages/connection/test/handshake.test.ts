@@ -4,23 +4,23 @@ import {
   handshakeFrame,
   headerBytes,
   readHandshake,
-  readRefusal,
-  refusalFrame,
+  readRejection,
+  rejectionFrame,
 } from "@quorate/connection/internal";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import { expect, test } from "vitest";
 
 const node = { clusterName: "orders", nodeId: "n1" };
 
-test("a refusal is read as it was sent, with a long reason cut and without control characters", () => {
+test("a rejection is read as it was sent, with a long reason cut and without control characters", () => {
   const detail = `no\n${"ü".repeat(2000)}`;
-  const frame = refusalFrame({ ...node, code: "QUORATE_BUSY", detail });
+  const frame = rejectionFrame({ ...node, code: "QUORATE_BUSY", detail });
   expect(frame.length).toBeLessThanOrEqual(headerBytes + 1024);
-  const refusal = readRefusal(frame.subarray(headerBytes));
-  expect(refusal).toEqual({ ...node, code: "QUORATE_BUSY", detail: `no?${"ü".repeat(147)}` });
+  const rejection = readRejection(frame.subarray(headerBytes));
+  expect(rejection).toEqual({ ...node, code: "QUORATE_BUSY", detail: `no?${"ü".repeat(147)}` });
 });
 
-test("names that are too long for a handshake are refused before anything is sent", () => {
+test("names that are too long for a handshake are rejected before anything is sent", () => {
   expect(() => handshakeFrame("hello", { clusterName: "c".repeat(1024) })).toThrow(
     /a hello takes 1042 of 1024 bytes/,
   );
@@ -29,11 +29,11 @@ test("names that are too long for a handshake are refused before anything is sen
 const encode = (text: string) => new TextEncoder().encode(text);
 
 test.each([
-  ["text", { number: shape.string }, "number"],
-  ["count", { text: shape.count }, "text"],
-  ["list of counts", { versions: shape.listOf(shape.count) }, "versions[1]"],
-  ["object", { list: shape.object({}) }, "list"],
-  ["field of the frame", { toString: shape.string }, "toString"],
+  ["text", { number: schema.string }, "number"],
+  ["count", { text: schema.count }, "text"],
+  ["list of counts", { versions: schema.listOf(schema.count) }, "versions[1]"],
+  ["object", { list: schema.object({}) }, "list"],
+  ["field of the frame", { toString: schema.string }, "toString"],
 ])("a field that is no %s is named", (_kind, fields, name) => {
   const payload = encode(JSON.stringify({ number: 1, text: "1", versions: [1, "2"], list: [] }));
   expect(() => readHandshake<object>("hello", payload, fields)).toThrow(
@@ -41,9 +41,11 @@ test.each([
   );
 });
 
-test("unknown fields of a refusal are skipped", () => {
-  const refusal = { ...node, code: "QUORATE_PEER_MISMATCH", detail: "" };
-  expect(readRefusal(encode(JSON.stringify({ ...refusal, later: 1 })))).toStrictEqual(refusal);
+test("unknown fields of a rejection are skipped", () => {
+  const rejection = { ...node, code: "QUORATE_PEER_MISMATCH", detail: "" };
+  expect(readRejection(encode(JSON.stringify({ ...rejection, later: 1 })))).toStrictEqual(
+    rejection,
+  );
 });
 
 test.each(["", "[]", "null", "{"])("%j is no handshake", (text) => {

@@ -27,7 +27,7 @@ describe("certificates are found", () => {
   });
 });
 
-describe("a text is refused", () => {
+describe("a text is rejected", () => {
   test.each([
     [
       "that ends too early",

@@ -43,7 +43,7 @@ export type DurableStateMachine<Query, Answer, Result> = {
    * Replaces the state with the latest snapshot in `snapshots`. The node calls this method at a
    * start, and after it has received a snapshot from the leader.
    *
-   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is damaged.
+   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is corrupted.
    */
   install(snapshot: StoredSnapshot): Promise<void>;
 };

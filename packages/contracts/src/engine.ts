@@ -21,13 +21,13 @@ export type EngineContext = {
 /** The result of a call on the leader. The caller receives it after the effects are committed. */
 export type EngineRun = {
   /**
-   * The encoded result or refusal. The call layer may keep these bytes, so they must not change.
+   * The encoded result or rejection. The call layer may keep these bytes, so they must not change.
    */
   readonly outcome: Uint8Array;
   /** The number of revisions that the call has used: 0 if it wrote nothing. */
   readonly revisions: number;
   /**
-   * True for a refusal that depends on the leader's release, such as an unknown command. A leader
+   * True for a rejection that depends on the leader's release, such as an unknown command. A leader
    * that runs another release might accept the same call.
    */
   readonly dependsOnRelease?: boolean;
@@ -80,7 +80,7 @@ export type Engine<Query = never, Answer = unknown> = {
    * pending until `confirm`.
    *
    * Returns undefined if the pending writes must not be replicated, for example because they rest
-   * on damaged data. The leader then calls `undo`.
+   * on corrupted data. The leader then calls `undo`.
    */
   seal(): Uint8Array | undefined;
   /**

@@ -18,7 +18,7 @@ export type ErrorDescription = {
   readonly outcome?: Outcome;
 };
 
-// The outcome `none` is a promise, so a code has it only as a refusal. Any other error may
+// The outcome `none` is a promise, so a code has it only as a rejection. Any other error may
 // interrupt an operation, and has the outcome `unknown` unless the code that throws it proves more.
 
 /** Describes an error after which the same call may succeed later. */
@@ -32,38 +32,41 @@ function permanent(title: string, hint: string): ErrorDescription {
 }
 
 /** Like `permanent`, for an operation that was not begun, was undone, or only reads. */
-function refusal(title: string, hint: string): ErrorDescription {
+function rejection(title: string, hint: string): ErrorDescription {
   return { title, hint, outcome: "none" };
 }
 
-/** Like `refusal`, but the same call may succeed later. */
-function refusalForNow(title: string, hint: string): ErrorDescription {
+/** Like `rejection`, but the same call may succeed later. */
+function rejectionForNow(title: string, hint: string): ErrorDescription {
   return { title, hint, retryable: true, outcome: "none" };
 }
 
 const descriptions = {
   // Arguments and options
-  QUORATE_OPTIONS_INVALID: refusal("The options are not valid", "Use the values in the message."),
-  QUORATE_ARGUMENT_INVALID: refusal(
+  QUORATE_OPTIONS_INVALID: rejection("The options are not valid", "Use the values in the message."),
+  QUORATE_ARGUMENT_INVALID: rejection(
     "An argument of a call has the wrong type",
     "Correct the argument in the message. The call had no effect.",
   ),
-  QUORATE_RUNTIME_UNSUPPORTED: refusal("The runtime is too old", "Use Node 22.12 or later."),
+  QUORATE_RUNTIME_UNSUPPORTED: rejection("The runtime is too old", "Use Node 22.12 or later."),
   QUORATE_RUNS_ALONE: permanent(
     "An instance with a secret runs alone",
     "In a cluster, set peers, and move the data directories of all instances but one aside. " +
       "On a laptop, unset the secret.",
   ),
-  QUORATE_TIMEOUTS_UNSAFE: refusal("The timeouts are not valid", "Use the values in the message."),
+  QUORATE_TIMEOUTS_UNSAFE: rejection(
+    "The timeouts are not valid",
+    "Use the values in the message.",
+  ),
   QUORATE_CLOSED: permanent(
     "The node, client, store or transport is closed",
     "Create a new instance. A closed instance cannot be used again.",
   ),
-  QUORATE_BUSY: refusalForNow(
+  QUORATE_BUSY: rejectionForNow(
     "Too many operations are waiting",
     "Retry after a moment, with fewer concurrent calls.",
   ),
-  QUORATE_TOO_LARGE: refusal(
+  QUORATE_TOO_LARGE: rejection(
     "The data is too large",
     "Split the data, or raise the limit in the message on every server.",
   ),
@@ -74,19 +77,19 @@ const descriptions = {
   ),
 
   // Access
-  QUORATE_UNAUTHENTICATED: refusal(
+  QUORATE_UNAUTHENTICATED: rejection(
     "The client is not identified",
     "Use a token or certificate that is listed in the nodes' option access.",
   ),
-  QUORATE_FORBIDDEN: refusal(
+  QUORATE_FORBIDDEN: rejection(
     "The role does not allow this request",
     "Use a token or certificate with the required role.",
   ),
-  QUORATE_AUTHORIZATION_FAILED: refusalForNow(
+  QUORATE_AUTHORIZATION_FAILED: rejectionForNow(
     "The service could not decide whether the request is allowed",
     "Retry. If the error persists, read the node's log to see why its function authorize fails.",
   ),
-  QUORATE_RATE_LIMITED: refusalForNow(
+  QUORATE_RATE_LIMITED: rejectionForNow(
     "The client has reached its limit",
     "Retry after a moment, or raise the client's limits in the option access.",
   ),
@@ -97,19 +100,19 @@ const descriptions = {
     "Check that all servers and clients use compatible versions and the same codec, " +
       "and that no other program connects to their ports.",
   ),
-  QUORATE_ENCODE_FAILED: refusal(
+  QUORATE_ENCODE_FAILED: rejection(
     "A message cannot be encoded",
     "Choose short names for clusters and servers, and send only messages that the core created.",
   ),
-  QUORATE_VERSION_MISMATCH: refusal(
+  QUORATE_VERSION_MISMATCH: rejection(
     "The versions are not compatible",
     "Install compatible versions on both sides.",
   ),
-  QUORATE_ADDRESS_IN_USE: refusalForNow(
+  QUORATE_ADDRESS_IN_USE: rejectionForNow(
     "An address is in use",
     "Stop the other process, or choose another port.",
   ),
-  QUORATE_ADDRESS_UNUSABLE: refusal(
+  QUORATE_ADDRESS_UNUSABLE: rejection(
     "An address cannot be used",
     "Listen on an address of this machine.",
   ),
@@ -117,7 +120,7 @@ const descriptions = {
     "A peer does not respond",
     "Check that the peer is running and that its address is correct.",
   ),
-  QUORATE_LOOKUP_FAILED: refusalForNow(
+  QUORATE_LOOKUP_FAILED: rejectionForNow(
     "A DNS lookup has failed",
     "Check the name, and that the DNS servers of this machine respond.",
   ),
@@ -142,11 +145,11 @@ const descriptions = {
     "The response is not from a Quorate node",
     "Check the endpoint and any proxy in front of it.",
   ),
-  QUORATE_TLS_UNUSABLE: refusal(
+  QUORATE_TLS_UNUSABLE: rejection(
     "The certificates are unusable",
     "Use a PEM certificate and the key that belongs to it.",
   ),
-  QUORATE_TLS_REQUIRED: refusal(
+  QUORATE_TLS_REQUIRED: rejection(
     "The connection would not be encrypted",
     "Configure a secret or certificates for all nodes.",
   ),
@@ -154,19 +157,19 @@ const descriptions = {
     "Connections are not encrypted",
     "Configure certificates, unless the network is trusted.",
   ),
-  QUORATE_SECRET_MISMATCH: refusal(
+  QUORATE_SECRET_MISMATCH: rejection(
     "Two nodes have different secrets",
     "Give all nodes the same secret. Rotate it in three deploys: [old, new], [new, old], [new].",
   ),
-  QUORATE_CERTIFICATE_MISMATCH: refusal(
+  QUORATE_CERTIFICATE_MISMATCH: rejection(
     "The certificate belongs to another node",
     "Use a separate certificate for each node.",
   ),
-  QUORATE_CERTIFICATE_REFUSED: refusal(
+  QUORATE_CERTIFICATE_REJECTED: rejection(
     "A certificate was rejected",
     "Use certificates of the cluster's own authority.",
   ),
-  QUORATE_CERTIFICATE_EXPIRED: refusal(
+  QUORATE_CERTIFICATE_EXPIRED: rejection(
     "The certificate has expired",
     "Replace the certificate. Running nodes load the new file.",
   ),
@@ -178,7 +181,7 @@ const descriptions = {
     "The message broker does not respond",
     "Check that the broker is running and that its address is correct.",
   ),
-  QUORATE_BROKER_REFUSED: permanent(
+  QUORATE_BROKER_REJECTED: permanent(
     "The message broker denies access",
     "Correct the credentials and permissions.",
   ),
@@ -193,11 +196,11 @@ const descriptions = {
 
   // Storage
   QUORATE_STORAGE_FAILED: permanent("The storage failed", "Check the disk, then restart the node."),
-  QUORATE_STORAGE_FULL: refusalForNow(
+  QUORATE_STORAGE_FULL: rejectionForNow(
     "The disk is almost full",
     "Free space on the disk; a restart is not necessary.",
   ),
-  QUORATE_STORAGE_MISMATCH: refusal(
+  QUORATE_STORAGE_MISMATCH: rejection(
     "The data belongs to another storage",
     "Use the storage that wrote the directory, or move the directory aside.",
   ),
@@ -206,44 +209,44 @@ const descriptions = {
     "Start this member with openDatabase of @quorate/sqlite, and keep its data directory. " +
       "Pass tables and locks in the option state.",
   ),
-  QUORATE_DATA_LOCKED: refusalForNow(
+  QUORATE_DATA_LOCKED: rejectionForNow(
     "The data directory is in use",
     "Stop the other process, or give each server a directory of its own.",
   ),
-  QUORATE_ALREADY_INITIALISED: refusal(
+  QUORATE_ALREADY_INITIALISED: rejection(
     "The store already belongs to a server",
     "Use the store only for that server. Give each other server its own store.",
   ),
-  QUORATE_NOT_LOADED: refusal(
+  QUORATE_NOT_LOADED: rejection(
     "The store is not loaded",
     "Call load once, and wait for it before calling other methods.",
   ),
-  QUORATE_WRITE_REFUSED: refusal(
+  QUORATE_WRITE_REJECTED: rejection(
     "The write does not match the stored data",
     "Nothing was changed. This is a bug in the caller: " +
       "open and load the store again, and report the bug.",
   ),
-  QUORATE_OUT_OF_RANGE: refusal(
+  QUORATE_OUT_OF_RANGE: rejection(
     "The requested data is not stored",
     "Read only stored data. A log has entries from `base.index + 1` to `lastIndex`.",
   ),
-  QUORATE_FORMAT_UNSUPPORTED: refusal(
+  QUORATE_FORMAT_UNSUPPORTED: rejection(
     "The files were written by another version",
     "Use the version that wrote them, or a later one.",
   ),
   QUORATE_LOG_CORRUPT: permanent(
-    "The log is damaged",
+    "The log is corrupted",
     "Durable data was lost, so this server must not vote or acknowledge with the remaining data. " +
       "Move the directory aside, and start the server again. " +
       "If a majority of the servers is intact, they readmit this server and send it the log.",
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
-    "The snapshot is damaged",
+    "The snapshot is corrupted",
     "Do not restore from this snapshot. If it was being received, the leader sends it again. " +
       "If the server needs it to start, move its data directory aside: " +
       "the other servers send it their data.",
   ),
-  QUORATE_SNAPSHOT_STALE: refusal(
+  QUORATE_SNAPSHOT_STALE: rejection(
     "A later snapshot exists",
     "Use the latest snapshot. No action is necessary.",
   ),
@@ -253,11 +256,11 @@ const descriptions = {
   ),
 
   // The cluster
-  QUORATE_NOT_LEADER: refusalForNow(
+  QUORATE_NOT_LEADER: rejectionForNow(
     "This node is not the leader",
     "Send the request to the leader.",
   ),
-  QUORATE_NO_LEADER: refusalForNow(
+  QUORATE_NO_LEADER: rejectionForNow(
     "No leader is known",
     "Retry after a moment. " +
       "If this lasts, check that a majority of the nodes is running and connected.",
@@ -266,19 +269,19 @@ const descriptions = {
     "The outcome of the write is unknown",
     "Retry with the same idempotency key, or read back before assuming failure.",
   ),
-  QUORATE_PROPOSAL_DROPPED: refusalForNow(
+  QUORATE_PROPOSAL_DROPPED: rejectionForNow(
     "The write was discarded after a change of leader",
     "Retry: the write did not take effect.",
   ),
-  QUORATE_READ_TIMEOUT: refusalForNow(
+  QUORATE_READ_TIMEOUT: rejectionForNow(
     "The read was not confirmed in time",
     "Retry, or request a stale read.",
   ),
-  QUORATE_INDEX_NOT_REACHED: refusalForNow(
+  QUORATE_INDEX_NOT_REACHED: rejectionForNow(
     "The node has not applied the requested index",
     "Use another node, or wait longer. If no node reaches the index, it is from another cluster.",
   ),
-  QUORATE_STALE_TOO_OLD: refusalForNow(
+  QUORATE_STALE_TOO_OLD: rejectionForNow(
     "The node's state may be too old",
     "Read from the leader, or accept an older state.",
   ),
@@ -286,7 +289,7 @@ const descriptions = {
     "The call was aborted",
     "An aborted write may still take effect: retry it only with the same idempotency key.",
   ),
-  QUORATE_TRANSFER_REFUSED: refusal(
+  QUORATE_TRANSFER_REJECTED: rejection(
     "The leadership transfer is not possible",
     "Choose another voter, or wait until the current transfer ends.",
   ),
@@ -294,15 +297,15 @@ const descriptions = {
     "The chosen node did not take over in time",
     "Check which node leads now. Check that the chosen node is running, or choose another one.",
   ),
-  QUORATE_CHANGE_IN_PROGRESS: refusalForNow(
+  QUORATE_CHANGE_IN_PROGRESS: rejectionForNow(
     "Another change of the members is in progress",
     "Wait until the other change is committed.",
   ),
-  QUORATE_CHANGE_REFUSED: refusal(
+  QUORATE_CHANGE_REJECTED: rejection(
     "This change of the members is not possible",
     "Compare the change with the list of members.",
   ),
-  QUORATE_WOULD_LOSE_QUORUM: refusal(
+  QUORATE_WOULD_LOSE_QUORUM: rejection(
     "The remaining voters that respond would not be a majority",
     "Start the other nodes first, or force the change if they are lost for good.",
   ),
@@ -318,7 +321,7 @@ const descriptions = {
     "A round trip to a member takes longer than the election timeout",
     "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
   ),
-  QUORATE_WORKER_MISSING: refusal(
+  QUORATE_WORKER_MISSING: rejection(
     "The worker thread cannot be started",
     "Keep @quorate/node and the packages of the adapters external in your bundler, for example " +
       "with --external:@quorate/* of esbuild, and install them beside the bundle.",
@@ -335,7 +338,7 @@ const descriptions = {
     "Votes take longer than the election timeout",
     "Wait: the timeouts grow until a leader is elected. Check disks, network and CPU load.",
   ),
-  QUORATE_MEMBER_BEHIND: refusalForNow(
+  QUORATE_MEMBER_BEHIND: rejectionForNow(
     "A member has not caught up",
     "Wait. If this lasts, check the member's disk and network.",
   ),
@@ -343,12 +346,12 @@ const descriptions = {
     "A member has lost or replaced its disk",
     "Wait until the member is readmitted. If readmission is manual, readmit the member.",
   ),
-  QUORATE_NOT_FORMED: permanent(
-    "The node has no data and forms no cluster",
+  QUORATE_NOT_BOOTSTRAPPED: permanent(
+    "The node has no data and bootstraps no cluster",
     "Start the members that have the data. After a restore, run quorate members add. " +
-      "For a new cluster, give all founders the same members.",
+      "For a new cluster, give all initial voters the same members.",
   ),
-  QUORATE_CLUSTER_MISMATCH: refusal(
+  QUORATE_CLUSTER_MISMATCH: rejection(
     "The data belongs to another cluster",
     "Use each directory and address only with its own cluster.",
   ),
@@ -356,13 +359,13 @@ const descriptions = {
     "Ephemeral nodes and nodes with disks are mixed",
     "Set the option ephemeral on all instances or on none.",
   ),
-  QUORATE_NODE_MISMATCH: refusal(
+  QUORATE_NODE_MISMATCH: rejection(
     "The data belongs to another node",
     "Give each node its own data directory and transport.",
   ),
-  QUORATE_MEMBERS_OUTDATED: refusal(
+  QUORATE_MEMBERS_OUTDATED: rejection(
     "A member lists too few of the voters",
-    "Restart that member with all members in its list, or with a formUntil that has passed.",
+    "Restart that member with all members in its list, or with a bootstrapUntil that has passed.",
   ),
   QUORATE_NO_SNAPSHOTS: permanent("The log grows without limit", "Configure a snapshot store."),
   QUORATE_CLOSE_HOOK_FAILED: permanent(
@@ -394,59 +397,59 @@ const descriptions = {
   ),
 
   // Replicated state
-  QUORATE_COMMAND_FAILED: refusal(
+  QUORATE_COMMAND_FAILED: rejection(
     "The command threw an error, and its changes were undone",
     "The node that was the leader reports the error. Correct the command or its input.",
   ),
-  QUORATE_COMMAND_UNKNOWN: refusal(
+  QUORATE_COMMAND_UNKNOWN: rejection(
     "The release of the leader has no such command",
     "Use a command of the state's definition. During a rolling update, retry when it is complete.",
   ),
-  QUORATE_COMMAND_ABANDONED: refusal(
+  QUORATE_COMMAND_ABANDONED: rejection(
     "The command did not finish on a leader, and is not run again",
     "The call had no effect. If this repeats, look for an endless loop or a large allocation.",
   ),
-  QUORATE_RELEASE_OUTDATED: refusalForNow(
+  QUORATE_RELEASE_OUTDATED: rejectionForNow(
     "The release of this member lacks a breaking migration that the cluster has begun",
     "Call another member, and deploy the release with that migration to this member.",
   ),
-  QUORATE_MIGRATION_BLOCKED: refusal(
+  QUORATE_MIGRATION_BLOCKED: rejection(
     "A migration cannot begin",
     "Give every member all steps and tables under their first names, and migrate again.",
   ),
-  QUORATE_RESTORE_FAILED: refusal(
-    "The restored cluster refuses writes, because onRestore threw an error",
+  QUORATE_RESTORE_FAILED: rejection(
+    "The restored cluster rejects writes, because onRestore threw an error",
     "Correct onRestore and deploy the correction. The next leader runs it again.",
   ),
-  QUORATE_CURSOR_EXPIRED: refusal(
+  QUORATE_CURSOR_EXPIRED: rejection(
     "The change feed no longer has the changes after this cursor",
     "Follow the feed without a cursor: it begins with a copy of the table.",
   ),
-  QUORATE_QUERY_UNKNOWN: refusal(
+  QUORATE_QUERY_UNKNOWN: rejection(
     "There is no such query",
     "Use a query of the state's definition. Start the latest release on all servers.",
   ),
-  QUORATE_INPUT_INVALID: refusal(
+  QUORATE_INPUT_INVALID: rejection(
     "The input is not valid",
     "Correct the input. Nothing was changed.",
   ),
-  QUORATE_DATA_INVALID: refusal(
+  QUORATE_DATA_INVALID: rejection(
     "A value is not plain data",
     "Use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes.",
   ),
-  QUORATE_BYTES_MALFORMED: refusal(
+  QUORATE_BYTES_MALFORMED: rejection(
     "The bytes were not written by this package",
     "Propose and decode only bytes that this package returned.",
   ),
-  QUORATE_STATE_INVALID: refusal(
+  QUORATE_STATE_INVALID: rejection(
     "The definition of the state is not valid",
     "Correct the definition as described in the message.",
   ),
-  QUORATE_BATCH_FULL: refusal(
+  QUORATE_BATCH_FULL: rejection(
     "The results of the batch are too large",
     "Send this call again in another batch.",
   ),
-  QUORATE_STATE_FULL: refusal(
+  QUORATE_STATE_FULL: rejection(
     "The state has reached its maximum size",
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",
   ),
@@ -462,15 +465,15 @@ const descriptions = {
     "A record or a database page of this member does not match its checksum",
     "Check the memory and the disk of the machine, and start the member again.",
   ),
-  QUORATE_PAGE_DAMAGED: refusalForNow(
-    "A page of the database is damaged, and is being repaired",
+  QUORATE_PAGE_CORRUPT: rejectionForNow(
+    "A page of the database is corrupted, and is being repaired",
     "Check the disk of this member.",
   ),
   QUORATE_PAGE_REPAIRED: permanent(
-    "Damaged pages of the database were repaired",
-    "Check the disk of this member, and replace it if the damage returns.",
+    "Corrupted pages of the database were repaired",
+    "Check the disk of this member, and replace it if the corruption returns.",
   ),
-  QUORATE_WRITE_OUTSIDE_COMMAND: refusal(
+  QUORATE_WRITE_OUTSIDE_COMMAND: rejection(
     "A table was written outside of a command",
     "Write tables in commands only, and before the command returns.",
   ),
@@ -486,15 +489,15 @@ const descriptions = {
     "The lock was not granted in time",
     "Try again later, or raise waitMs. inspect(name) shows the holder.",
   ),
-  QUORATE_CLOCK_AHEAD: refusal(
+  QUORATE_CLOCK_AHEAD: rejection(
     "The due time of a job is in the future",
     "Synchronise the clocks of this machine and of the members.",
   ),
-  QUORATE_JOB_BLOCKED: refusal(
+  QUORATE_JOB_BLOCKED: rejection(
     "A wrong clock has started a run of the job that is due in the future",
     "Correct the clocks. Then call resetJob(name), or run `quorate jobs reset NAME`.",
   ),
-  QUORATE_KEY_REUSED: refusal(
+  QUORATE_KEY_REUSED: rejection(
     "The idempotency key belongs to another request",
     "Use a new key for each request, and the same key only to repeat it.",
   ),
@@ -502,7 +505,7 @@ const descriptions = {
     "The session was closed, or was not used for too long",
     "Open a new session. Read the state to see whether the call took effect.",
   ),
-  QUORATE_SESSION_WINDOW: refusalForNow(
+  QUORATE_SESSION_WINDOW: rejectionForNow(
     "Too many calls of the session are waiting for its oldest call",
     "Repeat the call when older calls of the session have ended.",
   ),
@@ -513,11 +516,11 @@ const descriptions = {
   ),
 
   // SQLite
-  QUORATE_SQL_REFUSED: refusal(
+  QUORATE_SQL_REJECTED: rejection(
     "The statement cannot run in a replicated database",
     "Change the statement as the message says. It had no effect.",
   ),
-  QUORATE_TRANSACTION_LOST: refusalForNow(
+  QUORATE_TRANSACTION_LOST: rejectionForNow(
     "The transaction was rolled back",
     "Run the whole transaction again.",
   ),

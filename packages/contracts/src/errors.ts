@@ -4,7 +4,7 @@ import { errorCatalogue, type ErrorCode, type Outcome } from "./error-catalogue.
 import { errorPage, siteAddress } from "./site.ts";
 
 /** The argument of the constructor of `QuorateError`. */
-export type ErrorFacts<Code extends string = string> = {
+export type ErrorFields<Code extends string = string> = {
   /**
    * A stable identifier of the failure.
    *
@@ -21,7 +21,7 @@ export type ErrorFacts<Code extends string = string> = {
   readonly retryable?: boolean;
   /** Default: the value in `errorCatalogue`, or `unknown`. Pass `none` only with a proof. */
   readonly outcome?: Outcome;
-  /** Further facts for programs, for example `{ leaderId: "n2" }`. */
+  /** Further details for programs, for example `{ leaderId: "n2" }`. */
   readonly details?: Readonly<Record<string, unknown>>;
   readonly cause?: unknown;
 };
@@ -41,23 +41,23 @@ export class QuorateError<Code extends string = string> extends Error {
   readonly retryable: boolean;
   /** Whether the failed operation may have taken effect. */
   readonly outcome: Outcome;
-  /** Further facts for programs, for example `{ leaderId: "n2" }`. */
+  /** Further details for programs, for example `{ leaderId: "n2" }`. */
   readonly details: Readonly<Record<string, unknown>>;
   /** The address of the page that explains the code. Absent if there is no public page. */
   declare readonly docs?: string;
 
-  constructor(facts: ErrorFacts<Code>) {
-    super(facts.message, facts.cause === undefined ? undefined : { cause: facts.cause });
+  constructor(fields: ErrorFields<Code>) {
+    super(fields.message, fields.cause === undefined ? undefined : { cause: fields.cause });
     this.name = "QuorateError";
-    this.code = facts.code;
-    const description = Object.hasOwn(errorCatalogue, facts.code)
-      ? errorCatalogue[facts.code]
+    this.code = fields.code;
+    const description = Object.hasOwn(errorCatalogue, fields.code)
+      ? errorCatalogue[fields.code]
       : undefined;
-    this.hint = facts.hint ?? description?.hint ?? "";
-    this.retryable = facts.retryable ?? description?.retryable ?? false;
-    this.outcome = facts.outcome ?? description?.outcome ?? "unknown";
-    this.details = facts.details ?? {};
-    const docs = errorPage(facts.code, siteAddress);
+    this.hint = fields.hint ?? description?.hint ?? "";
+    this.retryable = fields.retryable ?? description?.retryable ?? false;
+    this.outcome = fields.outcome ?? description?.outcome ?? "unknown";
+    this.details = fields.details ?? {};
+    const docs = errorPage(fields.code, siteAddress);
     if (docs !== undefined) this.docs = docs;
   }
 }

@@ -24,7 +24,7 @@ export {
   messageOf,
   QuorateError,
   rootCauseOf,
-  type ErrorFacts,
+  type ErrorFields,
 } from "./errors.ts";
 export type {
   CallRequest,

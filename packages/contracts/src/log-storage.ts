@@ -19,8 +19,8 @@ export type StoreIdentity = {
   readonly incarnation: string;
 };
 
-/** The maximum size of the argument of `LogStorage.writeNotes`, in bytes of UTF-8. */
-export const maxNotesBytes: number = 60 * 1024;
+/** The maximum size of the argument of `LogStorage.writeMetadata`, in bytes of UTF-8. */
+export const maxMetadataBytes: number = 60 * 1024;
 
 /** The result of `LogStorage.load`. */
 export type StoredState = {
@@ -31,8 +31,10 @@ export type StoredState = {
   readonly log: LogSummary;
   /** All stored entries of kind `configuration`, ascending by index. */
   readonly configurations: readonly Entry[];
-  /** The string most recently passed to `writeNotes`. Undefined if notes were never written. */
-  readonly notes: string | undefined;
+  /**
+   * The string most recently passed to `writeMetadata`. Undefined if metadata was never written.
+   */
+  readonly metadata: string | undefined;
 };
 
 /**
@@ -71,7 +73,7 @@ export type LogStorageSupports = {
   /** True if a resolved write survives a crash of the process and a loss of power. */
   readonly durable: boolean;
   /**
-   * True if the store reserves disk space in advance. Such a store sets `isShortOfSpace` before the
+   * True if the store reserves disk space in advance. Such a store sets `isDiskLow` before the
    * disk is full, delays writes instead of failing them, and can be opened on a full disk.
    *
    * Default false: a write to a full disk fails.
@@ -97,7 +99,7 @@ export type LogStorage = {
    * True while the remaining space suffices only for terms, votes and the writes in flight. A
    * leader then accepts no new commands. Only stores with `reservesSpace` have this property.
    */
-  readonly isShortOfSpace?: boolean;
+  readonly isDiskLow?: boolean;
   /**
    * The free space of the store's disk, if it was measured during the latest megabytes of writes.
    * With ample space, a node takes fewer snapshots of a log of large entries.
@@ -108,7 +110,7 @@ export type LogStorage = {
   /**
    * Opens the store and returns its state. Called once, before any other method.
    *
-   * Rejects with `QUORATE_LOG_CORRUPT` if the data is damaged, and with `QUORATE_DATA_LOCKED` if
+   * Rejects with `QUORATE_LOG_CORRUPT` if the data is corrupted, and with `QUORATE_DATA_LOCKED` if
    * another process has the store open. After that error, a node calls `load` again for up to 30 s.
    */
   load(): Promise<StoredState>;
@@ -121,8 +123,8 @@ export type LogStorage = {
    * Resolves when this write **and all earlier writes** are durable. A store may combine waiting
    * writes into one disk operation (group commit).
    *
-   * Rejects with `QUORATE_WRITE_REFUSED`, changes nothing, and leaves the store usable if the write
-   * does not continue the log that the earlier writes produce:
+   * Rejects with `QUORATE_WRITE_REJECTED`, changes nothing, and leaves the store usable if the
+   * write does not continue the log that the earlier writes produce:
    *
    * - The indexes of the entries are not consecutive.
    * - An entry has a lower term than the entry or the base before it.
@@ -133,13 +135,13 @@ export type LogStorage = {
    */
   write(write: LogWrite): Promise<void>;
   /**
-   * Atomically replaces the notes, a string of at most `maxNotesBytes` that the node keeps beside
-   * its log. Resolves when the notes are durable.
+   * Atomically replaces the metadata, a string of at most `maxMetadataBytes` that the node keeps
+   * beside its log. Resolves when the metadata is durable.
    *
-   * The notes change about once a minute. Store them separately, so that they do not enlarge other
-   * writes.
+   * The metadata changes about once a minute. Store them separately, so that they do not enlarge
+   * other writes.
    */
-  writeNotes(notes: string): Promise<void>;
+  writeMetadata(metadata: string): Promise<void>;
   /**
    * Returns the entries of a range. The result reflects every earlier call of `write`, durable or
    * not, and no later call.
@@ -164,8 +166,8 @@ export type LogStorage = {
    */
   compact(base: EntryId): Promise<void>;
   /**
-   * Waits for all writes in flight, including notes, and releases all resources. Idempotent. Later
-   * calls of other methods reject with `QUORATE_CLOSED`.
+   * Waits for all writes in flight, including metadata, and releases all resources. Idempotent.
+   * Later calls of other methods reject with `QUORATE_CLOSED`.
    */
   close(): Promise<void>;
 };

@@ -25,7 +25,7 @@ export type StoredSnapshot = SnapshotPosition & {
    * The CRC-32 of the whole content, as `crc32` of the adapter kit computes it.
    *
    * A store may omit the checksum if it would have to read the whole content to compute it, as with
-   * a database file. Only `read` can then detect damage.
+   * a database file. Only `read` can then detect corruption.
    */
   readonly checksum?: number;
 };
@@ -71,12 +71,12 @@ export type SnapshotReader = {
    * Returns `lengthBytes` bytes, beginning at `offsetBytes`. Returns fewer bytes, or none, if the
    * snapshot ends earlier.
    *
-   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stored bytes are damaged, and with
+   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stored bytes are corrupted, and with
    * `QUORATE_CLOSED` if the reader or the store is closed. A store that overwrites its snapshot in
    * place rejects with `QUORATE_SNAPSHOT_STALE` if it could not keep the bytes for this reader.
    *
-   * Damage stops a leader that is sending the snapshot, unless the error is `retryable`. The leader
-   * then reports it as a warning, and later opens a new reader.
+   * Corruption stops a leader that is sending the snapshot, unless the error is `retryable`. The
+   * leader then reports it as a warning, and later opens a new reader.
    */
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
   /** Idempotent. */
@@ -101,7 +101,7 @@ export type SnapshotStore = {
    * Deletes unfinished snapshots, then verifies and returns the latest snapshot. Called once,
    * before any other method.
    *
-   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is damaged, and with
+   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is corrupted, and with
    * `QUORATE_DATA_LOCKED` if another process has the store open. After that error, a node calls
    * `load` again for up to 30 s.
    */

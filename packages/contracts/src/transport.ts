@@ -50,7 +50,7 @@ export type PeerFailure = {
    * certificates, cluster names or versions. The peer may be running, so the node's warning
    * advises to correct the settings, and not to recover the cluster.
    */
-  readonly isRefusal?: boolean;
+  readonly isRejection?: boolean;
 };
 
 /** A certificate that a server presents. */
@@ -112,7 +112,7 @@ export type TransportEvent =
    * of a wrong cluster name or node id.
    */
   | {
-      readonly type: "peerRefused";
+      readonly type: "peerRejected";
       /** The node id that the remote server sent. */
       readonly peer: string;
       /** The origin of the connection, for example an address. */
@@ -224,7 +224,8 @@ export type Transport = {
   readonly maxMessageBytes: number;
   /**
    * True if the transport's own options lead beyond loopback, such as to a remote broker. Empty
-   * nodes then form a cluster only with `formUntil`. Undefined if the transport uses no network.
+   * nodes then bootstrap a cluster only with `bootstrapUntil`. Undefined if the transport uses no
+   * network.
    */
   readonly isRemote?: boolean | undefined;
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */

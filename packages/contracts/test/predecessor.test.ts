@@ -6,7 +6,7 @@ import { QuorateError } from "../src/index.ts";
 import { afterPredecessor } from "../src/internal/index.ts";
 
 const locked = dataLocked({ directory: "/data", holder: "process 0" });
-const corrupt = new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: "damaged" });
+const corrupt = new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: "corrupted" });
 const notLoaded = new QuorateError({ code: "QUORATE_NOT_LOADED", message: "loaded twice" });
 
 beforeEach(() => {

@@ -270,7 +270,7 @@ export class Raft {
   }
 
   /**
-   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until
+   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are rejected until
    * another server leads or the event `transferAborted` occurs. That takes at most an election
    * timeout plus the measured delays of the target. Thesis 3.10.
    */
@@ -348,32 +348,32 @@ export class Raft {
     this.#input(undefined, (server) => server.removal.report(index));
   }
 
-  // Forming a cluster
+  // Bootstrapping a cluster
 
   /**
    * Allows or forbids the first election of a cluster; it is allowed by default. While it is
    * forbidden, this server does not campaign with an empty log. It still votes and follows a
    * leader.
    */
-  allowForming(isAllowed: boolean): void {
+  allowBootstrap(isAllowed: boolean): void {
     this.#input(undefined, (server) => {
-      server.forming.allow(isAllowed);
-      if (server.forming.forbidsCampaign(server)) server.endCampaign();
+      server.bootstrap.allow(isAllowed);
+      if (server.bootstrap.forbidsCampaign(server)) server.endCampaign();
     });
   }
 
   /**
    * Replaces `options.configuration` while the log is empty, for a server that discovers its
-   * founders after the start. Keep the founders of a server that has voted, or that vote could form
-   * two clusters. Throws a `RaftOptionsError` if the log has an entry.
+   * initial voters after the start. Keep the initial voters of a server that has voted, or that
+   * vote could bootstrap two clusters. Throws a `RaftOptionsError` if the log has an entry.
    */
-  setFounders(configuration: Configuration): void {
+  setInitialVoters(configuration: Configuration): void {
     this.#input(undefined, (server) => {
       checkConfiguration(configuration);
       if (server.log.lastIndex > 0) {
         throw invalid("the log is not empty", "change the members with proposeConfiguration");
       }
-      // Votes that were granted for other founders must not count.
+      // Votes that were granted for other initial voters must not count.
       server.endCampaign();
       server.configurations.rebase({ index: 0, configuration }, { keepsTail: false });
       server.reportConfiguration();
@@ -381,20 +381,21 @@ export class Raft {
   }
 
   /**
-   * Reports the founders with which each server, including this server, would form a cluster if it
-   * lost its disk. Omit servers that would form no cluster. A leader refuses a change with
-   * `listsTooFew` if the founders of a member would be less than a majority of the new voters.
+   * Reports the initial voters with which each server, including this server, would bootstrap a
+   * cluster if it lost its disk. Omit servers that would bootstrap no cluster. A leader rejects a
+   * change with `listsTooFew` if the initial voters of a member would be less than a majority of
+   * the new voters.
    */
-  reportFounders(foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
-    this.#server.forming.reportFounders(foundersByMember);
+  reportInitialVoters(initialVotersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
+    this.#server.bootstrap.reportInitialVoters(initialVotersByMember);
   }
 
   /**
-   * The members whose reported founders are less than a majority of the voters. Learners that wait
-   * for a promotion count as voters here, because such a member prevents their promotion.
+   * The members whose reported initial voters are less than a majority of the voters. Learners that
+   * wait for a promotion count as voters here, because such a member prevents their promotion.
    */
   get membersThatListTooFew(): readonly NodeId[] {
-    return this.#server.forming.membersThatListTooFew(this.#server);
+    return this.#server.bootstrap.membersThatListTooFew(this.#server);
   }
 
   // Snapshots

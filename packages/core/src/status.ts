@@ -203,14 +203,14 @@ function explainCandidate(
   const voters = votersOf(server.configuration);
   const request =
     role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
-  const needed = server.forming.isInProgress(server)
-    ? `forming a cluster requires all ${voters.length} voters`
+  const needed = server.bootstrap.isInProgress(server)
+    ? `bootstrapping a cluster requires all ${voters.length} voters`
     : `needs ${describeQuorum(server.configuration)} votes`;
   const granted = list(voters.filter((voter) => votes.get(voter) === true));
-  const refused = list(voters.filter((voter) => votes.get(voter) === false));
+  const rejected = list(voters.filter((voter) => votes.get(voter) === false));
   const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
   const verdict = tallyVotes(server, votes) === "lost" ? " It can no longer win." : "";
-  const responses = `Granted: ${granted}. Refused: ${refused}. No answer: ${silent}.`;
+  const responses = `Granted: ${granted}. Rejected: ${rejected}. No answer: ${silent}.`;
   return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
 }
 

@@ -84,7 +84,7 @@ describe("a follower", () => {
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("refuses pre-votes between the heartbeats of an idle leader", () => {
+  test("rejects pre-votes between the heartbeats of an idle leader", () => {
     const server = follower([]);
     server.tell({ ...heartbeat, nextWithinMs: 550 });
     expect(server.wait(600)).toEqual([]);

@@ -29,12 +29,12 @@ test.each<[string, string, (raft: Raft) => unknown]>([
   [
     "the configuration has no voters",
     "name at least one voter",
-    (raft) => raft.setFounders({ voters: [], learners: [] }),
+    (raft) => raft.setInitialVoters({ voters: [], learners: [] }),
   ],
   [
     "the log is not empty",
     "change the members with proposeConfiguration",
-    (raft) => raft.setFounders(twoVoters),
+    (raft) => raft.setInitialVoters(twoVoters),
   ],
 ])("an invalid call names cause and remedy: %s", (message, hint, call) => {
   expect(() => call(leading().raft)).toThrow(
@@ -157,15 +157,15 @@ describe("before the first election", () => {
   test.each([
     [true, "candidate"],
     [false, "follower"],
-  ])("allowForming(%s) leaves a candidate as a %s", (isAllowed, role) => {
+  ])("allowBootstrap(%s) leaves a candidate as a %s", (isAllowed, role) => {
     const { raft } = candidate();
-    raft.allowForming(isAllowed);
+    raft.allowBootstrap(isAllowed);
     expect(raft.status().role).toBe(role);
   });
 
-  test("new founders are used and reported at once", () => {
+  test("new initial voters are used and reported at once", () => {
     const server = candidate();
-    server.raft.setFounders(twoVoters);
+    server.raft.setInitialVoters(twoVoters);
     const placed = { index: 0, configuration: twoVoters };
     expect(server.raft.latestConfiguration).toEqual(placed);
     expect(takeEvents(server, "configurationChanged")).toEqual([

@@ -28,7 +28,7 @@ function leader(limits: { readonly maxPendingReads?: number } = {}): LoneServer 
 }
 
 describe("at a follower", () => {
-  test("a read is refused unless it may be forwarded, and without a leader in any case", () => {
+  test("a read is rejected unless it may be forwarded, and without a leader in any case", () => {
     const server = new LoneServer();
     expect(server.raft.readIndex({ forward: true })).toMatchObject({
       accepted: false,
@@ -124,7 +124,7 @@ describe("at a follower", () => {
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "unanswered" }]);
   });
 
-  test("a read over the limit of those that wait is refused as busy", () => {
+  test("a read over the limit of those that wait is rejected as busy", () => {
     const server = follower({ maxPendingReads: 2 });
     server.raft.readIndex({ forward: true });
     server.raft.readIndex({ forward: true });

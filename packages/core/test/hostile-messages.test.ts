@@ -92,7 +92,7 @@ function compacted(): LoneServer {
 
 const roles = [follower, candidate, leader, compacted];
 
-describe("a message with a wrong field is refused as malformed and changes nothing", () => {
+describe("a message with a wrong field is rejected as malformed and changes nothing", () => {
   test.each(sampleFields)("$type: $field", ({ field, sample }) => {
     for (const start of roles) {
       const server = start();

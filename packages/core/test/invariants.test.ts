@@ -81,10 +81,10 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
 ];
 
 describe("the check of a state throws if the server", () => {
-  test.each(brokenStates)("%s", (_, breakIt, facts) => {
+  test.each(brokenStates)("%s", (_, breakIt, details) => {
     const broken = server();
     breakIt(broken);
-    expect(() => checkState(broken)).toThrow(facts);
+    expect(() => checkState(broken)).toThrow(details);
     expect(() => checkState(broken)).toThrow(InvariantViolation);
   });
 
@@ -136,10 +136,10 @@ describe("the check of a state throws if the server", () => {
       { matchIndex: 9, nextIndex: 10 },
       /n2: matchIndex 9, log ends at 4/,
     ],
-  ])("%s", (_, progress, facts) => {
+  ])("%s", (_, progress, details) => {
     const broken = leader();
     if (broken.role.name === "leader") Object.assign(broken.role.peers.get("n2") ?? {}, progress);
-    expect(() => checkState(broken)).toThrow(facts);
+    expect(() => checkState(broken)).toThrow(details);
   });
 });
 
@@ -150,8 +150,8 @@ describe("the check of a transition throws if the server", () => {
     ["goes back to an earlier term", { term: 1 }, /term fell from 2 to 1/],
     ["takes back a commitment", { commitIndex: 1 }, /commit index fell from 2 to 1/],
     ["takes back an application", { lastApplied: 1 }, /applied index fell to 1/],
-  ])("%s", (_, change, facts) => {
-    expect(() => checkStep(before, { ...before, ...change }, server().log)).toThrow(facts);
+  ])("%s", (_, change, details) => {
+    expect(() => checkStep(before, { ...before, ...change }, server().log)).toThrow(details);
   });
 
   test("votes for another candidate in the same term", () => {
@@ -235,7 +235,7 @@ test("with the checks on, an input that violates an invariant throws", () => {
   const restored = restoredFrom(logOf(1), 1);
   const options = { id: "n1", configuration, random: () => 0.5, checkInvariants: true };
   const raft = new Raft(options, restored);
-  // The constructor refuses such a log, so it is damaged afterwards.
+  // The constructor rejects such a log, so it is corrupted afterwards.
   Object.assign(restored.log.termRuns[0] ?? {}, { term: 2 });
   expect(() => raft.tick(1)).toThrow(/log ends in term 2, term is 1/);
 });

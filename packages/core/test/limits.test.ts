@@ -1,4 +1,4 @@
-// Every queue and cache of the core has a limit, and a request beyond the limit is refused with a
+// Every queue and cache of the core has a limit, and a request beyond the limit is rejected with a
 // reason.
 import { describe, expect, test } from "vitest";
 import { bytes, entryOf, LoneServer, logOf } from "./support/lone-server.ts";
@@ -18,7 +18,7 @@ function limited(
   return new LoneServer({ limits });
 }
 
-describe("a leader refuses", () => {
+describe("a leader rejects", () => {
   test("a command that is too large, and takes one that just fits", () => {
     const server = leader({ maxCommandBytes: 8 });
     expect(server.raft.propose(new Uint8Array(9))).toEqual({
@@ -104,14 +104,14 @@ describe("entries that are evicted from memory", () => {
     for (let count = 0; count < 50; count++) server.raft.propose(new Uint8Array(8));
     server.messages();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 51 });
-    const refusal = {
+    const rejection = {
       type: "appendResponse",
       from: "n3",
       to: "n1",
       term: 1,
       accepted: false,
     } as const;
-    server.raft.step({ ...refusal, prevLogIndex: 50, hintIndex: 1, hintTerm: 1 }, server.now);
+    server.raft.step({ ...rejection, prevLogIndex: 50, hintIndex: 1, hintTerm: 1 }, server.now);
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 2 }]);
   });
 
@@ -120,8 +120,14 @@ describe("entries that are evicted from memory", () => {
     for (let count = 0; count < 12; count++) server.raft.propose(new Uint8Array(64 * 1024));
     server.messages();
     const readsFor = (from: string, prevLogIndex: number): readonly object[] => {
-      const refusal = { type: "appendResponse", from, to: "n1", term: 1, accepted: false } as const;
-      server.raft.step({ ...refusal, prevLogIndex, hintIndex: 1, hintTerm: 1 }, server.now);
+      const rejection = {
+        type: "appendResponse",
+        from,
+        to: "n1",
+        term: 1,
+        accepted: false,
+      } as const;
+      server.raft.step({ ...rejection, prevLogIndex, hintIndex: 1, hintTerm: 1 }, server.now);
       return server.raft.ready().logReads;
     };
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 13 });
@@ -184,7 +190,7 @@ describe("entries that are evicted from memory", () => {
       const server = new LoneServer({ members: ["n1", "n2", "n3"], term: 1, log: logOf(1, 1, 1) });
       server.elect();
       server.tell({ ...accepted, from: "n3", term: 2, matchIndex: 4 });
-      const refusal = {
+      const rejection = {
         type: "appendResponse",
         from: "n2",
         to: "n1",
@@ -192,7 +198,7 @@ describe("entries that are evicted from memory", () => {
         accepted: false,
         prevLogIndex: 3,
       } as const;
-      server.raft.step({ ...refusal, hintIndex: 0, hintTerm: 0 }, server.now);
+      server.raft.step({ ...rejection, hintIndex: 0, hintTerm: 0 }, server.now);
       const [logRead] = server.raft.ready().logReads;
       loseInterest(server);
       server.raft.logRead(logRead?.logReadId ?? 0, logOf(1, 1, 1));
@@ -234,7 +240,7 @@ test("the response to a snapshot chunk reaches the driver, but only while a snap
     reason: "staleResponse",
   });
   server.raft.compact(5);
-  const refusal = {
+  const rejection = {
     type: "appendResponse",
     from: "n3",
     to: "n1",
@@ -242,7 +248,7 @@ test("the response to a snapshot chunk reaches the driver, but only while a snap
     accepted: false,
     prevLogIndex: 4,
   } as const;
-  server.raft.step({ ...refusal, hintIndex: 1, hintTerm: 1 }, server.now);
+  server.raft.step({ ...rejection, hintIndex: 1, hintTerm: 1 }, server.now);
   expect(server.raft.ready().snapshotNeeded).toEqual(["n3"]);
   expect(server.raft.step(progress, server.now)).toEqual({ handled: true });
   expect(server.raft.ready().snapshotAnswers).toEqual([progress]);

@@ -23,7 +23,7 @@ test("options that are not given have their defaults, and can be read back", () 
 /** A value as a program without types would pass it. */
 const untyped = (value: unknown): never => value as never;
 
-test("a command that is not bytes, and a time that is not a number, are refused before they change anything", () => {
+test("a command that is not bytes, and a time that is not a number, are rejected before they change anything", () => {
   const raft = raftWith({});
   raft.tick(0);
   const before = raft.status();
@@ -95,7 +95,7 @@ test.each<[string, Partial<RaftOptions>, RegExp]>([
     { configuration: { ...configuration, outgoing: ["n4"] } },
     /joint one/,
   ],
-])("%s is refused with the values and what to do instead", (_, options, message) => {
+])("%s is rejected with the values and what to do instead", (_, options, message) => {
   expect(() => raftWith(options)).toThrow(message);
   expect(() => raftWith(options)).toThrow(
     expect.objectContaining({ hint: expect.stringMatching(/./) }),
@@ -127,7 +127,7 @@ test("a candidate that has lost explains that it cannot win", () => {
   }
   expect(server.raft.explain()).toBe(
     "n1 requests votes for term 1: needs 2 of 3 votes.\n" +
-      "Granted: n1. Refused: n2, n3. No answer: none. It can no longer win.",
+      "Granted: n1. Rejected: n2, n3. No answer: none. It can no longer win.",
   );
 });
 

@@ -74,13 +74,13 @@ test.each([
   ["entry 5 follows entry 5", { configurations: [entry(5, 2), entry(5, 2)] }],
   ["entry 5 is of kind command", { configurations: [{ ...entry(5, 2), kind: "command" }] }],
   ["does not contain one", { configurations: [{ ...entry(5, 2), data: new Uint8Array(1) }] }],
-])("an impossible state is refused: %s", (reason, changes) => {
+])("an impossible state is rejected: %s", (reason, changes) => {
   expect(() => startFrom(changes)).toThrow(
     expect.objectContaining({
       code: "QUORATE_LOG_CORRUPT",
       message: expect.stringContaining(reason),
       hint:
-        "pass the state exactly as it was stored; if the store is damaged, move it aside, and " +
+        "pass the state exactly as it was stored; if the store is corrupted, move it aside, and " +
         "start with a new incarnation",
     }),
   );

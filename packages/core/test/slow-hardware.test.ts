@@ -85,7 +85,7 @@ describe("a voter", () => {
     expect(timeoutOf(server)).toBe(225 + 3500);
   });
 
-  test("refuses pre-votes while its vote is being written", () => {
+  test("rejects pre-votes while its vote is being written", () => {
     const server = new LoneServer();
     const position = { to: "n1", term: 1, lastLogIndex: 0, lastLogTerm: 0 };
     server.raft.step({ ...request, ...position, from: "n2" }, 0);

@@ -68,17 +68,17 @@ export function createPackage({
 }: NewPackage): void {
   const chosen = Object.hasOwn(templates, template) ? templates[template] : undefined;
   if (chosen === undefined) {
-    refuse(
+    reject(
       `There is no template "${template}".`,
       `Choose one of ${Object.keys(templates).join(", ")}.`,
     );
   }
   if (!PACKAGE_NAME.test(name) || name.length > MAX_NAME_LENGTH) {
     const hint = `Set --name to at most ${MAX_NAME_LENGTH} lowercase letters, digits and hyphens.`;
-    refuse(`"${name}" is not a valid package name.`, hint);
+    reject(`"${name}" is not a valid package name.`, hint);
   }
   if (existsSync(folder) && !isEmptyFolder(folder)) {
-    refuse(`${folder} exists and is not an empty folder.`, "Choose another folder.");
+    reject(`${folder} exists and is not an empty folder.`, "Choose another folder.");
   }
   const { basedOn, node = OLDEST_NODE } = chosen;
   const layers = basedOn === undefined ? ["common", template] : ["common", basedOn, template];
@@ -153,6 +153,6 @@ function rangesOf(names: readonly string[]): object {
   );
 }
 
-export function refuse(message: string, hint: string): never {
+export function reject(message: string, hint: string): never {
   throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

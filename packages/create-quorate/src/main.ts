@@ -4,7 +4,7 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { createPackage, refuse, templates } from "./create-package.ts";
+import { createPackage, reject, templates } from "./create-package.ts";
 
 const templateList = Object.entries(templates)
   .map(([name, { description }]) => `  ${name.padEnd(11)}${description}`)
@@ -37,7 +37,7 @@ async function main(): Promise<void> {
     },
   });
   if (positionals.length > 1) {
-    refuse(
+    reject(
       `Expected one folder, but got ${positionals.join(" and ")}.`,
       'With npm, write "--" before the options.',
     );

@@ -53,7 +53,7 @@ test.each([
   [["notes"], "not an empty folder"],
   [["x", "storage"], 'write "--" before'],
   [["--colour"], "--colour"],
-])("%j is refused, and nothing is written", (args, reason) => {
+])("%j is rejected, and nothing is written", (args, reason) => {
   writeFileSync(join(cwd, "notes"), "");
   expect(create(...args)).toMatchObject({ status: 2, stderr: expect.stringContaining(reason) });
   expect(readdirSync(cwd)).toEqual(["notes"]);

@@ -32,7 +32,7 @@ export async function launch(template: string, variables: Readonly<Record<string
     const response = await fetch(`http://127.0.0.1:${port}${path}`, init);
     return { status: response.status, body: await response.json() };
   };
-  /** Waits without a deadline, because a busy machine may need a minute to form a cluster. */
+  /** Waits without a deadline, because a busy machine may need a minute to bootstrap a cluster. */
   const printed = async (text: string): Promise<void> => {
     while (!output.includes(text)) {
       const hasEnded = await Promise.race([

@@ -26,8 +26,8 @@ const english = {
   noReportNote: "Only a leader has contact with every node.",
   needsMajority: (needed: number, voters: number) => `A leader needs ${needed} of ${voters} votes`,
   majorityNote: "Two majorities always overlap, so a term never has two leaders.",
-  needsAll: (voters: number) => `A new cluster needs the votes of all ${voters} founders`,
-  allNote: "Otherwise, nodes that lost their disks could form a second cluster.",
+  needsAll: (voters: number) => `A new cluster needs the votes of all ${voters} initial voters`,
+  allNote: "Otherwise, nodes that lost their disks could bootstrap a second cluster.",
   remedy: "Start the missing nodes, or repair the network",
   remedyNote: "If the data of a majority is lost, the cluster must be recovered.",
   lostTerms: (from: number, to: number) =>
@@ -62,8 +62,8 @@ const english = {
   allVotes: (id: string, voters: number) =>
     `${id} had all ${voters} votes. The first election of a cluster needs every vote.`,
   noAnswer: (id: string) => `${id} had not answered.`,
-  refused: (id: string, reason: string) => `${id} refused: ${reason}.`,
-  refusals: new Map([
+  rejected: (id: string, reason: string) => `${id} rejected: ${reason}.`,
+  rejections: new Map([
     ["olderTerm", "it was in a later term"],
     ["logBehind", "its own log was newer"],
     ["alreadyVoted", "it had already voted"],
@@ -117,8 +117,8 @@ const texts = translated(english, {
     `${id} 得到 ${voters} 票中的 ${votes} 票，已过半数。它的日志至少和每个投票者的一样新。`,
   allVotes: (id, voters) => `${id} 得到全部 ${voters} 票。集群的首次选举需要全票。`,
   noAnswer: (id) => `${id} 当时没有回应。`,
-  refused: (id, reason) => `${id} 拒绝投票：${reason}。`,
-  refusals: new Map([
+  rejected: (id, reason) => `${id} 拒绝投票：${reason}。`,
+  rejections: new Map([
     ["olderTerm", "它的任期更高"],
     ["logBehind", "它自己的日志更新"],
     ["alreadyVoted", "它已经投过票"],
@@ -153,7 +153,7 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
     }
   }
   const { needed, voters } = quorumOf(picture);
-  if (picture.lacksFounders) {
+  if (picture.lacksInitialVoters) {
     steps.push({ text: texts().needsAll(voters), note: texts().allNote }, { text: texts().remedy });
   }
   if (outsider === undefined) {
@@ -238,10 +238,10 @@ function firstWriteStep({ writes, wonAtMs, committedAtMs }: Election): Step {
   return { atMs: committedAtMs, text: texts().firstCommit, phase: "leading" };
 }
 
-function whyNoVote(id: string, { refusals }: Election): string {
-  const refusal = refusals.findLast(({ from }) => from === id);
-  if (refusal === undefined) return texts().noAnswer(id);
-  return texts().refused(id, texts().refusals.get(refusal.reason ?? "") ?? texts().noReason);
+function whyNoVote(id: string, { rejections }: Election): string {
+  const rejection = rejections.findLast(({ from }) => from === id);
+  if (rejection === undefined) return texts().noAnswer(id);
+  return texts().rejected(id, texts().rejections.get(rejection.reason ?? "") ?? texts().noReason);
 }
 
 /** Returns why the winner of an election started it. */

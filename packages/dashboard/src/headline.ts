@@ -32,7 +32,7 @@ const texts = translated(
     empty: (id: string) => `${id} has no data`,
     joining: (id: string) => `${id} is not a member yet`,
     removed: (id: string) => `${id} was removed`,
-    emptyDetail: "It waits for the leader of an existing cluster, or forms a new one.",
+    emptyDetail: "It waits for the leader of an existing cluster, or bootstraps a new one.",
     outsideDetail: "Open the page of a member to see the cluster.",
     suspended: "It is suspended, because it has found another cluster or a copy of itself.",
     checkVolumes: "Check the volumes: either side may have the wrong data.",
@@ -43,7 +43,7 @@ const texts = translated(
     networkFaults: "The network has faults.",
     trouble: (ids: readonly string[], trouble: string) =>
       `${formatList(ids)} ${ids.length > 1 ? "are" : "is"} ${trouble}.`,
-    refuses: (id: string, cause: string) => `${id} refuses writes: ${cause}.`,
+    rejects: (id: string, cause: string) => `${id} rejects writes: ${cause}.`,
     toleratesNone: (hasTrouble: boolean) => `If one ${more(hasTrouble)}node fails, writes wait.`,
     tolerates: (count: number, hasTrouble: boolean) =>
       `Writes continue if ${count} ${more(hasTrouble)}${count > 1 ? "nodes fail" : "node fails"}.`,
@@ -73,7 +73,7 @@ const texts = translated(
     waitAtViewer: (id) => `发往 ${id} 的写入将等待，直到它找到领导者或自己当选。`,
     networkFaults: "网络存在故障。",
     trouble: (ids, trouble) => `${formatList(ids)} ${trouble}。`,
-    refuses: (id, cause) => `${id} 拒绝写入：${cause}。`,
+    rejects: (id, cause) => `${id} 拒绝写入：${cause}。`,
     toleratesNone: (hasTrouble) => `只要${hasTrouble ? "再" : ""}有一个节点故障，写入就会等待。`,
     tolerates: (count, hasTrouble) =>
       `即使${hasTrouble ? "再" : ""}有 ${count} 个节点故障，写入仍可继续。`,
@@ -97,7 +97,7 @@ export function quorumOf({ members }: Picture): { needed: number; voters: number
 
 /** Returns the most important fact about the cluster, such as who leads or why writes wait. */
 export function headlineOf(picture: Picture): Headline {
-  const { tolerates, problems, refusal, viewer = "", outsider } = picture;
+  const { tolerates, problems, rejection, viewer = "", outsider } = picture;
   const proof = proofHeadlineOf(picture);
   if (proof !== undefined) return proof;
   if (outsider !== undefined) {
@@ -108,8 +108,8 @@ export function headlineOf(picture: Picture): Headline {
   if (leader === undefined || (tolerates ?? 0) < 0) return outageHeadlineOf(picture, leader);
   const troubles = troublesOf(picture);
   const title = { title: texts().leads(leader.id), rest: texts().inTerm(leader.term) };
-  if (refusal !== undefined) {
-    const detail = formatSentences([...troubles, texts().refuses(leader.id, refusal)]);
+  if (rejection !== undefined) {
+    const detail = formatSentences([...troubles, texts().rejects(leader.id, rejection)]);
     return { ...title, detail, tone: "bad" };
   }
   const tone = troubles.length + problems.length > 0 || !tolerates ? "warning" : "good";
@@ -130,7 +130,7 @@ export function troublesOf({ members, links }: Picture): readonly string[] {
 /** Returns why the viewer takes part in no election, with the remedy. */
 export function suspensionOf({ problems }: Picture): string | undefined {
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
-  return problems.find(({ code = "", refusesWrites }) => refusesWrites && codes.has(code))?.detail;
+  return problems.find(({ code = "", rejectsWrites }) => rejectsWrites && codes.has(code))?.detail;
 }
 
 function proofHeadlineOf({ demo, members }: Picture): Headline | undefined {

@@ -28,14 +28,15 @@ export function problemsOf(
   status: NodeStatus,
   view: LeaderView | undefined,
   formerClusterId: string | undefined,
-): Pick<Picture, "refusal" | "problems" | "details" | "lacksFounders"> {
+): Pick<Picture, "rejection" | "problems" | "details" | "lacksInitialVoters"> {
   const reported = [...status.problems, ...problemsOfLeader(status, view)];
-  // Of all reasons why a node forms no cluster, the page explains only a missing founder. Silent
-  // members do not show that reason: a node that has heard of a cluster never forms another one.
-  const lacksFounders = reported.some((problem) => problem.lacksFounders);
+  // Of all reasons why a node bootstraps no cluster, the page explains only a missing initial
+  // voter. Silent members do not show that reason: a node that has heard of a cluster never
+  // bootstraps another one.
+  const lacksInitialVoters = reported.some((problem) => problem.lacksInitialVoters);
   // While there is a leader, the ring does not show the connections between followers.
   const isShown = (problem: Problem): boolean =>
-    problem.lacksFounders ??
+    problem.lacksInitialVoters ??
     (explainedCodes.has(problem.code) && !hasOnlyLocalFault(problem.peer, status, view));
   const problems = reported.filter((problem) => !isShown(problem));
   const details = reported.filter(isShown).map(({ detail }) => detail);
@@ -46,8 +47,8 @@ export function problemsOf(
   if (formerClusterId !== undefined) {
     problems.unshift({ detail: texts().moved(status.id, formerClusterId) });
   }
-  const refusal = view?.problems.find(({ refusesWrites }) => refusesWrites)?.detail;
-  return { refusal, problems, details, lacksFounders };
+  const rejection = view?.problems.find(({ rejectsWrites }) => rejectsWrites)?.detail;
+  return { rejection, problems, details, lacksInitialVoters };
 }
 
 /** Returns the leader's problems that the viewer does not report itself, with the leader's name. */

@@ -12,8 +12,8 @@ export type Picture = {
   readonly isBehind?: boolean;
   /** The length of the viewer's log. Set while the viewer cannot know how much is committed. */
   readonly storedEntries?: number | undefined;
-  /** True if the viewer would form a new cluster, but some founders do not respond. */
-  readonly lacksFounders?: boolean;
+  /** True if the viewer would bootstrap a new cluster, but some initial voters do not respond. */
+  readonly lacksInitialVoters?: boolean;
   /** The leader, if it has told the viewer about the other members. */
   readonly reporter?: string | undefined;
   readonly members: readonly Member[];
@@ -24,8 +24,8 @@ export type Picture = {
    * follower without a report of its leader.
    */
   readonly tolerates: number | undefined;
-  /** Why the leader refuses writes. */
-  readonly refusal?: string | undefined;
+  /** Why the leader rejects writes. */
+  readonly rejection?: string | undefined;
   /** The problems that neither the headline nor the ring shows. */
   readonly problems: readonly Problem[];
   /** The nodes' own words on the problems that the headline and the ring show. */
@@ -80,8 +80,8 @@ export type Problem = {
   readonly code?: string;
   readonly peer?: string | undefined;
   readonly detail: string;
-  readonly refusesWrites?: boolean;
-  readonly lacksFounders?: boolean | undefined;
+  readonly rejectsWrites?: boolean;
+  readonly lacksInitialVoters?: boolean | undefined;
 };
 
 export type Period = { readonly fromMs: number; readonly untilMs: number };
@@ -134,7 +134,7 @@ export type Election = {
   readonly rounds: number;
   readonly asked: readonly string[];
   readonly votes: readonly string[];
-  readonly refusals: readonly { readonly from: string; readonly reason?: string | undefined }[];
+  readonly rejections: readonly { readonly from: string; readonly reason?: string | undefined }[];
   readonly disconnectedAtMs?: number | undefined;
   readonly startedAtMs: number;
   readonly wonAtMs: number;

@@ -58,10 +58,10 @@ test("a follower that alone cannot reach a peer shows it as a follower, and warn
   expect(picture.problems).toEqual(problems);
 });
 
-test("a follower reports that its leader refuses writes, and does not blame it for its own disk", () => {
-  const problems = [{ detail: "the disk is full", refusesWrites: true }];
+test("a follower reports that its leader rejects writes, and does not blame it for its own disk", () => {
+  const problems = [{ detail: "the disk is full", rejectsWrites: true }];
   expect(headlineOf(seenBy(healthyFollower, { ...calm, problems }))).toMatchObject({
-    detail: "n3 refuses writes: the disk is full.",
+    detail: "n3 rejects writes: the disk is full.",
     tone: "bad",
   });
   expect(headlineOf(seenBy({ ...healthyFollower, problems }, calm)).detail).toMatch(/^Writes cont/);
@@ -162,21 +162,23 @@ test("a wiped node is not described as a cluster", () => {
   expect(headlineOf(picture).title).toBe("n1 has no data");
 });
 
-test("the page explains a missing founder in its own words", () => {
-  const problems = [{ code: "QUORATE_NOT_FORMED", detail: "No answer: n2", lacksFounders: true }];
+test("the page explains a missing initial voter in its own words", () => {
+  const problems = [
+    { code: "QUORATE_NOT_BOOTSTRAPPED", detail: "No answer: n2", lacksInitialVoters: true },
+  ];
   const picture = seenBy({ ...wiped, problems });
   expect(picture.problems).toEqual([]);
   expect(reasonsIn(picture).slice(-2)).toEqual([
-    "A new cluster needs the votes of all 3 founders",
+    "A new cluster needs the votes of all 3 initial voters",
     "Start the missing nodes, or repair the network",
   ]);
 });
 
-test("an empty node whose cluster is down shows its own reason, and nothing about founders", () => {
-  const problems = [{ code: "QUORATE_NOT_FORMED", detail: "n2 has the data of cluster aa" }];
+test("an empty node whose cluster is down shows its own reason, and nothing about initial voters", () => {
+  const problems = [{ code: "QUORATE_NOT_BOOTSTRAPPED", detail: "n2 has the data of cluster aa" }];
   const picture = seenBy({ ...wiped, problems });
   expect(picture.problems).toEqual(problems);
-  expect(reasonsIn(picture).join()).not.toContain("founders");
+  expect(reasonsIn(picture).join()).not.toContain("initialVoters");
 });
 
 test("a removed node says so, with its remedy", () => {

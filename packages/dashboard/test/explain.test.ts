@@ -20,8 +20,8 @@ test.each([
   ["n3 leads: n2 is unreachable. If one more node fails, writes wait.", degraded],
   ["n3 leads: n1 follows it, but has no report on the other nodes.", healthyFollower],
   [
-    "n3 leads: n3 refuses writes: its disk is full.",
-    { ...calm, problems: [{ detail: "its disk is full", refusesWrites: true }] },
+    "n3 leads: n3 rejects writes: its disk is full.",
+    { ...calm, problems: [{ detail: "its disk is full", rejectsWrites: true }] },
   ],
   [
     "n1 has no leader: n3 is unreachable. Writes to n1 wait until it finds a leader or wins.",
@@ -65,9 +65,9 @@ test("an election is a chain from the last message of the old leader to the firs
   ]);
 });
 
-test("a refused vote has its reason", () => {
-  const steps = stepsOf({ ...election, refusals: [{ from: "n2", reason: "logBehind" }] });
-  expect(steps[3]?.note).toMatch(/2 of 3: a majority.*n2 refused: its own log was newer/);
+test("a rejected vote has its reason", () => {
+  const steps = stepsOf({ ...election, rejections: [{ from: "n2", reason: "logBehind" }] });
+  expect(steps[3]?.note).toMatch(/2 of 3: a majority.*n2 rejected: its own log was newer/);
 });
 
 test("a node reports no pause before its first leader, and makes no claim about lost writes", () => {
@@ -129,7 +129,7 @@ test("the title has the size of a database", () => {
 });
 
 test("the page of a suspended node shows the cause, and promises no election", () => {
-  const fork = { code: "QUORATE_CLUSTER_MISMATCH", detail: "a fork", refusesWrites: true };
+  const fork = { code: "QUORATE_CLUSTER_MISMATCH", detail: "a fork", rejectsWrites: true };
   const picture = pictureOf({ ...alone, problems: [fork] }, new History());
   expect(picture.problems).toEqual([fork]);
   expect(headlineOf(picture).detail).toContain("suspended");

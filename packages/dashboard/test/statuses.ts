@@ -11,7 +11,7 @@ export const election: Election = {
   rounds: 1,
   asked: ["n1", "n2"],
   votes: ["n1", "n3"],
-  refusals: [],
+  rejections: [],
   startedAtMs: 80_214,
   wonAtMs: 80_238,
   committedAtMs: 80_900,

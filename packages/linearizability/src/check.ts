@@ -28,7 +28,7 @@ export type CheckOptions = {
 };
 
 /** The part of a result that every verdict has. */
-export type CheckFacts = {
+export type CheckDetails = {
   /** Operations in the history, including those that the model ignores. */
   readonly operations: number;
   /** Keys in the history; 1 for a history without keys. */
@@ -39,9 +39,12 @@ export type CheckFacts = {
 
 /** The verdict, with a counterexample if the history is not linearizable. */
 export type CheckResult =
-  | (CheckFacts & { readonly verdict: "linearizable" })
-  | (CheckFacts & { readonly verdict: "not-linearizable"; readonly counterexample: Counterexample })
-  | (CheckFacts & {
+  | (CheckDetails & { readonly verdict: "linearizable" })
+  | (CheckDetails & {
+      readonly verdict: "not-linearizable";
+      readonly counterexample: Counterexample;
+    })
+  | (CheckDetails & {
       readonly verdict: "undecided";
       /** The limit that ended the search first. */
       readonly limit: "steps" | "time" | "memory";
@@ -73,7 +76,7 @@ export function checkHistory<State>(
   const startedAt = now();
   const operations = pairOperations(history, model);
   const parts = partsOf(operations, model);
-  const facts = () => ({
+  const details = () => ({
     operations: operations.length,
     keys: parts.length,
     ms: Math.round(now() - startedAt),
@@ -84,10 +87,10 @@ export function checkHistory<State>(
     maxBytes: limitOf("maxBytes", options.maxBytes ?? 2 ** 30, 1),
     hasTime: () => now() < deadline,
   });
-  if (outcome.verdict !== "not-linearizable") return { ...outcome, ...facts() };
+  if (outcome.verdict !== "not-linearizable") return { ...outcome, ...details() };
   const shrinkDeadline = now() + limitOf("shrinkMs", options.shrinkMs ?? 5000, 0);
   const counterexample = explain(model, outcome.part, () => now() < shrinkDeadline);
-  return { verdict: outcome.verdict, ...facts(), counterexample };
+  return { verdict: outcome.verdict, ...details(), counterexample };
 }
 
 type Limits = {

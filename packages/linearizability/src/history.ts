@@ -1,4 +1,4 @@
-// The parts of a history: recorded events, and the operations that they form.
+// The parts of a history: recorded events, and the operations that they bootstrap.
 
 import { canonicalText, type Json } from "./json.ts";
 

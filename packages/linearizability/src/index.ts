@@ -1,6 +1,6 @@
 // The public interface of @quorate/linearizability.
 
-export { checkHistory, type CheckFacts, type CheckOptions, type CheckResult } from "./check.ts";
+export { checkHistory, type CheckDetails, type CheckOptions, type CheckResult } from "./check.ts";
 export type { Counterexample, NamedOperation, OrderStep } from "./counterexample.ts";
 export { describeCounterexample } from "./describe.ts";
 export { HistoryError } from "./history.ts";

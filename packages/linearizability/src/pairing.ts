@@ -1,4 +1,5 @@
-// Pairs each invocation with its completion to form an operation, and rejects impossible events.
+// Pairs each invocation with its completion to bootstrap an operation, and rejects impossible
+// events.
 //
 // Also splits the operations into parts, usually by key. A history is linearizable if and only if
 // each part is (locality, Herlihy and Wing), and small parts are much cheaper to search.

@@ -129,15 +129,15 @@ test("a linearizable history stays linearizable when operations are made optiona
 
 test("the search that reuses unknown operations never rejects a linearizable history", () => {
   const object = simulatedRegister(smallValues(3));
-  let refused = 0;
+  let rejected = 0;
   for (let seed = 1; seed <= 5000; seed += 1) {
     const history = randomSmall(seed, object);
     const verdict = searchVerdict(register(), history, "all", true);
-    refused += verdict === "not-linearizable" ? 1 : 0;
+    rejected += verdict === "not-linearizable" ? 1 : 0;
     if (verdict === "linearizable") continue;
     expectVerdict({ seed, history, verdict, expected: bruteForce(history, object, registerRule) });
   }
-  expect(refused).toBeGreaterThan(500);
+  expect(rejected).toBeGreaterThan(500);
 });
 
 function verdictWith<State>(

@@ -70,7 +70,7 @@ test("invalid limits are rejected", () => {
   expect(() => checkHistory([], register(), { maxMs: Number.NaN })).toThrow("maxMs is NaN");
 });
 
-test("a history that is not an array of events is refused", () => {
+test("a history that is not an array of events is rejected", () => {
   // The cast imitates a caller without a type checker.
   const text = "0 invoke read" as unknown as readonly HistoryEvent[];
   expect(() => checkHistory(text, register())).toThrow(

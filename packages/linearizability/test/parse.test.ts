@@ -113,8 +113,8 @@ test.each([
     1,
     "nested",
   ],
-])("a register's history with %s is refused with line and reason", (_, lines, line, reason) => {
-  expect(refusal(() => parseHistory(lines.join("\n"), register()))).toEqual({
+])("a register's history with %s is rejected with line and reason", (_, lines, line, reason) => {
+  expect(rejection(() => parseHistory(lines.join("\n"), register()))).toEqual({
     code: "HISTORY_INVALID",
     line,
     reason: expect.stringContaining(reason),
@@ -151,8 +151,8 @@ test.each([
     ],
     "whole number",
   ],
-])("a counter's history with %s is refused", (_, lines, reason) => {
-  const { reason: found, line } = refusal(() => parseHistory(lines.join("\n"), counter()));
+])("a counter's history with %s is rejected", (_, lines, reason) => {
+  const { reason: found, line } = rejection(() => parseHistory(lines.join("\n"), counter()));
   expect({ found, line }).toEqual({ found: expect.stringContaining(reason), line: lines.length });
 });
 
@@ -163,8 +163,8 @@ test.each([
     ['{"process":0,"type":"invoke","f":"get"}', '{"process":0,"type":"ok","f":"get","value":null}'],
     "string",
   ],
-])("a string map's history with %s is refused", (_, lines, reason) => {
-  expect(refusal(() => parseHistory(lines.join("\n"), stringMap())).reason).toContain(reason);
+])("a string map's history with %s is rejected", (_, lines, reason) => {
+  expect(rejection(() => parseHistory(lines.join("\n"), stringMap())).reason).toContain(reason);
 });
 
 test("info and fail may carry any value, such as an error text", () => {
@@ -208,9 +208,9 @@ test("independent keys are read from the values, and errors without a pair are a
   ]);
 });
 
-test("an independent value that is not a pair is refused", () => {
+test("an independent value that is not a pair is rejected", () => {
   const text = '{"process":0,"type":"invoke","f":"write","value":1}';
-  expect(refusal(() => parseHistory(text, register(), { independent: true })).reason).toContain(
+  expect(rejection(() => parseHistory(text, register(), { independent: true })).reason).toContain(
     "[key, value]",
   );
 });
@@ -218,16 +218,16 @@ test("an independent value that is not a pair is refused", () => {
 test("events may come as one list; an error names the position of the event", () => {
   const events = [{ process: 0, type: "invoke", f: "write", value: 1 }];
   expect(parseHistory(JSON.stringify(events, undefined, 2), register())).toEqual(events);
-  expect(refusal(() => parseHistory(JSON.stringify([...events, ...events]), register())).line).toBe(
-    2,
-  );
+  expect(
+    rejection(() => parseHistory(JSON.stringify([...events, ...events]), register())).line,
+  ).toBe(2);
 });
 
 function toLines(events: readonly object[]): string {
   return events.map((event) => JSON.stringify(event)).join("\n");
 }
 
-function refusal(run: () => unknown): {
+function rejection(run: () => unknown): {
   readonly code: string;
   readonly line: number;
   readonly reason: string;
@@ -240,5 +240,5 @@ function refusal(run: () => unknown): {
     }
     throw error;
   }
-  throw new Error("it was not refused");
+  throw new Error("it was not rejected");
 }

@@ -164,7 +164,7 @@ test("unknown adds of distinct powers of two are told apart by the value that wa
   );
 });
 
-test("a counter that falls back is refused without trying every sum of the unknown adds", () => {
+test("a counter that falls back is rejected without trying every sum of the unknown adds", () => {
   const unknown = Array.from({ length: 30 }, (_, index) => [
     `${index + 10} invoke add ${index + 1}`,
     `${index + 10} info`,

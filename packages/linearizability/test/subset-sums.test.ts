@@ -25,7 +25,7 @@ test("equal deltas are counted, not permuted", () => {
   ).toHaveLength(1);
 });
 
-test("a sum out of reach is refused without trying every subset", () => {
+test("a sum out of reach is rejected without trying every subset", () => {
   const ways = subsetsWithSum(
     1001,
     adds(Array.from({ length: 60 }, (_, index) => 2 * (index + 1))),

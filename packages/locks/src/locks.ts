@@ -2,7 +2,7 @@
 // The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
 import { jobMembers, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
 import { guardPeriods, type PeriodOptions } from "./jobs/periods.ts";
@@ -79,9 +79,9 @@ const TRY_RETRY_MS = 1000;
  * set, or after the machine was suspended.
  */
 const MAX_SLEEP_MS = 10_000;
-const { exactObject, is, optional } = shape;
-const lockMembers = { ttlMs: optional(inputs.ttlMs), signal: optional(shape.signal) };
-const shapes = {
+const { exactObject, is, optional } = schema;
+const lockMembers = { ttlMs: optional(inputs.ttlMs), signal: optional(schema.signal) };
+const schemas = {
   caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
     // The cast is safe for any value, because each step tolerates a missing member.
     return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined;
@@ -91,18 +91,18 @@ const shapes = {
     maxClockDrift: optional(
       is("from 0 to 0.5", (drift) => typeof drift === "number" && drift >= 0 && drift <= 0.5),
     ),
-    clock: optional(shape.port("Clock", "now", "wallTime", "schedule")),
+    clock: optional(schema.port("Clock", "now", "wallTime", "schedule")),
   }),
   lock: exactObject<LockOptions>(lockMembers),
-  acquire: exactObject<AcquireOptions>({ ...lockMembers, waitMs: optional(shape.duration) }),
+  acquire: exactObject<AcquireOptions>({ ...lockMembers, waitMs: optional(schema.duration) }),
   every: exactObject<EveryOptions>({
     everyMs: inputs.everyMs,
     ...jobMembers,
-    signal: optional(shape.signal),
+    signal: optional(schema.signal),
   }),
   list: exactObject<inputs.ListOptions>(inputs.listOptions),
-  revoke: exactObject({ immediately: optional(shape.flag) }),
-  close: exactObject({ timeoutMs: optional(shape.duration) }),
+  revoke: exactObject({ immediately: optional(schema.flag) }),
+  close: exactObject({ timeoutMs: optional(schema.duration) }),
 };
 
 /**
@@ -135,8 +135,8 @@ export class Locks {
   readonly #runner: Runner;
 
   constructor(caller: LocksCaller, options: LocksOptions) {
-    checkArgument(shapes.caller, "the first argument of locks", caller);
-    checkArgument(shapes.locks, "options", options);
+    checkArgument(schemas.caller, "the first argument of locks", caller);
+    checkArgument(schemas.locks, "options", options);
     const { owner = caller.id ?? "client", clock = systemClock, maxClockDrift = 0.1 } = options;
     // `locks.state` has all commands of the definition. Only its type hides some of them.
     const internalCaller = caller as InternalCaller;
@@ -166,7 +166,7 @@ export class Locks {
    */
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
     checkArgument(inputs.text, "name", name);
-    checkArgument(shapes.acquire, "options", options);
+    checkArgument(schemas.acquire, "options", options);
     const { waitMs = Number.POSITIVE_INFINITY } = options;
     const lease = this.#lease(name, options);
     if (Number.isFinite(waitMs)) {
@@ -181,7 +181,7 @@ export class Locks {
    */
   async tryAcquire(name: string, options: LockOptions = {}): Promise<Lock | undefined> {
     checkArgument(inputs.text, "name", name);
-    checkArgument(shapes.lock, "options", options);
+    checkArgument(schemas.lock, "options", options);
     return this.#acquire(this.#lease(name, options), { waits: false, signal: options.signal });
   }
 
@@ -194,7 +194,7 @@ export class Locks {
    */
   async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
     checkArgument(inputs.text, "name", name);
-    checkArgument(shapes.lock, "options", options);
+    checkArgument(schemas.lock, "options", options);
     const stopped = this.#parts.caller.signal;
     const { activity } = this.#parts;
     const isOver = () => stopped.aborted || activity.isClosed || options.signal?.aborted === true;
@@ -226,8 +226,8 @@ export class Locks {
    */
   every(name: string, options: EveryOptions, work: Work): void {
     checkArgument(inputs.jobName, "name", name);
-    checkArgument(shapes.every, "options", options);
-    checkArgument(shape.callback, "work", work);
+    checkArgument(schemas.every, "options", options);
+    checkArgument(schema.callback, "work", work);
     const { signal, ...period } = options;
     const guard = guardPeriods(this, { ...period, name }, work);
     const { activity, caller, clock } = this.#parts;
@@ -254,7 +254,7 @@ export class Locks {
   async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
     checkArgument(inputs.jobName, "name", name);
     checkArgument(runOptions, "options", options);
-    checkArgument(shape.callback, "work", work);
+    checkArgument(schema.callback, "work", work);
     return this.#runner.runOnce(name, options, work);
   }
 
@@ -263,14 +263,14 @@ export class Locks {
    * run has the name `JOB@DUE_TIME`. A page with long queues may have fewer locks than `limit`.
    */
   async list(options: inputs.ListOptions = {}): Promise<LockPage> {
-    checkArgument(shapes.list, "options", options);
+    checkArgument(schemas.list, "options", options);
     const { prefix, after, limit } = options;
     return this.#checkLeasesAfter(this.#parts.caller.read.locks.list({ prefix, after, limit }));
   }
 
   /** Returns a page of the jobs, each as `inspectJob` returns it, with `name` and `state`. */
   async listJobs(options: inputs.ListOptions = {}): Promise<JobPage> {
-    checkArgument(shapes.list, "options", options);
+    checkArgument(schemas.list, "options", options);
     const { prefix, after, limit } = options;
     return this.#checkLeasesAfter(this.#parts.caller.read.locks.listJobs({ prefix, after, limit }));
   }
@@ -317,7 +317,7 @@ export class Locks {
     options: { readonly immediately?: boolean | undefined } = {},
   ): Promise<boolean> {
     checkArgument(inputs.text, "name", name);
-    checkArgument(shapes.revoke, "options", options);
+    checkArgument(schemas.revoke, "options", options);
     const { immediately = false } = options;
     return this.#checkLeasesAfter(this.#parts.caller.call.locks.revoke({ name, immediately }));
   }
@@ -331,7 +331,7 @@ export class Locks {
    * most another second.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
-    checkArgument(shapes.close, "options", options);
+    checkArgument(schemas.close, "options", options);
     await this.#parts.activity.close(options.timeoutMs ?? DRAIN_MS);
   }
 

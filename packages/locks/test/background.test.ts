@@ -34,7 +34,7 @@ test("a run is interrupted when its process dies", { timeout: 60_000 }, async ()
 test.each([
   ["maxRandomDelay", { maxRandomDelay: 10 }, {}],
   ["maxAttempts", {}, { maxAttempts: 2 }],
-])("%s is refused", async (option, taskOptions, jobOptions) => {
+])("%s is rejected", async (option, taskOptions, jobOptions) => {
   const runCoordinator = coordinator(await startLocks(), jobOptions);
   const task = createTask(pattern, file, {
     name,

@@ -40,7 +40,7 @@ test.each(["a", "b"] as const)(
   },
 );
 
-test("when all disks vanish, a new cluster forms without the data, and tokens still grow", async () => {
+test("when all disks vanish, a new cluster bootstraps without the data, and tokens still grow", async () => {
   const { a, all, startMember } = await startCluster();
   await settle(a.locks.runOnce("job", run, work));
   const { token } = await settle(a.locks.acquire("x"));

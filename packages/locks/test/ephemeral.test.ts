@@ -1,4 +1,4 @@
-// Locks and jobs on nodes without disks, whose cluster is lost and forms again.
+// Locks and jobs on nodes without disks, whose cluster is lost and bootstraps again.
 
 import { memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";

@@ -327,7 +327,7 @@ test("a call that was abandoned after two lost leaders is repeated", async () =>
   expect((await settle(locks(caller).acquire("x"))).signal.aborted).toBe(false);
 });
 
-test("the refusal of a second call does not hide that the first may have taken the lock", async () => {
+test("the rejection of a second call does not hide that the first may have taken the lock", async () => {
   const { node } = (await startCluster()).a;
   const acquire = vi
     .fn<typeof node.call.locks.acquire>()

@@ -208,7 +208,7 @@ describe("node-cron", () => {
     expect(record.started).toEqual([4000, 8000]);
   });
 
-  test("a task whose options cannot be read is refused", async () => {
+  test("a task whose options cannot be read is rejected", async () => {
     const { a } = await startCluster();
     const asking = coordinator(a.locks).shouldRun(`other:${new Date().toISOString()}`, 1000);
     await expect(asking).rejects.toThrow('the options of the task "other" cannot be read');
@@ -311,7 +311,7 @@ describe("NestJS", () => {
     expect(record.started).toEqual(started);
   });
 
-  test("@Timeout, and a method without a schedule, are refused", async () => {
+  test("@Timeout, and a method without a schedule, are rejected", async () => {
     const { locks } = (await startCluster()).a;
     const call = (decorators: unknown[]) => new (decorate(locks, decorators, () => {}))().report();
     expect(() => call([OncePer(), Timeout(10)])).toThrow("cannot guard @Timeout");
@@ -319,7 +319,7 @@ describe("NestJS", () => {
     await expect(call([OncePer()])).rejects.toThrow("has no schedule");
   });
 
-  test("a call outside the schedule is refused, not skipped silently", async () => {
+  test("a call outside the schedule is rejected, not skipped silently", async () => {
     const { locks } = (await startCluster()).a;
     const decorators = [NestCron("0 12 * * *", { timeZone: "UTC" }), OncePer()];
     const service = new (decorate(locks, decorators, () => {}))();

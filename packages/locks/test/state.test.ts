@@ -167,7 +167,7 @@ test.each([
   });
 });
 
-test("invalid input is refused", async () => {
+test("invalid input is rejected", async () => {
   await expect(start().call.locks.acquire({ ...claim, ttlMs: -1 })).rejects.toThrow(
     "locks.acquire: ttlMs: must be",
   );

@@ -10,7 +10,7 @@ import type {
   Transport,
   TransportReceiver,
 } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { noAnswer } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 
@@ -84,7 +84,7 @@ export type FaultyNetwork = {
   readonly counts: FaultCounts;
 };
 
-const { callback, duration, exactObject, optional, port, wholeNumber } = shape;
+const { callback, duration, exactObject, optional, port, wholeNumber } = schema;
 
 const networkOptions = exactObject<FaultyNetworkOptions>({
   clock: port("a clock", "now", "schedule", "defer"),

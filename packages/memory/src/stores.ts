@@ -19,7 +19,7 @@ import {
   type SnapshotDraft,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
-import { check, shape, snapshotBytes } from "@quorate/contracts/internal";
+import { check, schema, snapshotBytes } from "@quorate/contracts/internal";
 
 /**
  * The content of a log storage and a snapshot store. Pass the same object to new stores to simulate
@@ -59,7 +59,7 @@ export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
     load: async () => storedStateOf(opened()),
     initialise: async (identity) => changeLog(opened(), { initialise: identity }),
     write: async (write) => changeLog(opened(), { write }),
-    writeNotes: async (notes) => changeLog(opened(), { writeNotes: notes }),
+    writeMetadata: async (metadata) => changeLog(opened(), { writeMetadata: metadata }),
     read: async (range) => readLog(opened(), range),
     compact: async (base) => changeLog(opened(), { compact: base }),
     async close() {
@@ -103,9 +103,9 @@ function readerOf({ stored, content }: MemorySnapshot): SnapshotReader {
   };
 }
 
-const anyDisk = shape.object({
-  entries: shape.is("an array", Array.isArray),
-  base: shape.object({}),
+const anyDisk = schema.object({
+  entries: schema.is("an array", Array.isArray),
+  base: schema.object({}),
 });
 
 /** Throws `QUORATE_OPTIONS_INVALID` for anything but a disk, such as the path of a directory. */

@@ -11,7 +11,7 @@ import {
   type TransportReceiver,
 } from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { memoryDiscovery, type MemoryDnsRecord } from "./discovery.ts";
 
 export type MemoryNetworkOptions = {
@@ -74,9 +74,9 @@ type Member = {
   readonly inFlight: { fromPeers: number; fromOthers: number };
 };
 
-const networkOptions = shape.exactObject<MemoryNetworkOptions>({
-  defer: shape.optional(shape.callback),
-  maxInFlight: shape.optional(shape.wholeNumber({ from: 1 })),
+const networkOptions = schema.exactObject<MemoryNetworkOptions>({
+  defer: schema.optional(schema.callback),
+  maxInFlight: schema.optional(schema.wholeNumber({ from: 1 })),
 });
 
 /**
@@ -104,11 +104,11 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
     dns,
     transport(nodeId) {
       const hint = "Pass the id of the node that will use the transport.";
-      check(shape.text, { name: "nodeId", value: nodeId, hint });
+      check(schema.text, { name: "nodeId", value: nodeId, hint });
       return memoryTransport({ nodeId }, network).transport;
     },
     listen(address) {
-      check(shape.text, { name: "address", value: address, hint: "Write it as host:port." });
+      check(schema.text, { name: "address", value: address, hint: "Write it as host:port." });
       const { transport, self } = memoryTransport({ address }, network);
       return { ...transport, discovery: discoveryAt(address, self, network) };
     },

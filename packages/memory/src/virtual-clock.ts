@@ -2,7 +2,7 @@
 // takes no real time and gives the same result on every machine.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
-import { check, checkArgument, shape } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/internal";
 
 export type VirtualClockOptions = {
   /**
@@ -15,8 +15,8 @@ export type VirtualClockOptions = {
 
 type Timer = { readonly atMs: number; readonly callback: () => void };
 
-const optionsShape = shape.exactObject<VirtualClockOptions>({
-  idleTurns: shape.optional(shape.wholeNumber({ from: 1 })),
+const optionsSchema = schema.exactObject<VirtualClockOptions>({
+  idleTurns: schema.optional(schema.wholeNumber({ from: 1 })),
 });
 
 /**
@@ -36,7 +36,11 @@ export class VirtualClock implements Clock {
   #deferredTotal = 0;
 
   constructor(options: VirtualClockOptions = {}) {
-    check(optionsShape, { name: "", value: options, hint: "Correct this option of VirtualClock." });
+    check(optionsSchema, {
+      name: "",
+      value: options,
+      hint: "Correct this option of VirtualClock.",
+    });
     this.#idleTurns = options.idleTurns ?? 1;
   }
 
@@ -73,7 +77,7 @@ export class VirtualClock implements Clock {
    * callbacks complete before each step in time, and before this method resolves.
    */
   async run(ms: number): Promise<void> {
-    checkArgument(shape.duration, "ms", ms);
+    checkArgument(schema.duration, "ms", ms);
     const endMs = this.#nowMs + ms;
     do {
       await this.#idle();
@@ -83,7 +87,7 @@ export class VirtualClock implements Clock {
 
   /** Like `run`, for code without promises: no promise callback runs until this method returns. */
   runSync(ms: number): void {
-    checkArgument(shape.duration, "ms", ms);
+    checkArgument(schema.duration, "ms", ms);
     const endMs = this.#nowMs + ms;
     do {
       while (this.#deferred.length > 0) this.#runDeferred();
@@ -117,7 +121,7 @@ export class VirtualClock implements Clock {
    * that became due fire late, when the clock runs again.
    */
   skip(ms: number): void {
-    checkArgument(shape.duration, "ms", ms);
+    checkArgument(schema.duration, "ms", ms);
     this.#nowMs += ms;
   }
 
@@ -129,7 +133,7 @@ export class VirtualClock implements Clock {
 
   /** Moves only the wall clock, forward or back, as if the machine were suspended or adjusted. */
   moveWallTime(ms: number): void {
-    checkArgument(shape.number, "ms", ms);
+    checkArgument(schema.number, "ms", ms);
     this.#wallOffsetMs += ms;
   }
 

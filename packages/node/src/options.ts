@@ -2,15 +2,15 @@
 // without a disk are in worker/options.ts and ephemeral/options.ts.
 
 import type { Transport } from "@quorate/contracts";
-import { check, idShape, shape } from "@quorate/contracts/internal";
+import { check, idSchema, schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { MemberAddress, NodeMonitor, PeersOptions } from "@quorate/raft";
 import {
   type AnyNodeOptions,
-  exactAddressShape,
-  listenShape,
+  exactAddressSchema,
+  listenSchema,
   sharedFields,
-  transportShape,
+  transportSchema,
 } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import type { TimeLimit } from "./calls/leader/time-limit.ts";
@@ -20,7 +20,7 @@ import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 /** The options that `startNode` takes over from `RaftNode.start`. */
 type SharedOption =
   | keyof PeersOptions
-  | "formUntil"
+  | "bootstrapUntil"
   | "voters"
   | "storage"
   | "snapshots"
@@ -32,7 +32,7 @@ type SharedOption =
 
 /** The options of `startNode`. */
 export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOption> & {
-  /** The name of the cluster. Peers with another name or another cluster id are refused. */
+  /** The name of the cluster. Peers with another name or another cluster id are rejected. */
   readonly cluster: string;
   /**
    * The name of this member. Pass it together with `members`, or omit both.
@@ -44,9 +44,10 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   /**
    * This member and the others, with their addresses. A string is the address for other members.
    *
-   * The listed members form a cluster if all of them are empty and have the same list. From then on
-   * the log decides who is a member, and the list may change at any start. A node that waits for
-   * `raft.changeMembership` to add it lists itself and the members of the running cluster.
+   * The listed members bootstrap a cluster if all of them are empty and have the same list. From
+   * then on the log decides who is a member, and the list may change at any start. A node that
+   * waits for `raft.changeMembership` to add it lists itself and the members of the running
+   * cluster.
    */
   readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
   /**
@@ -76,8 +77,8 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
    */
   readonly monitor?: NodeMonitor;
   /**
-   * Returns milliseconds since 1970, for the time that commands see and for `formUntil`. Default
-   * `Date.now`.
+   * Returns milliseconds since 1970, for the time that commands see and for `bootstrapUntil`.
+   * Default `Date.now`.
    */
   readonly wallClock?: () => number;
   /**
@@ -109,28 +110,28 @@ export type NodeHost = {
   readonly timeLimit?: TimeLimit;
 };
 
-const { callback, duration, object, optional, recordOf, text } = shape;
+const { callback, duration, object, optional, recordOf, text } = schema;
 
-const memberAddress: shape.Shape = (value, path) =>
-  typeof value === "object" ? exactAddressShape(value, path) : text(value, path);
+const memberAddress: schema.Schema = (value, path) =>
+  typeof value === "object" ? exactAddressSchema(value, path) : text(value, path);
 
-const membersShape: shape.Shape = (value, path) => {
+const membersSchema: schema.Schema = (value, path) => {
   for (const id of Object.keys(Object(value))) {
-    const mismatch = idShape(id, path);
+    const mismatch = idSchema(id, path);
     if (mismatch !== undefined) return { ...mismatch, isName: true };
   }
   return recordOf(memberAddress)(value, path);
 };
 
-const transportOrFactory: shape.Shape = (value, path) =>
-  typeof value === "function" ? undefined : transportShape(value, path);
+const transportOrFactory: schema.Schema = (value, path) =>
+  typeof value === "function" ? undefined : transportSchema(value, path);
 
-/** The shapes of the options of `startNode` without a worker. The state checks itself. */
+/** The schemas of the options of `startNode` without a worker. The state checks itself. */
 export const startFields: typeof sharedFields = {
-  cluster: idShape,
-  id: optional(idShape),
-  members: optional(membersShape),
-  listen: listenShape,
+  cluster: idSchema,
+  id: optional(idSchema),
+  members: optional(membersSchema),
+  listen: listenSchema,
   ...sharedFields,
   transport: optional(transportOrFactory),
   stateLimits: optional(object({})),

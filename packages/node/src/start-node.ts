@@ -23,7 +23,7 @@ import {
   peerAddressIn,
   printProblem,
   secureRandom,
-  transportShape,
+  transportSchema,
   tuningFields,
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
@@ -60,8 +60,8 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  * @example
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
  * const transport = tcp({ codec: msgpackCodec() });
- * const formUntil = "2027-01-15T12:00Z";
- * const place = { id: "a", members, formUntil, transport, ...files("./data") };
+ * const bootstrapUntil = "2027-01-15T12:00Z";
+ * const place = { id: "a", members, bootstrapUntil, transport, ...files("./data") };
  * await using node = await startNode({ cluster: "shop", state: { counters }, ...place });
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
@@ -188,7 +188,8 @@ function checkedListenAddress<S extends State>(options: AnyOptions<S>): string |
   checkPeerOptions(options, { id, members });
   if (members === undefined && peers === undefined) return undefined;
   const hint = "a node with members or peers needs one, such as tcp({ codec, secret })";
-  if (transport === undefined) check(transportShape, { name: "transport", value: transport, hint });
+  if (transport === undefined)
+    check(transportSchema, { name: "transport", value: transport, hint });
   if (id === undefined || listen !== undefined) return listenAddress(options);
   return recordOf(members?.[id] ?? {}).peer ?? "";
 }
@@ -285,7 +286,7 @@ function raftOptionsOf<S extends State>(
   options: AnyOptions<S>,
   listed: ReadonlyMap<NodeId, MemberAddress>,
 ) {
-  const { id, formUntil, voters, limits, raft, random } = options;
+  const { id, bootstrapUntil, voters, limits, raft, random } = options;
   return {
     clusterName: options.cluster,
     nodeId: id,
@@ -294,7 +295,7 @@ function raftOptionsOf<S extends State>(
     peers: options.peers,
     address: options.address,
     advertise: options.advertise,
-    formUntil,
+    bootstrapUntil,
     voters,
     peerAddress: peerAddressIn,
     limits: logLimitsWithin(memoryOfProcess(), limits),

@@ -9,7 +9,7 @@ import {
   type QuorateError,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,
@@ -45,7 +45,7 @@ import {
   decodeRequest,
   emptyQuery,
   encodeBody,
-  keyShape,
+  keySchema,
   queryCallers,
   queryWatchers,
   TABLES,
@@ -76,16 +76,16 @@ export type StateCallOptions = CallOptions & {
 };
 
 const boundFields = {
-  timeoutMs: shape.optional(shape.duration),
-  signal: shape.optional(shape.signal),
+  timeoutMs: schema.optional(schema.duration),
+  signal: schema.optional(schema.signal),
 };
-const callOptions = shape.exactObject<StateCallOptions>({
+const callOptions = schema.exactObject<StateCallOptions>({
   ...boundFields,
-  idempotencyKey: shape.optional(keyShape),
+  idempotencyKey: schema.optional(keySchema),
 });
-const watchOptions = shape.exactObject(boundFields);
+const watchOptions = schema.exactObject(boundFields);
 /** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
-const readOptions = shape.object({ timeoutMs: boundFields.timeoutMs });
+const readOptions = schema.object({ timeoutMs: boundFields.timeoutMs });
 
 /** A running member of a cluster with a replicated state. `startNode` creates it. */
 export class StateNode<S extends State> implements AsyncDisposable {
@@ -93,7 +93,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * The commands of the state. A call resolves with the command's answer when it is committed. It
    * takes effect once, even if the leader fails meanwhile.
    *
-   * A call rejects with the refusal of the command (see `refusalOf`), or with an error of
+   * A call rejects with the rejection of the command (see `rejectionOf`), or with an error of
    * `@quorate/state`. If no leader answers in time, it rejects with `QUORATE_NO_LEADER` or
    * `QUORATE_PROPOSAL_TIMEOUT`.
    */
@@ -259,18 +259,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Asks the leader why it refuses writes, for example because of a full disk. Resolves with an
+   * Asks the leader why it rejects writes, for example because of a full disk. Resolves with an
    * empty list if the leader accepts writes, and with undefined if no leader answers.
    *
    * @internal
    */
-  async writeRefusals(): Promise<readonly string[] | undefined> {
+  async writeRejections(): Promise<readonly string[] | undefined> {
     const report = await this.#reports.request();
     if (report === undefined) return undefined;
     // A leader that has just handed over sends no view. That must not fail a readiness probe.
     const problems = report.view?.problems ?? [];
-    const refusals = problems.filter(({ refusesWrites }) => refusesWrites === true);
-    return refusals.map(({ detail }) => detail);
+    const rejections = problems.filter(({ rejectsWrites }) => rejectsWrites === true);
+    return rejections.map(({ detail }) => detail);
   }
 
   /**
@@ -300,7 +300,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Like `call`, for a request of the extension's engine. A refusal is a result too.
+   * Like `call`, for a request of the extension's engine. A rejection is a result too.
    *
    * @internal
    */
@@ -384,7 +384,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       return { snapshot, chunks: () => chunksOf(reader) };
     } catch (error) {
       await reader.close();
-      // The operator must learn of the damage, and the warning makes a database repair its pages.
+      // The operator must learn of the corruption, and the warning makes a database repair its
+      // pages.
       if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") this.warn(error);
       throw error;
     }
@@ -399,7 +400,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * the warning `QUORATE_CLOSE_HOOK_FAILED`.
    */
   beforeClose(hook: CloseHook): () => void {
-    checkArgument(shape.callback, "hook", hook);
+    checkArgument(schema.callback, "hook", hook);
     return this.#closing.addHook(hook);
   }
 

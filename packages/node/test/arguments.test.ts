@@ -166,13 +166,13 @@ describe("a start with a wrong option", () => {
     ],
     [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],
     [{ snapshot: {} }, "RaftNode.start has no option snapshot"],
-  ])("%j is refused", async (wrong, message) => {
+  ])("%j is rejected", async (wrong, message) => {
     const started = RaftNode.start({ ...correct(), ...wrong });
     await expect(started).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
     await expect(started).rejects.toThrow(message);
   });
 
-  test("no options at all are refused", async () => {
+  test("no options at all are rejected", async () => {
     // As a program without types would call it.
     await expect(RaftNode.start(undefined as never)).rejects.toThrow(
       "the argument with the options must be an object, not undefined.",
@@ -217,7 +217,7 @@ describe("a node for replicated state", () => {
     [{ members: { a: "a".repeat(2000) } }, "1024"],
     [{ state: empty }, "state is one definition"],
     [{ transport: undefined }, "transport must be a transport"],
-    [{ formUntil: "tomorrow" }, "formUntil must be a date and time with a zone"],
+    [{ bootstrapUntil: "tomorrow" }, "bootstrapUntil must be a date and time with a zone"],
     [{ onEvent: "log" }, "onEvent must be a function"],
     [{ raft: { leaseReads: "yes" } }, 'raft.leaseReads is "yes", which is invalid'],
     [{ peer: "app.internal:7100" }, "startNode has no option peer"],
@@ -296,7 +296,7 @@ test.each([
   healthOf,
   metricsOf,
   registerMetrics,
-])("%o refuses text", (call) => {
+])("%o rejects text", (call) => {
   expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(
     /must be .*, not "127.0.0.1:7100"/,
   );

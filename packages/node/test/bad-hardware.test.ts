@@ -88,7 +88,7 @@ test("a leader names the limit that keeps it from sending an entry", async () =>
   expect(cluster.problemsOf("a")).toEqual(["QUORATE_TOO_LARGE c"]);
 });
 
-test.each(["disks", "links"])("a new cluster forms on %s of 900 ms", async (part) => {
+test.each(["disks", "links"])("a new cluster bootstraps on %s of 900 ms", async (part) => {
   const cluster = new SlowCluster();
   if (part === "links") cluster.links.set({}, { delayMs: [900, 900] });
   else for (const id of members) cluster.writeMs.set(id, 900);

@@ -7,7 +7,7 @@ import { Site } from "./support/site.ts";
 async function startCluster() {
   const site = new Site();
   onTestFinished(() => site.close());
-  const nodes = await site.form(1);
+  const nodes = await site.bootstrap(1);
   const follower = site.leader === nodes[0] ? nodes[1] : nodes[0];
   await site.run(1000);
   site.messages.length = 0;
@@ -20,7 +20,7 @@ async function startCluster() {
 
 test("concurrent callers share one request, and a later caller sends its own", async () => {
   const { site, follower, requests } = await startCluster();
-  const polls = [follower.leaderView(), follower.leaderView(), follower.writeRefusals()];
+  const polls = [follower.leaderView(), follower.leaderView(), follower.writeRejections()];
   const view = { id: site.leader.id };
   expect(await site.settle(Promise.all(polls))).toMatchObject([view, view, []]);
   expect(requests()).toHaveLength(1);

@@ -2,8 +2,8 @@
 // if leaders fail and messages are lost.
 import { memorySnapshotStore } from "@quorate/memory";
 import { encodeAddress } from "@quorate/raft";
-import { rejectionOf } from "@quorate/raft/test/support/cluster.ts";
-import { refusalOf } from "@quorate/state";
+import { rejectionOf as failureOf } from "@quorate/raft/test/support/cluster.ts";
+import { rejectionOf } from "@quorate/state";
 import { encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { Cluster, counters, hit, members, newState } from "./support/state-cluster.ts";
@@ -40,21 +40,24 @@ test("only the leader accepts an encoded request, and returns its position", asy
   expect(result).toEqual({ type: "answered", index, term, replayed: false, answer: 1 });
   expect(term).toBe(cluster.node(leader).raft.currentStatus().term);
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
-  const refused = { code: "QUORATE_NOT_LEADER", details: { leaderId: leader } };
-  expect(await cluster.settle(rejectionOf(follower.runRequest(entry)))).toMatchObject(refused);
+  const rejected = { code: "QUORATE_NOT_LEADER", details: { leaderId: leader } };
+  expect(await cluster.settle(failureOf(follower.runRequest(entry)))).toMatchObject(rejected);
   const unknown = cluster.node(leader).runRequest(encodeCall({ path: "counters.subtract" }));
   expect(await cluster.settle(unknown)).toMatchObject({
-    result: { type: "refused", code: "QUORATE_COMMAND_UNKNOWN" },
+    result: { type: "rejected", code: "QUORATE_COMMAND_UNKNOWN" },
   });
 });
 
-test("the refusal of a command reaches its caller on another member with its facts", async () => {
+test("the rejection of a command reaches its caller on another member with its facts", async () => {
   const { leader } = await started();
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
   const error = await cluster.settle(
-    rejectionOf(follower.call.counters.add({ name: "hits", by: -1 })),
+    failureOf(follower.call.counters.add({ name: "hits", by: -1 })),
   );
-  expect(refusalOf<typeof counters>(error)).toEqual({ code: "NEGATIVE", facts: { name: "hits" } });
+  expect(rejectionOf<typeof counters>(error)).toEqual({
+    code: "NEGATIVE",
+    details: { name: "hits" },
+  });
 });
 
 test("calls take effect once when their answers get lost and another member leads", async () => {
@@ -101,7 +104,7 @@ test("a call without a majority fails by its deadline, and reports the correct o
   for (const id of ["b", "c"]) await cluster.node(id).close();
   const begin = cluster.clock.now();
   const error = await cluster.settle(
-    rejectionOf(cluster.node("a").call.counters.add(hit, { timeoutMs: 2000 })),
+    failureOf(cluster.node("a").call.counters.add(hit, { timeoutMs: 2000 })),
   );
   expect(error).toMatchObject({ retryable: true });
   expect(cluster.clock.now() - begin).toBeLessThan(2100);
@@ -110,10 +113,10 @@ test("a call without a majority fails by its deadline, and reports the correct o
 test("a closed node ends its calls and does not become ready", async () => {
   await started();
   const node = cluster.node("a");
-  const call = rejectionOf(node.call.counters.add(hit));
+  const call = failureOf(node.call.counters.add(hit));
   await node.close();
   expect(await cluster.settle(call)).toMatchObject({ code: "QUORATE_CLOSED" });
-  expect(await cluster.settle(rejectionOf(node.ready()))).toMatchObject({ code: "QUORATE_CLOSED" });
+  expect(await cluster.settle(failureOf(node.ready()))).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
 test("a call with an idempotency key is recognised when another member repeats it", async () => {

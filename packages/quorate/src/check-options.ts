@@ -1,18 +1,18 @@
 // Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { optionNames } from "@quorate/node/internal";
 import type { OwnOptions } from "./options.ts";
 import { addressesOf, isLoopback } from "./addresses.ts";
 
-const { anyObject, flag, is, listOf, optional, text, wholeNumber } = shape;
+const { anyObject, flag, is, listOf, optional, text, wholeNumber } = schema;
 
-const textOrList: shape.Shape = (value, path) =>
+const textOrList: schema.Schema = (value, path) =>
   (Array.isArray(value) ? listOf(text) : text)(value, path);
 
 /** The types of the options that `start` reads. `startNode` checks the contents of the objects. */
-const ownShapes: Readonly<Record<keyof OwnOptions, shape.Shape>> = {
+const ownSchemas: Readonly<Record<keyof OwnOptions, schema.Schema>> = {
   cluster: text,
   data: text,
   peers: textOrList,
@@ -21,7 +21,7 @@ const ownShapes: Readonly<Record<keyof OwnOptions, shape.Shape>> = {
   secret: () => undefined,
   listen: (value, path) => (typeof value === "number" ? undefined : text(value, path)),
   address: text,
-  formUntil: text,
+  bootstrapUntil: text,
   ephemeral: flag,
   id: text,
   members: anyObject,
@@ -55,7 +55,7 @@ const withAdapter = (name: Name, { adapter }: { readonly adapter: Name }): Confl
 const conflicts: readonly Conflict[] = [
   withEphemeral("data", { cause: "an ephemeral node writes no files" }),
   withEphemeral("storage", { cause: "an ephemeral node keeps its log in memory" }),
-  withEphemeral("formUntil", { cause: "ephemeral nodes may always form a cluster" }),
+  withEphemeral("bootstrapUntil", { cause: "ephemeral nodes may always bootstrap a cluster" }),
   withAdapter("data", { adapter: "storage" }),
   withAdapter("codec", { adapter: "transport" }),
   {
@@ -78,13 +78,13 @@ const NEW_SECRET = "create one with `openssl rand -base64 32`, and give it to al
 
 /** Throws `QUORATE_OPTIONS_INVALID` with the first mistake and its remedy. */
 export function checkOptions(options: OwnOptions): void {
-  check(shape.object({}), { name: "", value: options, hint: "call start({ state })" });
+  check(schema.object({}), { name: "", value: options, hint: "call start({ state })" });
   const { names, groups } = optionNames();
-  checkKeys(options, [...Object.keys(ownShapes), ...names], "");
+  checkKeys(options, [...Object.keys(ownSchemas), ...names], "");
   for (const [group, known] of Object.entries(groups)) {
     checkKeys(Reflect.get(options, group), known, `${group}.`);
   }
-  for (const [name, expected] of Object.entries(ownShapes)) {
+  for (const [name, expected] of Object.entries(ownSchemas)) {
     const value: unknown = Reflect.get(options, name);
     check(optional(expected), { name, value, hint: hintFor(name, value) });
   }

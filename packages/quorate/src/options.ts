@@ -42,16 +42,16 @@ export type OwnOptions = {
    */
   readonly address?: string | undefined;
   /**
-   * Empty instances may form a cluster in the 24 hours before this time, such as
+   * Empty instances may bootstrap a cluster in the 24 hours before this time, such as
    * `"2027-01-15T12:00Z"`. Required beyond loopback, unless the node is `ephemeral`.
    */
-  readonly formUntil?: string | undefined;
+  readonly bootstrapUntil?: string | undefined;
   /**
    * Keeps everything in memory. After 20 s without a leader, the node drops its data and starts
    * again.
    *
    * **A lock can have two holders, and a job can run twice**, because instances that cannot find
-   * each other form two clusters.
+   * each other bootstrap two clusters.
    */
   readonly ephemeral?: boolean | undefined;
   /** The name of this member in `members`. */

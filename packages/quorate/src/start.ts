@@ -20,8 +20,8 @@ import { listenOf, splitList } from "./addresses.ts";
  * for an unknown, wrong or contradictory option, and otherwise like `startNode`.
  *
  * @example
- * const { PEERS: peers, SECRET: secret, FORM_UNTIL: formUntil } = process.env;
- * await using node = await start({ state: { counters }, peers, secret, formUntil });
+ * const { PEERS: peers, SECRET: secret, BOOTSTRAP_UNTIL: bootstrapUntil } = process.env;
+ * await using node = await start({ state: { counters }, peers, secret, bootstrapUntil });
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
@@ -45,7 +45,7 @@ const ignoredWhenAlone = {
   voters: undefined,
   listen: undefined,
   address: undefined,
-  formUntil: undefined,
+  bootstrapUntil: undefined,
 };
 
 function clusterOptionsOf<S extends State>(options: StartOptions<S>) {

@@ -5,10 +5,10 @@ export * from "@quorate/locks";
 export {
   checked,
   defineState,
-  isRefusal,
+  isRejection,
   localState,
-  refusal,
-  refusalOf,
+  rejection,
+  rejectionOf,
   table,
 } from "@quorate/state";
 export type {
@@ -21,8 +21,8 @@ export type {
   PlainData,
   ReadableTable,
   ReadableTables,
-  Refusal,
-  RefusalsOf,
+  Rejection,
+  RejectionsOf,
   State,
   Table,
   WritableTable,

@@ -20,7 +20,7 @@ const state = { locks: locks.state, notes: defineState({ tables: { texts: table(
 const typo: object = { timeout: 5 };
 const work = () => {};
 const lock = { name: "x" };
-const refusal = {
+const rejection = {
   code: "QUORATE_ARGUMENT_INVALID",
   message: expect.stringMatching(/^a property of options must be "\w+".*, not "timeout"/),
 };
@@ -45,9 +45,9 @@ test.for<(api: Locks) => unknown>([
   (api) => once(api, work, typo),
   (api) => coordinator(api, typo),
   () => OncePer(typo),
-])("locks refuse a misspelled option: %s", async (use) => {
+])("locks reject a misspelled option: %s", async (use) => {
   const api = locks(await startAlone());
-  await expect(async () => use(api)).rejects.toMatchObject(refusal);
+  await expect(async () => use(api)).rejects.toMatchObject(rejection);
 });
 
 test("the error lists the options of the method that was called", async () => {
@@ -70,9 +70,9 @@ test.for<(node: StateNode<typeof state>) => unknown>([
   (node) => node.raft.query({ path: "locks.get", input: "x" }, typo),
   (node) => node.raft.changeMembership([], typo),
   (node) => node.raft.transferLeadership(undefined, typo),
-])("a node refuses a misspelled option: %s", async (use) => {
+])("a node rejects a misspelled option: %s", async (use) => {
   const node = await startAlone();
-  await expect(async () => use(node)).rejects.toMatchObject(refusal);
+  await expect(async () => use(node)).rejects.toMatchObject(rejection);
   expect(node.signal.aborted).toBe(false);
 });
 
@@ -87,9 +87,9 @@ test.for<(client: ReturnType<typeof newClient>) => unknown>([
   (client) => client.changes.notes.texts(typo),
   (client) => client.status(endpoint, typo),
   (client) => client.transferLeadership(undefined, typo),
-])("a client refuses a misspelled option: %s", async (use) => {
+])("a client rejects a misspelled option: %s", async (use) => {
   await using client = newClient();
-  await expect(async () => use(client)).rejects.toMatchObject(refusal);
+  await expect(async () => use(client)).rejects.toMatchObject(rejection);
 });
 
 test("one object with a signal and a timeout serves calls, reads and watches", async () => {

@@ -72,7 +72,7 @@ test("without peers, the options of a cluster are ignored, and a secret is repor
     peers: undefined,
     voters: 3,
     listen: "0.0.0.0:1",
-    formUntil: "2000-01-01T00:00Z",
+    bootstrapUntil: "2000-01-01T00:00Z",
   };
   const onEvent = (event: NodeEvent) => void events.push(event);
   const warnings = () => events.filter(({ type }) => type === "nodeWarning");

@@ -94,7 +94,7 @@ export type NodeEvent =
     }
   /** The disk had no space for a snapshot that this node took or received. The node retries. */
   | { readonly type: "snapshotPostponed"; readonly detail: string; readonly retryInMs: number }
-  /** The log's disk is nearly full, or has space again. While it is full, commands are refused. */
+  /** The log's disk is nearly full, or has space again. While it is full, commands are rejected. */
   | { readonly type: "spaceChanged"; readonly isShort: boolean }
   | NodeWarning
   | NodeFailed;
@@ -109,10 +109,10 @@ export type MemberWarning = {
   readonly hint: string;
   /** The server that the problem concerns, if there is one. */
   readonly peer?: NodeId;
-  /** True if the node would form a new cluster, but some founders do not respond. */
-  readonly lacksFounders?: boolean;
+  /** True if the node would bootstrap a new cluster, but some initial voters do not respond. */
+  readonly lacksInitialVoters?: boolean;
   /** True if the node neither leads nor follows because of this problem. */
-  readonly refusesWrites?: boolean;
+  readonly rejectsWrites?: boolean;
 };
 
 /**
@@ -154,8 +154,8 @@ export type NodeStatus = RaftStatus & {
   readonly incarnation: string;
   /** A node that is not `running` rejects every call, and reports a follower without a leader. */
   readonly state: "running" | "failed" | "closed";
-  /** True if the log's disk is nearly full. The node then refuses commands. */
-  readonly isShortOfSpace: boolean;
+  /** True if the log's disk is nearly full. The node then rejects commands. */
+  readonly isDiskLow: boolean;
   /**
    * The snapshot that this node receives or installs, if the leader's log no longer has the entries
    * that this node needs.

@@ -18,7 +18,7 @@ export function notLeader(
   status: RaftStatus & Partial<Pick<NodeStatus, "warnings">>,
 ): QuorateError {
   const { id, leaderId, term, warnings } = status;
-  const suspension = warnings?.find(({ refusesWrites }) => refusesWrites);
+  const suspension = warnings?.find(({ rejectsWrites }) => rejectsWrites);
   if (suspension !== undefined) {
     const { detail: message, hint } = suspension;
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { term } });
@@ -63,7 +63,7 @@ export function outcomeUnknown(
 
 /**
  * Returns the error for a forwarded request of a term that this process has not led last. It may be
- * a duplicate of a request that has run before a restart, so it must not be refused.
+ * a duplicate of a request that has run before a restart, so it must not be rejected.
  */
 export function mayHaveRun(id: NodeId, term: number): QuorateError {
   return outcomeUnknown(`${id} no longer knows the requests of term ${term}`);

@@ -34,7 +34,7 @@ export {
 } from "./restore/new-cluster.ts";
 export type {
   ClusterData,
-  Founder,
+  InitialVoter,
   NewCluster,
   SnapshotSource,
   Stores,

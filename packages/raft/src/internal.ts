@@ -1,13 +1,13 @@
 // The parts that only Quorate's own packages use. They trust their arguments.
 
 export {
-  changesShape,
+  changesSchema,
   checkCommand,
-  leavingShape,
+  leavingSchema,
   optionsOf,
-  snapshotStoreShape,
-  storageShape,
-  transportShape,
+  snapshotStoreSchema,
+  storageSchema,
+  transportSchema,
 } from "./driver/arguments.ts";
 export { checkCoreOptions, coreRules } from "./driver/core-options.ts";
 export { Broadcast, printProblem } from "./driver/events.ts";
@@ -39,19 +39,19 @@ export {
   tooOld,
 } from "./errors.ts";
 export { isInPlace, untilInPlace } from "./members/changes/readiness.ts";
-export { formingPermission, type Permission } from "./members/forming/form-until.ts";
-export { clusterIdInNotes } from "./members/identity/notes.ts";
+export { bootstrapPermission, type Permission } from "./members/bootstrap/bootstrap-until.ts";
+export { clusterIdInMetadata } from "./members/identity/metadata.ts";
 export { randomId, secureRandom } from "./members/identity/random-id.ts";
 export {
   AddressBook,
   decodeAddress,
-  exactAddressShape,
+  exactAddressSchema,
   peerAddressIn,
 } from "./members/peers/addresses.ts";
 export {
   checkPeerOptions,
   listenAddress,
-  listenShape,
+  listenSchema,
   noTransport,
   peersFields,
 } from "./members/peers/peer-options.ts";
@@ -59,6 +59,6 @@ export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";
 export { measure, Measurements, Operation } from "./monitor/measurements.ts";
 export type { Readings } from "./monitor/monitor.ts";
-export { refusing } from "./monitor/problem.ts";
+export { rejecting } from "./monitor/problem.ts";
 export { chunksOf } from "./snapshots/bytes.ts";
 export { ChecksumReader } from "./snapshots/checksum.ts";

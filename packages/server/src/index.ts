@@ -17,7 +17,7 @@ export type { HttpHandler, HttpListener } from "./http/listener/listener.ts";
 export type { Notice } from "@quorate/raft";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
-export type { Action, Authorization, CallerFacts, User } from "./access/authorization.ts";
+export type { Action, Authorization, CallerDetails, User } from "./access/authorization.ts";
 export { createToken, hashToken } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
 

@@ -1,17 +1,17 @@
 // The options of `serve`, and their checks.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { MetricTable, Notice } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import type { AccessOptions } from "./access/access-control.ts";
-import { type Authorization, authorizationShape, type User } from "./access/authorization.ts";
+import { type Authorization, authorizationSchema, type User } from "./access/authorization.ts";
 import { clientLimits } from "./client-port/limits.ts";
 import type { ClientPortOptions } from "./client-port/listener.ts";
 import { type HttpLimits, httpLimits } from "./http/listener/limits.ts";
 import type { Routes } from "./http/route-list.ts";
 import type { HostPort } from "./sockets/addresses.ts";
-import { tlsShape } from "./sockets/port-tls.ts";
+import { tlsSchema } from "./sockets/port-tls.ts";
 
 /** The HTTP port. With port 0, the system chooses a free port. */
 export type HttpPort = HostPort & {
@@ -56,23 +56,23 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
   readonly name?: string | undefined;
   /** The version of the program, for `GET /v1/status` and `GET /openapi.json`. */
   readonly version?: string | undefined;
-  /** Explains the refusal of a command to people. Default: its code and facts. */
-  readonly describeRefusal?: ((code: string, facts: unknown) => string | undefined) | undefined;
+  /** Explains the rejection of a command to people. Default: its code and details. */
+  readonly describeRejection?: ((code: string, details: unknown) => string | undefined) | undefined;
   /**
    * Called with every unexpected exception, also from the routes of the application. Must not
    * throw. Default: prints the error.
    */
   readonly onDefect?: ((error: unknown) => void) | undefined;
   /**
-   * Called when the node's membership changes, and when it refuses the origin of a page. Must not
-   * throw. Default: prints refused origins.
+   * Called when the node's membership changes, and when it rejects the origin of a page. Must not
+   * throw. Default: prints rejected origins.
    */
   readonly onNotice?: ((notice: Notice) => void) | undefined;
 };
 
-const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = shape;
+const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = schema;
 const port = wholeNumber({ from: 0, to: 65_535 });
-const address = { host: text, port, tls: tlsShape };
+const address = { host: text, port, tls: tlsSchema };
 const httpPort = portOr(
   object<HttpPort>({ ...address, hosts: optional(listOf(text)), limits: optional(httpLimits) }),
 );
@@ -90,13 +90,13 @@ const serveOptions = exactObject<ServeOptions>({
   // `checkAccess` checks this option without quoting it, because it may contain a token.
   access: () => undefined,
   onAudit: optional(callback),
-  authorize: optional(authorizationShape),
-  routes: optional(shape.port("a Hono app", "fetch", "route")),
+  authorize: optional(authorizationSchema),
+  routes: optional(schema.port("a Hono app", "fetch", "route")),
   beforeAuthentication: optional(listOf(callback)),
   metrics: optional(anyObject),
   name: optional(text),
-  version: optional(shape.string),
-  describeRefusal: optional(callback),
+  version: optional(schema.string),
+  describeRejection: optional(callback),
   onDefect: optional(callback),
   onNotice: optional(callback),
 });
@@ -118,7 +118,7 @@ function isHostsAlone(http: unknown): http is HostsAlone {
   return Object.keys(http ?? {}).join() === "hosts";
 }
 
-function portOr(options: shape.Shape): shape.Shape {
+function portOr(options: schema.Schema): schema.Schema {
   return optional((value, path) => (typeof value === "number" ? port : options)(value, path));
 }
 

@@ -2,7 +2,7 @@
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
-import { afterPredecessor, check, shape } from "@quorate/contracts/internal";
+import { afterPredecessor, check, schema } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl } from "./access/access-control.ts";
@@ -67,7 +67,7 @@ export type RunningService = AsyncDisposable & {
   close(): Promise<void>;
 };
 
-const aNode = shape.port("a node", "runRequest", "openSnapshot");
+const aNode = schema.port("a node", "runRequest", "openSnapshot");
 
 /** How long `close` waits for the requests in flight. */
 const GRACE_MS = 3000;
@@ -107,7 +107,7 @@ export async function serve<S extends State, U extends User = User>(
     metrics: options.metrics,
     name: options.name,
     version: options.version,
-    describeRefusal: options.describeRefusal,
+    describeRejection: options.describeRejection,
     onNotice: options.onNotice,
     onDefect,
     hostRules: hostRulesOf(options),
@@ -221,7 +221,7 @@ function hostRulesOf(options: Pick<ServeOptions, "http">): HostRules {
   // On loopback, a foreign host name is a sign of DNS rebinding. Elsewhere the valid names are
   // unknown, unless the options list them.
   const isOnLoopback = http !== undefined && isLoopback(http.host);
-  return { hosts, refusesOtherHosts: hosts.length > 0 || isOnLoopback };
+  return { hosts, rejectsOtherHosts: hosts.length > 0 || isOnLoopback };
 }
 
 /** Passes the certificates of a port to the monitor, which warns before they expire. */

@@ -122,7 +122,7 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
 }
 
 function corrupt(file: string, why: string): QuorateError {
-  const hint = "Use another saved snapshot: this file is incomplete, damaged, or not a snapshot.";
+  const hint = "Use another saved snapshot: this file is incomplete, corrupted, or not a snapshot.";
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `${file} cannot be used: ${why}`,

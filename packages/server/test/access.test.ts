@@ -90,11 +90,11 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
       code: "QUORATE_FORBIDDEN",
     });
     await expect(as("operator").transferLeadership()).rejects.toMatchObject({
-      code: "QUORATE_TRANSFER_REFUSED",
+      code: "QUORATE_TRANSFER_REJECTED",
     });
     expect(audit).toMatchObject([
       { client: "app", action: "transfer leadership", result: "QUORATE_FORBIDDEN" },
-      { client: "operator", action: "transfer leadership", result: "QUORATE_TRANSFER_REFUSED" },
+      { client: "operator", action: "transfer leadership", result: "QUORATE_TRANSFER_REJECTED" },
     ]);
   });
 
@@ -223,13 +223,13 @@ test("routes of the application get no request without a token, and no command w
 
 test("a browser without a token gets status 401 and the page, which asks for one", async () => {
   const { ask } = await start();
-  const [refused, allowed] = [
+  const [rejected, allowed] = [
     await ask(undefined, "/", { headers: { accept: "text/html" } }),
     await ask("viewer-token", "/"),
   ];
-  expect([refused.status, allowed.status]).toEqual([401, 200]);
-  expect(refused.headers.get("content-security-policy")).toContain("default-src 'none'");
-  expect(await refused.text()).toContain("Enter a token");
+  expect([rejected.status, allowed.status]).toEqual([401, 200]);
+  expect(rejected.headers.get("content-security-policy")).toContain("default-src 'none'");
+  expect(await rejected.text()).toContain("Enter a token");
 });
 
 test("the preflight of a listed host needs no token, permits the client's route alone, and reveals nothing", async () => {
@@ -271,7 +271,7 @@ test.each([
   [{ access: { tokens, limits: { watches: 1 } } }, "access.limits.watches must be one of the keys"],
   [{ access: {} }, "must list"],
   [{ access: null }, "access must be"],
-])("serve refuses %j", async (options, message) => {
+])("serve rejects %j", async (options, message) => {
   await expect(start(options as ServeOptions)).rejects.toThrow(message);
 });
 

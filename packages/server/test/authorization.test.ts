@@ -104,7 +104,7 @@ test.each<[string, unknown?]>([
   ["GET /v1/cluster/snapshot"],
   ["DELETE /v1/cluster/members/a"],
   ["GET /all"],
-])("%s is refused for another user, although access is open", async (line, body) => {
+])("%s is rejected for another user, although access is open", async (line, body) => {
   const { ask } = await start({
     routes: new Hono().get("/all", async (c) => c.json(await read.counters.all(undefined, c))),
   });
@@ -120,7 +120,7 @@ test("the header Idempotency-Key belongs to its user, whose client shares it", a
   expect(await ann.call.counters.add(addTo("common"), { idempotencyKey: "k" })).toBe(1);
 });
 
-test("an exception refuses the request, and only the service learns its text", async () => {
+test("an exception rejects the request, and only the service learns its text", async () => {
   const onDefect = vi.fn<(error: unknown) => void>();
   const authorize = { allow: () => Promise.reject(new Error("private")) };
   const { ask } = await start({ authorize, onDefect });
@@ -131,7 +131,7 @@ test("an exception refuses the request, and only the service learns its text", a
   expect(onDefect).toHaveBeenCalledWith(new Error("private"));
 });
 
-test("a misspelled authorize is refused", async () => {
+test("a misspelled authorize is rejected", async () => {
   await using node = await singleMember();
   const authorize = { allow: () => true, identity: () => undefined };
   await expect(serve(node, { authorize })).rejects.toMatchObject({

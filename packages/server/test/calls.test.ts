@@ -1,13 +1,13 @@
 // Calls and queries of clients over TCP and HTTP, while members fail.
 import { QuorateError } from "@quorate/contracts";
-import { refusalOf } from "@quorate/state";
+import { rejectionOf } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { Cluster, hit, longNames, type Shop, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;
 afterEach(() => cluster.close());
 
-const rejectionOf = (promise: Promise<unknown>): Promise<unknown> =>
+const failureOf = (promise: Promise<unknown>): Promise<unknown> =>
   promise.then(
     () => undefined,
     (error) => error,
@@ -39,11 +39,11 @@ describe.each(wires)("over %s", (wire) => {
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(2);
   });
 
-  test("a refusal reaches the caller with its code and facts", async () => {
+  test("a rejection reaches the caller with its code and details", async () => {
     cluster = await Cluster.start();
     const call = cluster.connect(wire).call.counters.add({ name: "hits", by: -1 });
-    const refused = refusalOf<Shop>(await cluster.settle(rejectionOf(call)));
-    expect(refused).toEqual({ code: "NEGATIVE", facts: { name: "hits" } });
+    const rejected = rejectionOf<Shop>(await cluster.settle(failureOf(call)));
+    expect(rejected).toEqual({ code: "NEGATIVE", details: { name: "hits" } });
   });
 
   test("calls take effect once when the leader ends in the middle of them", async () => {
@@ -117,7 +117,7 @@ describe.each(wires)("over %s", (wire) => {
     await cluster.settle(client.call.counters.add(hit));
     for (const id of cluster.followers) cluster.suspend(id);
     const startMs = cluster.clock.now();
-    const rejection = rejectionOf(client.call.counters.add(hit));
+    const rejection = failureOf(client.call.counters.add(hit));
     // `settle` may go on to the next timer before it returns.
     const tookMs = rejection.then(() => cluster.clock.now() - startMs);
     expect(await cluster.settle(rejection)).toMatchObject({
@@ -126,9 +126,9 @@ describe.each(wires)("over %s", (wire) => {
       retryable: true,
     });
     expect(await tookMs).toBeLessThan(2100);
-    // By now the leader has stepped down, so it refuses further calls.
+    // By now the leader has stepped down, so it rejects further calls.
     await cluster.clock.run(1000);
-    const next = await cluster.settle(rejectionOf(client.read.counters.get("hits")));
+    const next = await cluster.settle(failureOf(client.read.counters.get("hits")));
     expect(next).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
   });
 
@@ -145,8 +145,8 @@ describe.each(wires)("over %s", (wire) => {
       ["b", true],
       ["c", true],
     ]);
-    const refused = await cluster.settle(rejectionOf(client.transferLeadership("x")));
-    expect(refused).toMatchObject({ code: "QUORATE_TRANSFER_REFUSED" });
+    const rejected = await cluster.settle(failureOf(client.transferLeadership("x")));
+    expect(rejected).toMatchObject({ code: "QUORATE_TRANSFER_REJECTED" });
   });
 
   test("an aborted call and those of a closed client reject at once", async () => {
@@ -155,8 +155,8 @@ describe.each(wires)("over %s", (wire) => {
     await cluster.settle(client.call.counters.add(hit));
     cluster.suspend(cluster.leader);
     const stopping = new AbortController();
-    const aborted = rejectionOf(client.call.counters.add(hit, { signal: stopping.signal }));
-    const closed = rejectionOf(client.call.counters.add(hit));
+    const aborted = failureOf(client.call.counters.add(hit, { signal: stopping.signal }));
+    const closed = failureOf(client.call.counters.add(hit));
     stopping.abort("too slow");
     expect(await aborted).toMatchObject({
       code: "QUORATE_ABORTED",
@@ -165,26 +165,26 @@ describe.each(wires)("over %s", (wire) => {
     });
     await client.close();
     expect(await closed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "unknown" });
-    expect(await rejectionOf(client.call.counters.add(hit))).toMatchObject({
+    expect(await failureOf(client.call.counters.add(hit))).toMatchObject({
       code: "QUORATE_CLOSED",
       outcome: "none",
     });
   });
 
-  test("names that the state does not have, and options of a wrong type, are refused with the remedy", async () => {
+  test("names that the state does not have, and options of a wrong type, are rejected with the remedy", async () => {
     cluster = await Cluster.start();
     // TypeScript rejects both calls, but JavaScript does not.
     const { call, read } = cluster.connect(wire) as unknown as Record<
       "call" | "read",
       Record<string, Record<string, Function>>
     >;
-    const subtract = cluster.settle(rejectionOf(call["counters"]?.["subtract"]?.(hit)));
+    const subtract = cluster.settle(failureOf(call["counters"]?.["subtract"]?.(hit)));
     expect(await subtract).toMatchObject({
       code: "QUORATE_COMMAND_UNKNOWN",
       message: expect.stringContaining("counters.add"),
     });
     const options = { consistency: "eventual" };
-    expect(await rejectionOf(read["counters"]?.["get"]?.("hits", options))).toMatchObject({
+    expect(await failureOf(read["counters"]?.["get"]?.("hits", options))).toMatchObject({
       code: "QUORATE_ARGUMENT_INVALID",
     });
   });
@@ -254,7 +254,7 @@ test("a leader that has too much to do is asked again after a pause, and others 
   expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
   expect(proposals).toHaveBeenCalledTimes(2);
   proposals.mockRejectedValue(busy);
-  expect(await cluster.settle(rejectionOf(client.call.counters.add(hit)))).toMatchObject({
+  expect(await cluster.settle(failureOf(client.call.counters.add(hit)))).toMatchObject({
     code: "QUORATE_BUSY",
   });
   expect(new Set(cluster.connections.map(({ member }) => member)).size).toBe(1);
@@ -266,7 +266,7 @@ test("a transfer to a member that does not take over ends with that, and is not 
   const [next = ""] = cluster.followers;
   cluster.suspend(next);
   const transfers = vi.spyOn(cluster.member(cluster.leader).node.raft, "transferLeadership");
-  const error = await cluster.settle(rejectionOf(client.transferLeadership(next)));
+  const error = await cluster.settle(failureOf(client.transferLeadership(next)));
   expect(error).toMatchObject({ code: "QUORATE_TRANSFER_ABORTED" });
   expect(transfers).toHaveBeenCalledTimes(1);
 });
@@ -276,7 +276,7 @@ test("a client has at most 10,000 commands in flight", async () => {
   const client = cluster.connect("tcp");
   await cluster.settle(client.call.counters.add(hit));
   cluster.suspend(cluster.leader);
-  const calls = Array.from({ length: 10_001 }, () => rejectionOf(client.call.counters.add(hit)));
+  const calls = Array.from({ length: 10_001 }, () => failureOf(client.call.counters.add(hit)));
   expect(await calls.at(-1)).toMatchObject({ code: "QUORATE_BUSY", outcome: "none" });
   await client.close();
   expect(await calls[0]).toMatchObject({ code: "QUORATE_CLOSED" });

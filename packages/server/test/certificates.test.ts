@@ -4,7 +4,7 @@ import { connect as connectSocket, type TLSSocket } from "node:tls";
 import { connect } from "@quorate/client";
 import { helloFrame } from "@quorate/client/internal";
 import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
-import { readRefusal, type Refusal } from "@quorate/connection/internal";
+import { readRejection, type Rejection } from "@quorate/connection/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import type { StateNode } from "@quorate/node";
 import { Authority, type CertificateAndKey } from "@quorate/testkit/certificates";
@@ -44,7 +44,7 @@ class BareClient {
   readonly socket: TLSSocket;
   readonly received: FrameType[] = [];
   readonly closed: Promise<unknown>;
-  refusal: Refusal | undefined;
+  rejection: Rejection | undefined;
 
   constructor(
     { listener }: Served,
@@ -52,10 +52,13 @@ class BareClient {
   ) {
     this.socket = connectSocket({ ...listener.address, ca: older.pem, ...proof });
     onTestFinished(() => void this.socket.destroy());
-    const reader = new FrameReader({ welcome: 1024, refusal: 1024, alive: 0 }, (type, payload) => {
-      this.received.push(type);
-      if (type === "refusal") this.refusal = readRefusal(payload);
-    });
+    const reader = new FrameReader(
+      { welcome: 1024, rejection: 1024, alive: 0 },
+      (type, payload) => {
+        this.received.push(type);
+        if (type === "rejection") this.rejection = readRejection(payload);
+      },
+    );
     this.socket.on("data", (bytes: Buffer) => reader.push(bytes));
     this.socket.on("error", () => {});
     this.closed = once(this.socket, "close");
@@ -97,7 +100,7 @@ test("a client is not made with an authority that is cut off", () => {
 });
 
 describe("a server that asks for certificates", () => {
-  test("serves clients of its authorities, and sends the others the reason why they are refused", async () => {
+  test("serves clients of its authorities, and sends the others the reason why they are rejected", async () => {
     const served = await serve({ ...server, ca: newer.pem });
     const tls = { ca: older.pem, ...newer.issue({ name: "client" }) };
     await using client = connect<Shop>({ endpoints: [served.endpoint], tls });
@@ -107,11 +110,11 @@ describe("a server that asks for certificates", () => {
       new BareClient(served, older.issue({ name: "other" })),
     ];
     await Promise.all([without.closed, other.closed]);
-    expect(without.refusal).toMatchObject({
-      code: "QUORATE_CERTIFICATE_REFUSED",
+    expect(without.rejection).toMatchObject({
+      code: "QUORATE_CERTIFICATE_REJECTED",
       detail: "the client is not served: it presented no certificate",
     });
-    expect(other.refusal?.detail).toMatch(
+    expect(other.rejection?.detail).toMatch(
       /^the client is not served: its certificate is not accepted: /,
     );
     expect(served.disconnected).toEqual([]);
@@ -124,12 +127,12 @@ describe("a server that asks for certificates", () => {
       tls: { ca: older.pem },
       timeoutMs: 200,
     });
-    const refused = {
+    const rejected = {
       code: "QUORATE_UNREACHABLE",
       outcome: "none",
-      message: expect.stringContaining("QUORATE_CERTIFICATE_REFUSED"),
+      message: expect.stringContaining("QUORATE_CERTIFICATE_REJECTED"),
     };
-    await expect(client.call.counters.add(hit)).rejects.toMatchObject(refused);
+    await expect(client.call.counters.add(hit)).rejects.toMatchObject(rejected);
   });
 
   test("disconnects clients whose authority is no longer trusted, and only those", async () => {
@@ -139,10 +142,10 @@ describe("a server that asks for certificates", () => {
     await Promise.all([leaving.receives("welcome"), staying.receives("welcome")]);
     served.listener.setTls({ ...server, ca: newer.pem });
     await leaving.closed;
-    const refusal = { code: "QUORATE_CERTIFICATE_REFUSED", detail: untrusted };
-    expect(leaving.refusal).toMatchObject(refusal);
+    const rejection = { code: "QUORATE_CERTIFICATE_REJECTED", detail: untrusted };
+    expect(leaving.rejection).toMatchObject(rejection);
     expect(served.disconnected).toEqual([
-      { client: expect.stringMatching(/^127\.0\.0\.1:\d+$/), ...refusal },
+      { client: expect.stringMatching(/^127\.0\.0\.1:\d+$/), ...rejection },
     ]);
     staying.socket.write(encodeFrame("ping"));
     await staying.receives("alive");
@@ -156,7 +159,7 @@ describe("a server that asks for certificates", () => {
     await leaving.receives("welcome");
     served.listener.setTls({ ...server, ca: newer.pem });
     await leaving.closed;
-    expect(leaving.refusal?.code).toBe("QUORATE_CERTIFICATE_REFUSED");
+    expect(leaving.rejection?.code).toBe("QUORATE_CERTIFICATE_REJECTED");
   });
 
   test("keeps all clients connected while the authorities are replaced step by step", async () => {
@@ -183,7 +186,7 @@ describe("a server that asks for certificates", () => {
     served.listener.setTls({ ...server, ca: newer.pem });
     const late = new BareClient(served, { ...proof, session });
     await late.closed;
-    expect(late.received).toEqual(["refusal"]);
+    expect(late.received).toEqual(["rejection"]);
   });
 
   test("disconnects a client whose certificate expires", async () => {
@@ -194,8 +197,8 @@ describe("a server that asks for certificates", () => {
     await Promise.all([ending.receives("welcome"), staying.receives("welcome")]);
     nowMs += 2 * dayMs;
     await ending.closed;
-    expect(ending.refusal?.detail).toMatch(/: its certificate expired on /);
-    expect(served.disconnected.map(({ detail }) => detail)).toEqual([ending.refusal?.detail]);
+    expect(ending.rejection?.detail).toMatch(/: its certificate expired on /);
+    expect(served.disconnected.map(({ detail }) => detail)).toEqual([ending.rejection?.detail]);
     staying.socket.write(encodeFrame("ping"));
     await staying.receives("alive");
   });

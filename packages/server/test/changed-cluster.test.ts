@@ -23,7 +23,7 @@ function hitsOf(cluster: Cluster): Promise<number | undefined> {
 }
 
 describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
-  test("every request of a survivor is refused, and a new client works", async () => {
+  test("every request of a survivor is rejected, and a new client works", async () => {
     const cluster = await start();
     const { clusterId } = cluster.member("a").node.raft;
     const survivors = Array.from({ length: 6 }, () => cluster.connect(wire));
@@ -37,8 +37,10 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
       survivors[4]?.watch.counters.get("hits").next(),
       survivors[5]?.transferLeadership(),
     ].map((request) => outcomeOf(Promise.resolve(request)));
-    const refusal = { ...changed, outcome: "none", details: { expectedClusterId: clusterId } };
-    expect(await cluster.settle(Promise.all(outcomes))).toMatchObject(outcomes.map(() => refusal));
+    const rejection = { ...changed, outcome: "none", details: { expectedClusterId: clusterId } };
+    expect(await cluster.settle(Promise.all(outcomes))).toMatchObject(
+      outcomes.map(() => rejection),
+    );
     expect(await cluster.settle(cluster.connect(wire).call.counters.add(hit))).toBe(1);
   });
 
@@ -156,12 +158,12 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
   });
 });
 
-test("all commands that are refused on one connection have the outcome none", async () => {
+test("all commands that are rejected on one connection have the outcome none", async () => {
   const cluster = await start();
   const client = cluster.connect("tcp");
   await cluster.settle(client.call.counters.add(hit));
   await cluster.replace();
   const calls = [1, 2, 3].map(() => outcomeOf(client.call.counters.add(hit)));
-  const refusal = { ...changed, outcome: "none" };
-  expect(await cluster.settle(Promise.all(calls))).toMatchObject([refusal, refusal, refusal]);
+  const rejection = { ...changed, outcome: "none" };
+  expect(await cluster.settle(Promise.all(calls))).toMatchObject([rejection, rejection, rejection]);
 });

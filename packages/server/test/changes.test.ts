@@ -28,7 +28,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     expect(values).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  test("a cursor from before a restore is refused", async () => {
+  test("a cursor from before a restore is rejected", async () => {
     cluster = await Cluster.start();
     await cluster.settle(cluster.connect(wire).call.counters.add(hit));
     const copy = await cluster.settle(cluster.connect(wire).changes.counters.counters().next());

@@ -94,17 +94,20 @@ browserTest("the next page can follow a long key", async () => {
   await expectText(/^60茶/);
 });
 
-browserTest("the page reports refusals, and drops values that are no longer allowed", async () => {
-  const allowed = new Set(["shop.stock"]);
-  const { node, service } = await servedMember({
-    authorize: { allow: ({ path }) => allowed.has(path) },
-  });
-  await node.call.shop.set({ tea: 1 });
-  const { page, expectText, expectRow } = await open(`${service.url}/#tables`, "admin");
-  await expectRow(/tea/);
-  await expectText("The application hides 1 table from you");
-  allowed.clear();
-  await page.getByRole("table").waitFor({ state: "detached" });
-  await page.getByRole("link", { name: "Locks" }).click();
-  await expectText("does not allow this user the query leases.list");
-});
+browserTest(
+  "the page reports rejections, and drops values that are no longer allowed",
+  async () => {
+    const allowed = new Set(["shop.stock"]);
+    const { node, service } = await servedMember({
+      authorize: { allow: ({ path }) => allowed.has(path) },
+    });
+    await node.call.shop.set({ tea: 1 });
+    const { page, expectText, expectRow } = await open(`${service.url}/#tables`, "admin");
+    await expectRow(/tea/);
+    await expectText("The application hides 1 table from you");
+    allowed.clear();
+    await page.getByRole("table").waitFor({ state: "detached" });
+    await page.getByRole("link", { name: "Locks" }).click();
+    await expectText("does not allow this user the query leases.list");
+  },
+);

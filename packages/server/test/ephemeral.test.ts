@@ -1,4 +1,4 @@
-// A served node without a disk, whose cluster is lost and forms again.
+// A served node without a disk, whose cluster is lost and bootstraps again.
 
 import { connect, type ConnectOptions } from "@quorate/client";
 import { memoryNetwork, VirtualClock } from "@quorate/memory";
@@ -43,17 +43,17 @@ async function startPair() {
     await other.raft.close();
     await clock.run(5000);
   };
-  const formAgain = async () => {
+  const bootstrapAgain = async () => {
     await clock.run(20_000);
     other = await start("b");
     await leadHere();
   };
   await leadHere();
-  return { clock, node, loseMajority, formAgain };
+  return { clock, node, loseMajority, bootstrapAgain };
 }
 
-test("both ports refuse the clients of the lost cluster, and serve new ones", async () => {
-  const { clock, node, loseMajority, formAgain } = await startPair();
+test("both ports reject the clients of the lost cluster, and serve new ones", async () => {
+  const { clock, node, loseMajority, bootstrapAgain } = await startPair();
   const service = await serve(node, { http: 0, client: 0 });
   onTestFinished(() => clock.settle(service.close()));
   const connectAll = () =>
@@ -68,10 +68,10 @@ test("both ports refuse the clients of the lost cluster, and serve new ones", as
   await addWith(survivors);
 
   await loseMajority();
-  await formAgain();
+  await bootstrapAgain();
 
-  const refusal = { reason: { code: "QUORATE_CLUSTER_CHANGED" } };
-  expect(await addWith(survivors)).toMatchObject([refusal, refusal]);
+  const rejection = { reason: { code: "QUORATE_CLUSTER_CHANGED" } };
+  expect(await addWith(survivors)).toMatchObject([rejection, rejection]);
   await addWith(connectAll());
   expect(await clock.settle(node.read.counters.get("hits"))).toBe(2);
   const status = await clock.settle(fetch(`${service.url}/v1/status`));
@@ -121,7 +121,7 @@ async function startPausing(place: "authorize" | "elsewhere") {
   const across = async <T>(request: Promise<T>): Promise<T> => {
     await clock.settle(paused.promise);
     await pair.loseMajority();
-    await pair.formAgain();
+    await pair.bootstrapAgain();
     replaced.resolve(true);
     return clock.settle(request);
   };
@@ -178,7 +178,7 @@ const withoutBody = [
 ].map((route) => [route, null] as const);
 
 test.each([...writes, ...withoutBody])(
-  "%s is refused if the cluster changes while authorize decides",
+  "%s is rejected if the cluster changes while authorize decides",
   async (route, body) => {
     const { send, across } = await startPausing("authorize");
     const response = await across(send(route, { body }));
@@ -187,7 +187,7 @@ test.each([...writes, ...withoutBody])(
   },
 );
 
-test.each(writes)("%s is refused if the cluster changes before its body", async (route, text) => {
+test.each(writes)("%s is rejected if the cluster changes before its body", async (route, text) => {
   const { send, pause, across } = await startPausing("elsewhere");
   const pull = async (stream: ReadableStreamDefaultController<Uint8Array>) => {
     await pause();
@@ -210,10 +210,10 @@ test.each([{}, { headers: {} }])(
 test.each(["GET /v1/watch/counters/all", "GET /v1/changes/counters/counters"])(
   "%s that waits for a leader gets no answer from the next cluster",
   async (route) => {
-    const { clock, send, loseMajority, formAgain } = await startPausing("elsewhere");
+    const { clock, send, loseMajority, bootstrapAgain } = await startPausing("elsewhere");
     await loseMajority();
     const responding = send(route);
-    await formAgain();
+    await bootstrapAgain();
     expect(await clock.settle(responding.then(hasEvent))).toBe(false);
   },
 );

@@ -67,9 +67,9 @@ test("a new connection is refused if all others are busy", async () => {
     client.send(watch);
   }
   await cluster.clock.run(10);
-  const refused = await RawClient.open(cluster);
-  expect(refused.codes).toEqual(["QUORATE_BUSY"]);
-  expect(refused.isClosed).toBe(true);
+  const rejected = await RawClient.open(cluster);
+  expect(rejected.codes).toEqual(["QUORATE_BUSY"]);
+  expect(rejected.isClosed).toBe(true);
 });
 
 test("a client that does not read loses its connection at its limit of unread bytes", async () => {
@@ -130,7 +130,7 @@ test("a client that sends pings and does not read gets no more than one answer",
   expect(client.far.channel.bufferedBytes()).toBe(encodeFrame("alive").length);
 });
 
-test("a request that is too large is refused, and the connection goes on", async () => {
+test("a request that is too large is rejected, and the connection goes on", async () => {
   cluster = await Cluster.start({ maxRequestBytes: 100 });
   const client = await RawClient.open(cluster);
   client.send({ type: "write", request: new Uint8Array(101) }, query);

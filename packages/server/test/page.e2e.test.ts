@@ -55,7 +55,7 @@ const tokens = [{ name: "page", role: "write", hash: hashToken("secret") }] as c
 for (const access of ["open", { tokens }] as const) {
   const kind = access === "open" ? "open access" : "tokens";
   browserTest(
-    `with ${kind}, a refused origin is reported to the page and logged once`,
+    `with ${kind}, a rejected origin is reported to the page and logged once`,
     async () => {
       const notices: Notice[] = [];
       const http = { host: "127.0.0.1", port: 0, hosts: ["shop.localhost"] };
@@ -66,9 +66,9 @@ for (const access of ["open", { tokens }] as const) {
         return page.evaluate(`tryEndpoint("${origin}/a")`);
       };
       expect(await tryFrom("shop.localhost")).toEqual(["ok", "ok"]);
-      const refused = "QUORATE_ORIGIN_REFUSED";
-      expect(await tryFrom("other.localhost")).toEqual([refused, refused]);
-      expect(notices.filter(({ type }) => type === "originRefused")).toMatchObject([
+      const rejected = "QUORATE_ORIGIN_REJECTED";
+      expect(await tryFrom("other.localhost")).toEqual([rejected, rejected]);
+      expect(notices.filter(({ type }) => type === "originRejected")).toMatchObject([
         { detail: expect.stringContaining("http://other.localhost:") },
       ]);
     },

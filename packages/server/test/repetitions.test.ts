@@ -2,7 +2,7 @@
 
 import type { StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
-import { type CallRequest, decodeRequest, rejection } from "@quorate/state/internal";
+import { type CallRequest, decodeRequest, rejectedOutcome } from "@quorate/state/internal";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { Cluster, hit, type Shop, type Wire } from "./support/cluster.ts";
 
@@ -36,8 +36,11 @@ function intercept(id: string, ...script: ((run: () => ReturnType<RunRequest>) =
   return calls;
 }
 
-function refuse(code: string) {
-  return () => ({ ...place, result: { ...rejection(code, "refused"), ...place, replayed: false } });
+function reject(code: string) {
+  return () => ({
+    ...place,
+    result: { ...rejectedOutcome(code, "rejected"), ...place, replayed: false },
+  });
 }
 
 /** The call takes effect, but the leader reports an unknown outcome. */
@@ -65,10 +68,10 @@ describe.each(wires)("over %s", (wire) => {
     expect(new Set(arrivals.flat().map(({ isRetry }) => isRetry))).toEqual(new Set([true]));
   });
 
-  test("an attempt is marked after an undecided one, but not after a refused one", async () => {
+  test("an attempt is marked after an undecided one, but not after a rejected one", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);
-    const calls = intercept(cluster.leader, refuse("QUORATE_BUSY"), runAndTimeOut);
+    const calls = intercept(cluster.leader, reject("QUORATE_BUSY"), runAndTimeOut);
     expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
     expect(calls.map(({ isRetry }) => isRetry)).toEqual([false, false, true]);
     expect(namesOf(calls).size).toBe(1);
@@ -100,8 +103,8 @@ describe.each(wires)("over %s", (wire) => {
   test("a call that the leader's release lacks is repeated under new names", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);
-    const refusals = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"].map(refuse);
-    const calls = intercept(cluster.leader, ...refusals);
+    const rejections = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"].map(reject);
+    const calls = intercept(cluster.leader, ...rejections);
     expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
     expect(namesOf(calls).size).toBe(3);
   });
@@ -123,7 +126,7 @@ describe.each(wires)("over %s", (wire) => {
     async (code) => {
       cluster = await Cluster.start();
       const client = await warmClient(wire);
-      intercept(cluster.leader, runAndTimeOut, ...Array.from({ length: 99 }, () => refuse(code)));
+      intercept(cluster.leader, runAndTimeOut, ...Array.from({ length: 99 }, () => reject(code)));
       const call = client.call.counters.add(hit, { timeoutMs: 1000 });
       expect(await errorOf(call)).toMatchObject({ outcome: "unknown" });
     },
@@ -162,7 +165,7 @@ test("a retry takes effect although its leader hands over between its start and 
 test("with a session, an unknown command gets a new number and keeps the caller's key", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");
-  const calls = intercept(cluster.leader, refuse("QUORATE_COMMAND_UNKNOWN"));
+  const calls = intercept(cluster.leader, reject("QUORATE_COMMAND_UNKNOWN"));
   await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "k" }));
   expect(calls).toMatchObject([2, 3].map((sequence) => ({ key: "k", numbered: { sequence } })));
 });
@@ -170,7 +173,7 @@ test("with a session, an unknown command gets a new number and keeps the caller'
 test("without a session, an unknown command with the caller's key is not repeated", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("http");
-  const calls = intercept(cluster.leader, refuse("QUORATE_COMMAND_UNKNOWN"));
+  const calls = intercept(cluster.leader, reject("QUORATE_COMMAND_UNKNOWN"));
   const call = client.call.counters.add(hit, { idempotencyKey: "k" });
   expect(await errorOf(call)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
   expect(calls).toHaveLength(1);
@@ -179,7 +182,7 @@ test("without a session, an unknown command with the caller's key is not repeate
 test("a first attempt in an ended session is repeated in a new session", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");
-  const calls = intercept(cluster.leader, refuse("QUORATE_SESSION_UNKNOWN"));
+  const calls = intercept(cluster.leader, reject("QUORATE_SESSION_UNKNOWN"));
   expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
   expect(new Set(calls.map(({ numbered }) => numbered?.secret)).size).toBe(2);
 });
@@ -187,7 +190,7 @@ test("a first attempt in an ended session is repeated in a new session", async (
 test("a repeated call in an ended session has an unknown outcome", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");
-  intercept(cluster.leader, runAndTimeOut, refuse("QUORATE_SESSION_UNKNOWN"));
+  intercept(cluster.leader, runAndTimeOut, reject("QUORATE_SESSION_UNKNOWN"));
   expect(await errorOf(client.call.counters.add(hit))).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
     outcome: "unknown",
@@ -196,7 +199,7 @@ test("a repeated call in an ended session has an unknown outcome", async () => {
 });
 
 describe("when the window of its key has passed", () => {
-  const busyForLong = Array.from({ length: 12 }, () => refuse("QUORATE_BUSY"));
+  const busyForLong = Array.from({ length: 12 }, () => reject("QUORATE_BUSY"));
 
   test("a call with a session still takes effect once", async () => {
     cluster = await Cluster.start({}, { keyWindowMs: 500 });
@@ -220,7 +223,7 @@ describe("when the window of its key has passed", () => {
   );
 });
 
-test("calls of a session that were refused acknowledge the answers in their way", async () => {
+test("calls of a session that were rejected acknowledge the answers in their way", async () => {
   cluster = await Cluster.start({}, { maxAnswerBytes: 1000 });
   const client = await warmClient("tcp");
   const calls = Array.from({ length: 10 }, () => client.call.counters.add(hit));

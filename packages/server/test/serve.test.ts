@@ -42,13 +42,13 @@ test("a node answers HTTP requests at one port, and clients at the other", async
   expect(await client.call.counters.add({ name: "hits", by: 1 })).toBe(1);
 });
 
-test("a node that was not awaited is refused", async () => {
+test("a node that was not awaited is rejected", async () => {
   await expect(serve(Promise.resolve(node) as never)).rejects.toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
   });
 });
 
-test("a port on loopback refuses the host name of another site", async () => {
+test("a port on loopback rejects the host name of another site", async () => {
   const { url } = await start({ http: 0 });
   const [response] = await once(
     get(`${url}/v1/status`, { headers: { host: "evil.example" }, agent: false }),
@@ -120,7 +120,7 @@ test("if a port stays in use for 30 s, nothing listens and the node goes on", as
 test.each([
   [{ http: 80_000 }, "http must be a whole number from 0 to 65535, not 80000."],
   [{ client: { host: "", port: 1 } }, 'client.host must be a string that is not empty, not "".'],
-])("refuses %j", async (options, message) => {
+])("rejects %j", async (options, message) => {
   await expect(serve(node, options)).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
     message,
@@ -203,7 +203,7 @@ test("a route can read and change the response of answer", async () => {
   expect(await response.json()).toMatchObject({ visits: 1 });
 });
 
-test("an unknown option is refused, because a misspelled one would leave the node open", async () => {
+test("an unknown option is rejected, because a misspelled one would leave the node open", async () => {
   await using member = await singleMember();
   const options = { http: 0, authorise: { allow: () => false } };
   await expect(serve(member, options)).rejects.toMatchObject({
@@ -245,8 +245,8 @@ test("over HTTP, a call that is too large and a host that is not allowed are rep
   await expect(large).rejects.toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });
   const fetch = async (address: string, init: RequestInit) => handle(new Request(address, init));
   await using proxied = connect<Shop>({ endpoints: ["http://proxy.example"], fetch });
-  const refused = { code: "QUORATE_HOST_REFUSED", hint: expect.stringContaining("http.hosts") };
-  await expect(proxied.read.counters.all()).rejects.toMatchObject(refused);
+  const rejected = { code: "QUORATE_HOST_REJECTED", hint: expect.stringContaining("http.hosts") };
+  await expect(proxied.read.counters.all()).rejects.toMatchObject(rejected);
 });
 
 test("a rejection with an unknown code and without a hint has an empty hint", async () => {

@@ -89,7 +89,7 @@ test("in another HTTP server, the pages of the listed hosts can call, and the no
 });
 
 test.each([{}, { hosts: "shop.example" }, { hosts: [], host: "0.0.0.0" }])(
-  "http: %j is refused",
+  "http: %j is rejected",
   async (http) => {
     // TypeScript rejects these values, but JavaScript does not.
     await expect(serveNode(node, { http: http as never })).rejects.toMatchObject({
@@ -103,7 +103,7 @@ test("where nothing listens, a call has certainly no effect, and the error names
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo; // the same
   await new Promise((resolve) => void server.close(resolve));
-  const refused = {
+  const rejected = {
     code: "QUORATE_UNREACHABLE",
     outcome: "none",
     message: expect.stringContaining("ECONNREFUSED"),
@@ -113,7 +113,7 @@ test("where nothing listens, a call has certainly no effect, and the error names
       endpoints: [`${scheme}://127.0.0.1:${port}`],
       timeoutMs: 100,
     });
-    await expect(client.call.counters.add(hit)).rejects.toMatchObject(refused);
+    await expect(client.call.counters.add(hit)).rejects.toMatchObject(rejected);
   }
 });
 
@@ -136,7 +136,7 @@ test("a frame that declares 2^32 - 1 bytes costs less than a mebibyte of memory"
   expect(process.memoryUsage().rss - before).toBeLessThan(1024 * 1024);
 });
 
-test("an address that is in use is refused with the remedy", async () => {
+test("an address that is in use is rejected with the remedy", async () => {
   const { listener } = await serve();
   await expect(listenAt(createServer(), listener.address, "listen.client")).rejects.toMatchObject({
     code: "QUORATE_ADDRESS_IN_USE",
@@ -153,11 +153,11 @@ test.each([
     /^client\.limits\.maxConnections must be /,
   ],
   [{ host: "127.0.0.1", port: 0, tls: { cert: "" } }, /^client\.tls\.cert must be /],
-])("the options %j are refused with the option's name", async (options, message) => {
-  const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
+])("the options %j are rejected with the option's name", async (options, message) => {
+  const rejected = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
   // TypeScript rejects the last value, but JavaScript does not.
   await expect(serveNode(node, { client: options as ClientPortOptions })).rejects.toMatchObject(
-    refused,
+    rejected,
   );
 });
 

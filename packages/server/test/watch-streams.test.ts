@@ -15,7 +15,7 @@ import { type Client, Cluster, hit, longNames } from "./support/cluster.ts";
 let cluster: Cluster;
 afterEach(() => cluster.close());
 
-/** Returns a client whose requests go to these members in turn, and the facts of its traffic. */
+/** Returns a client whose requests go to these members in turn, and the details of its traffic. */
 function throughBalancer(ids: readonly string[], options: Partial<ConnectOptions> = {}) {
   const traffic = { requests: 0, streams: 0, open: 0, bytes: 0, isDown: false };
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
@@ -131,7 +131,7 @@ test("watches that begin one after the other all leave a member that is cut off"
   expect(await Promise.race([Promise.all(firsts), cluster.clock.run(100)])).toHaveLength(5);
 });
 
-test("a watch whose input or query is refused ends alone", async () => {
+test("a watch whose input or query is rejected ends alone", async () => {
   cluster = await Cluster.start();
   const { client } = throughBalancer(["a"]);
   const good = client.watch.counters.get("hits");
@@ -191,6 +191,6 @@ test("unread failures fill a stream like watches", async () => {
   cluster = await Cluster.start();
   await post("open", [...Array.from({ length: 1024 }).keys()], "counters.unknown");
   await cluster.clock.run(200);
-  const refusal = await post("change", [2000], "counters.get");
-  expect(await refusal.bytes()).toEqual(Uint8Array.of(0));
+  const rejection = await post("change", [2000], "counters.get");
+  expect(await rejection.bytes()).toEqual(Uint8Array.of(0));
 });

@@ -234,7 +234,7 @@ test("events differ if only the time has changed between them", async () => {
   expect(new Set(events.values).size).toBeGreaterThanOrEqual(3);
 });
 
-test("a node refuses a watch whose client has seen a later index than the leader confirms", async () => {
+test("a node rejects a watch whose client has seen a later index than the leader confirms", async () => {
   cluster = await Cluster.start();
   const answers = new NodeAnswers(cluster.member("a").node, () => undefined, cluster.clock);
   const onAnswer = vi.fn<() => void>();

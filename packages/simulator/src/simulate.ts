@@ -1,6 +1,6 @@
 // `simulate`: runs a cluster from one seed and checks all properties.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { asStreaming } from "@quorate/raft";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
@@ -16,7 +16,7 @@ import { Clients } from "./workload/clients.ts";
 import { SeededRandom } from "./world/random.ts";
 
 /** The two required functions. `expandOptions` validates the other options. */
-const code = shape.object({ stateMachine: shape.callback, workload: shape.callback });
+const code = schema.object({ stateMachine: schema.callback, workload: schema.callback });
 
 /**
  * Runs a cluster in virtual time. Clients send operations while faults are injected. After the last

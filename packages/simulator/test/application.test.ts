@@ -167,7 +167,7 @@ test("the members are compared even if a program calls without a pause", async (
   expect(committed).toBeGreaterThan(20);
 });
 
-test("one definition in place of a state is refused", async () => {
+test("one definition in place of a state is rejected", async () => {
   const [definition] = Object.values(calm.state);
   const run = simulateApplication({ ...calm, main: idle, state: definition } as never);
   await expect(run).rejects.toThrow("state is one definition");
@@ -181,7 +181,7 @@ test.each([
   [{ faults: { clockJumps: 1 } }, "clockJumps"],
   [{ faults: null }, "faults is null"],
   [{ stateLimits: { maxSessions: 0 } }, "limits.maxSessions"],
-])("invalid options are refused: %j", async (options, message) => {
+])("invalid options are rejected: %j", async (options, message) => {
   const run = simulateApplication({ ...calm, main: idle, ...options } as never);
   await expect(run).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",

@@ -6,7 +6,7 @@ import type { SnapshotSeen } from "../src/checkers/checker.ts";
 import { isQuorum, quorumsOverlap } from "../src/checkers/configurations.ts";
 import { Inspector } from "../src/checkers/inspector.ts";
 import { LogImage } from "../src/ports/log-image.ts";
-import { FakeNode, founders, statusOf } from "./support/fake-node.ts";
+import { FakeNode, initialVoters, statusOf } from "./support/fake-node.ts";
 
 const entry = (index: number, term: number, text = "x"): Entry => {
   return { index, term, kind: "command", data: new TextEncoder().encode(text) };
@@ -36,13 +36,13 @@ function findingOf(story: (stage: Stage) => void): string | undefined {
   const [n1, n2, n3] = [new FakeNode("n1"), new FakeNode("n2"), new FakeNode("n3")];
   const nodes = [n1, n2, n3];
   const properties: string[] = [];
-  const facts = {
+  const details = {
     nodes,
-    founders,
+    initialVoters,
     nowMs: () => nowMs,
     fastestClockRate: 1,
   };
-  const { notify } = new Inspector(facts, (property) => properties.push(property));
+  const { notify } = new Inspector(details, (property) => properties.push(property));
   for (const node of nodes) notify("onStart", node);
   story({ notify, n1, n2, n3, pass: (ms) => (nowMs += ms) });
   return properties[0];
@@ -319,7 +319,7 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
     property: "configuration in use",
     story: ({ notify, n1 }) => {
       n1.store({ entries: [configurationEntry(1, 1, { voters: ["n1", "n2"], learners: ["n3"] })] });
-      notify("onTurn", n1, statusOf(n1, { configuration: founders }));
+      notify("onTurn", n1, statusOf(n1, { configuration: initialVoters }));
     },
   },
   {
@@ -375,12 +375,12 @@ function changeTo({ notify, n1: leader, n2 }: Stage, configuration: Configuratio
   notify("onTurn", leader, leader.status);
 }
 
-function snapshotOf(facts: {
+function snapshotOf(details: {
   readonly appliedIndex?: number;
   readonly configuration?: Configuration;
   readonly content?: Uint8Array;
 }): SnapshotSeen {
-  const { appliedIndex = 0, configuration = founders, content = new Uint8Array(0) } = facts;
+  const { appliedIndex = 0, configuration = initialVoters, content = new Uint8Array(0) } = details;
   return {
     stored: { clusterId: "c1", index: 1, term: 1, configuration, sizeBytes: 0, checksum: 0 },
     appliedIndex,
@@ -433,7 +433,7 @@ describe("a violation is reported under the name of its property", () => {
   });
 
   test("two configurations that differ in one voter overlap, and in two they need a joint one between them", () => {
-    const [three, four] = [founders, { voters: ["n1", "n2", "n3", "n4"], learners: [] }];
+    const [three, four] = [initialVoters, { voters: ["n1", "n2", "n3", "n4"], learners: [] }];
     const other = { voters: ["n3", "n4", "n5"], learners: [] };
     expect(quorumsOverlap(three, four)).toBe(true);
     expect(quorumsOverlap(three, other)).toBe(false);
@@ -464,7 +464,7 @@ describe("a violation is reported under the name of its property", () => {
 });
 
 describe("the request of n2 to n1", () => {
-  const usual = { term: 0, requestId: 1, arrivedMs: 0, reader: "n2", configuration: founders };
+  const usual = { term: 0, requestId: 1, arrivedMs: 0, reader: "n2", configuration: initialVoters };
 
   function findingAfter(changes: Partial<typeof usual>): string | undefined {
     const { term, requestId, arrivedMs, reader, configuration } = { ...usual, ...changes };
@@ -491,10 +491,13 @@ describe("the request of n2 to n1", () => {
     ["in another term", { term: 1 }],
     ["if another request was answered", { requestId: 2 }],
     ["of a learner", { configuration: { voters: ["n1", "n3"], learners: ["n2"] } }],
-    ["without the outgoing majority", { configuration: { ...founders, outgoing: ["n1", "n3"] } }],
+    [
+      "without the outgoing majority",
+      { configuration: { ...initialVoters, outgoing: ["n1", "n3"] } },
+    ],
     [
       "of a new store",
-      { configuration: { ...founders, records: [{ id: "n2", incarnation: "x" }] } },
+      { configuration: { ...initialVoters, records: [{ id: "n2", incarnation: "x" }] } },
     ],
   ])("confirms no read %s", (_, changes) => {
     expect(findingAfter(changes)).toBe("fresh reads");

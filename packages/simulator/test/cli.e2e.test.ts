@@ -51,7 +51,7 @@ describe("quorate-simulate", () => {
   });
 
   test("exits with 1 and the seed when a run fails", async () => {
-    // Options that `simulate` refuses make every run fail.
+    // Options that `simulate` rejects make every run fail.
     const ended = await run("--seeds", "30", "--nodes", "10", "--workers", "1");
     expect(ended.code).toBe(1);
     expect(ended.stdout).toMatch(/FAILED: seed \d+/);
@@ -89,7 +89,7 @@ describe("quorate-simulate", () => {
     const good = { code: 0, stdout: `every property held; trace ${traceHash}\n` };
     expect(await run("--script", link)).toMatchObject(good);
     expect(await run("--script", link.slice(link.indexOf("#")))).toMatchObject(good);
-    const words = expect.stringContaining("damaged");
+    const words = expect.stringContaining("corrupted");
     expect(await run("--script", link.slice(0, -20))).toMatchObject({ code: 2, stderr: words });
   });
 

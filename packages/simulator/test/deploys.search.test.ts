@@ -22,11 +22,11 @@ test.each([false, true])("a seed repeats its run (ephemeral: %s)", async (epheme
   expect(await simulateDeploys(options)).toEqual(await simulateDeploys(options));
 });
 
-test("the command runs deploys, and refuses the flags of registers beside them", async () => {
+test("the command runs deploys, and rejects the flags of registers beside them", async () => {
   const ended = await runProgram("src/cli.ts", "--deploys", "--seeds", "1", "-o", "json");
   expect(JSON.parse(ended.stdout)).toMatchObject({ seeds: 1, failures: 0 });
-  const refused = await runProgram("src/cli.ts", "--deploys", "--nodes", "3");
-  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining("--nodes cannot") });
+  const rejected = await runProgram("src/cli.ts", "--deploys", "--nodes", "3");
+  expect(rejected).toMatchObject({ code: 2, stderr: expect.stringContaining("--nodes cannot") });
 });
 
 describe("the check of the writes", () => {

@@ -14,7 +14,7 @@ const MAX_SEEDS = 200;
 /** The situations that must occur. Without them, the test would pass for the wrong reason. */
 const situations = [
   "written",
-  "refused",
+  "rejected",
   "thrown",
   "outcome none",
   "outcome unknown",

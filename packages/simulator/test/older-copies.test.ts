@@ -18,7 +18,7 @@ async function copiesOf(
     script,
     ...registers(),
   });
-  return [faults.oldCopy, Math.min(1, reached.oldCopiesRefused)];
+  return [faults.oldCopy, Math.min(1, reached.oldCopiesRejected)];
 }
 
 describe("an older copy of a disk", () => {
@@ -33,8 +33,8 @@ describe("an older copy of a disk", () => {
   });
 
   test.each([
-    ["is not forgotten by a wiped peer before it is refused", 3_050, 0],
-    ["may be forgotten by a wiped peer after it was refused", 3_200, 1],
+    ["is not forgotten by a wiped peer before it is rejected", 3_050, 0],
+    ["may be forgotten by a wiped peer after it was rejected", 3_200, 1],
   ])("%s", async (_title, atMs, wipes) => {
     const script = [oldCopy, { fault: "wipe", node: "n2", downMs: 100, atMs }] as const;
     const { faults } = await simulate({

@@ -84,11 +84,16 @@ describe("every property holds, and the cluster recovers", () => {
       const options = { seed, nodes: 3, faults: { isolate: 120 }, clients: 12, thinkMs: 500 };
       everything.push(await simulate({ ...options, snapshots, ...registers() }));
     }
-    // Founders outlive their lists, or fail the check for short lists, only in a growing
+    // Initial voters outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
     for (const seed of seedsOf(1, 8)) {
-      const faults = { membership: 240, wipeFounders: 12, foreignStore: 30 };
-      const growing = { nodes: 1, spares: 3, formUntil: seed % 2 === 0, changingLists: seed > 4 };
+      const faults = { membership: 240, wipeInitialVoters: 12, foreignStore: 30 };
+      const growing = {
+        nodes: 1,
+        spares: 3,
+        bootstrapUntil: seed % 2 === 0,
+        changingLists: seed > 4,
+      };
       everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
     }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];

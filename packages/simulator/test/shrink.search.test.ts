@@ -91,9 +91,9 @@ describe("a scenario", () => {
     { link: "https://example.org/play", words: "not a playground link" },
     { link: "#q80qLk7NSy1RyEnMS1eoTFUoSFUqBgA", words: "not a playground link" },
     { link: "#v2.q80qLk7NSy1R", words: "version 2: expected 1" },
-    { link: "#v1.!", words: "damaged" },
-    { link: "#v1.AAAA", words: "damaged" },
-    { link: "#v1.", words: "damaged" },
+    { link: "#v1.!", words: "corrupted" },
+    { link: "#v1.AAAA", words: "corrupted" },
+    { link: "#v1.", words: "corrupted" },
   ])("is not read from an invalid link: $link", async ({ link, words }) => {
     const error: unknown = await readPlaygroundLink(link).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(RangeError);
@@ -104,7 +104,7 @@ describe("a scenario", () => {
   test("is not read from a link that was cut short", async () => {
     const { settings } = await simulate({ seed: 3, durationMs: 100, ...registers() });
     const link = await playgroundLink(settings);
-    await expect(readPlaygroundLink(link.slice(0, -10))).rejects.toThrow("damaged");
+    await expect(readPlaygroundLink(link.slice(0, -10))).rejects.toThrow("corrupted");
   });
 
   test("is not read from a link that unpacks to more than a scenario can be", async () => {
@@ -114,7 +114,7 @@ describe("a scenario", () => {
       () => ({ fault: "crash", node: "n1", downMs: 1, atMs: 1 }) as const,
     );
     await expect(readPlaygroundLink(await playgroundLink({ ...settings, script }))).rejects.toThrow(
-      "damaged",
+      "corrupted",
     );
   });
 

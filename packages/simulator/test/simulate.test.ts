@@ -11,12 +11,17 @@ test.each([1, 2, 3, 4, 5])("every property holds in a cluster of %i", async (nod
   expect(verdictsOf(result).filter((verdict) => verdict !== "linearizable")).toEqual([]);
 });
 
-test("commands whose bytes are damaged are rejected on every server", async () => {
-  const options = { seed: 1, faults: "all", thinkMs: 20, ...registers({ damaged: 0.3 }) } as const;
+test("commands whose bytes are corrupted are rejected on every server", async () => {
+  const options = {
+    seed: 1,
+    faults: "all",
+    thinkMs: 20,
+    ...registers({ corrupted: 0.3 }),
+  } as const;
   const { history, committed } = await simulate(options);
-  const refused = history.filter(({ f, type }) => f === "write" && type === "fail");
+  const rejected = history.filter(({ f, type }) => f === "write" && type === "fail");
   expect(committed).toBeGreaterThan(100);
-  expect(refused.length).toBeGreaterThan(10);
+  expect(rejected.length).toBeGreaterThan(10);
 });
 
 test("without faults, a cluster elects once, answers every call and recovers at once", async () => {

@@ -53,7 +53,7 @@ function driven(world: World, storage: LogStorage): LogStorage {
     supports: storage.supports,
     load: () => drive(storage.load()),
     initialise: (identity) => drive(storage.initialise(identity)),
-    writeNotes: (notes) => drive(storage.writeNotes(notes)),
+    writeMetadata: (metadata) => drive(storage.writeMetadata(metadata)),
     write: (write) => drive(storage.write(write)),
     read: (range) => drive(storage.read(range)),
     compact: (base) => drive(storage.compact(base)),
@@ -111,11 +111,11 @@ snapshotStoreConformance(
 );
 
 describe("the simulated disk", () => {
-  test("rejects reads of damaged entries until these entries are gone", async () => {
+  test("rejects reads of corrupted entries until these entries are gone", async () => {
     const place = newPlace();
     const storage = driven(place.world, open(place));
     await storage.write({ entries: [1, 2, 3].map((index) => entry(index)) });
-    expect(place.disk.damageEntries([2])).toBe(true);
+    expect(place.disk.corruptEntries([2])).toBe(true);
     const range = { firstIndex: 1, lastIndex: 3, maxBytes: 100 };
     await expect(storage.read(range)).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
     await expect(driven(place.world, open(place)).load()).rejects.toMatchObject({
@@ -125,7 +125,7 @@ describe("the simulated disk", () => {
     expect(await storage.read({ ...range, firstIndex: 3 })).toHaveLength(1);
   });
 
-  test("shows no snapshot if its file is missing, which is damage only if the log is compacted", async () => {
+  test("shows no snapshot if its file is missing, which is corruption only if the log is compacted", async () => {
     const place = newPlace();
     const storage = driven(place.world, open(place));
     const snapshots = openSnapshots(place);
@@ -137,13 +137,13 @@ describe("the simulated disk", () => {
       configuration: { voters: ["n1"], learners: [] },
     });
     await writer.commit();
-    expect(place.disk.damageSnapshot("missing")).toBe(false);
+    expect(place.disk.corruptSnapshot("missing")).toBe(false);
     await storage.compact({ index: 2, term: 1 });
-    expect(place.disk.damageSnapshot("missing")).toBe(true);
+    expect(place.disk.corruptSnapshot("missing")).toBe(true);
     expect(await snapshots.load()).toBeUndefined();
-    expect(place.disk.isDamaged).toBe(true);
+    expect(place.disk.isCorrupted).toBe(true);
     place.disk.replace();
-    expect(place.disk.isDamaged).toBe(false);
+    expect(place.disk.isCorrupted).toBe(false);
   });
 
   test("shows a write at once and makes it durable later", async () => {
@@ -195,7 +195,7 @@ describe("the simulated disk", () => {
   });
 
   test.each(["diskError", "diskFull"] as const)(
-    "refuses everything after a failure (%s) until it is opened again",
+    "rejects everything after a failure (%s) until it is opened again",
     async (kind) => {
       const place = newPlace();
       const storage = driven(place.world, open(place));

@@ -43,7 +43,7 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   if (directory === (await realpath(ownDirectory))) {
     throw invalidPath(`${path} is among the files of the running database`);
   }
-  // SQLite would apply the old journal to the new file, and damage it.
+  // SQLite would apply the old journal to the new file, and corrupt it.
   const journal = [`${path}-wal`, `${path}-journal`].find((each) => existsSync(each));
   if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
 }

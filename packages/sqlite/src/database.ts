@@ -3,11 +3,11 @@
 
 import { isPromise } from "node:util/types";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
-import { keyShape } from "@quorate/state/internal";
+import { keySchema } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";
 import type { Driver } from "./calls/driver.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
@@ -39,31 +39,34 @@ export type BatchTag = (
 export type Transaction = Queries;
 
 /** Checks the argument of the other entry points. */
-export const databaseShape: shape.Shape = shape.port("a database", "migrate", "backup");
+export const databaseSchema: schema.Schema = schema.port("a database", "migrate", "backup");
 
 const BATCH_HINT =
   "use the tag that the callback receives, without async: db.batch((sql) => [sql`…`])";
 
 const boundFields = {
-  timeoutMs: shape.optional(shape.duration),
-  signal: shape.optional(shape.signal),
+  timeoutMs: schema.optional(schema.duration),
+  signal: schema.optional(schema.signal),
 };
-const bounds = shape.optional(shape.exactObject<CallOptions>(boundFields));
-const writeOptions = shape.optional(
-  shape.exactObject<StateCallOptions>({ ...boundFields, idempotencyKey: shape.optional(keyShape) }),
-);
-const migrateOptions = shape.optional(
-  shape.exactObject<MigrateOptions>({
+const bounds = schema.optional(schema.exactObject<CallOptions>(boundFields));
+const writeOptions = schema.optional(
+  schema.exactObject<StateCallOptions>({
     ...boundFields,
-    trustUserVersion: shape.optional(shape.wholeNumber({ from: 0 })),
+    idempotencyKey: schema.optional(keySchema),
   }),
 );
-const noOptions = shape.is(
+const migrateOptions = schema.optional(
+  schema.exactObject<MigrateOptions>({
+    ...boundFields,
+    trustUserVersion: schema.optional(schema.wholeNumber({ from: 0 })),
+  }),
+);
+const noOptions = schema.is(
   "absent, because the options of transaction apply to its statements",
   (value) => value === undefined,
 );
-const batchStatements = shape.listOf(
-  shape.exactObject<BatchStatement>({ sql: shape.string, values: () => undefined }),
+const batchStatements = schema.listOf(
+  schema.exactObject<BatchStatement>({ sql: schema.string, values: () => undefined }),
 );
 
 /**
@@ -128,10 +131,10 @@ export class Database<S extends State = State>
     build: (sql: BatchTag) => readonly BatchStatement[],
     options?: StateCallOptions,
   ): Promise<Executed<Row>[]> {
-    checkArgument(shape.callback, "build", build);
+    checkArgument(schema.callback, "build", build);
     checkArgument(writeOptions, "options", options);
     const built = this.#build(build);
-    refusePromises(built);
+    rejectPromises(built);
     checkArgument(batchStatements, "the result of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
     const results = await this.driver.run({ place: "transaction", statements }, options);
@@ -150,7 +153,7 @@ export class Database<S extends State = State>
     callback: (tx: Transaction) => Value | Promise<Value>,
     options?: CallOptions,
   ): Promise<Value> {
-    checkArgument(shape.callback, "callback", callback);
+    checkArgument(schema.callback, "callback", callback);
     checkArgument(bounds, "options", options);
     const open = this.driver.begin(options);
     const queries = queriesOf((statement, ofStatement) => {
@@ -180,7 +183,7 @@ export class Database<S extends State = State>
    * of one or more statements. Every member may call this at every start: each step runs once.
    *
    * Foreign keys are checked at the end of each step. `PRAGMA user_version` counts the steps. Waits
-   * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REFUSED` if a step that
+   * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REJECTED` if a step that
    * has run was changed, or if the `user_version` of an imported file may mean something else.
    * `details.step` of an error is the number of its step, from 1.
    *
@@ -188,7 +191,7 @@ export class Database<S extends State = State>
    * discarded. If the call still waits then, it rejects with `QUORATE_COMMAND_ABANDONED`.
    */
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
-    checkArgument(shape.listOf(shape.string), "steps", steps);
+    checkArgument(schema.listOf(schema.string), "steps", steps);
     checkArgument(migrateOptions, "options", options);
     await runSteps({ driver: this.driver, engine: this.extension.engine }, steps, options ?? {});
   }
@@ -198,7 +201,7 @@ export class Database<S extends State = State>
    * It contains every write that ended before the call. Writes continue meanwhile.
    */
   async backup(path: string, options?: CallOptions): Promise<void> {
-    checkArgument(shape.text, "path", path);
+    checkArgument(schema.text, "path", path);
     checkArgument(bounds, "options", options);
     await this.driver.catchUp(options);
     const write = () => writeBackup(this.extension, path, options?.signal);
@@ -231,7 +234,7 @@ function outsideOfBatch(): QuorateError {
 }
 
 /** The outcome is unknown, because a promise may stand for a statement that has already begun. */
-function refusePromises(built: unknown): void {
+function rejectPromises(built: unknown): void {
   const promises = [built].flat().filter((each) => isPromise(each));
   if (promises.length === 0) return;
   // The caller has no reference to them, so a rejection would end the process.

@@ -6,10 +6,10 @@
 //   libsql/, hrana/   the entry points for existing tools: in this process, and over HTTP
 //   sessions/      BEGIN, COMMIT and scripts, as those tools send them
 //   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
-//   sql/           one connection of SQLite, and the statements that it refuses
+//   sql/           one connection of SQLite, and the statements that it rejects
 //   replication/   from changed pages to the log, and back
-//   repair/        finds damaged pages, and fetches them from other members
-//   space/         refuses work that does not fit the disks, and reports a full disk
+//   repair/        finds corrupted pages, and fetches them from other members
+//   space/         rejects work that does not fit the disks, and reports a full disk
 //   inspection/    runs the SQL of the cluster page in a process of its own
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread

@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from "node:sqlite";
 import { QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { AdapterModule, StartNodeOptions, StateNode, WorkerOptions } from "@quorate/node";
 import { optionNames } from "@quorate/node/internal";
 import type { SnapshotTuning } from "@quorate/raft";
@@ -63,16 +63,16 @@ type OwnOptions<S extends State> = {
 export type DatabaseOptions<S extends State = State> = OwnOptions<S> &
   Omit<StartOptions<S>, keyof OwnOptions<S> | "clock" | "random" | "host">;
 
-const { callback, duration, is, object, optional, text } = shape;
+const { callback, duration, is, object, optional, text } = schema;
 
 const adapter = optional(object({ module: is("a URL", (value) => value !== undefined) }));
-const ownShapes = {
+const ownSchemas = {
   data: optional(text),
   from: optional(text),
   setup: optional(callback),
   timeoutMs: optional(duration),
-  statementHangMs: optional(shape.wholeNumber({ from: 1 })),
-  signal: optional(shape.signal),
+  statementHangMs: optional(schema.wholeNumber({ from: 1 })),
+  signal: optional(schema.signal),
   onStarted: optional(callback),
   worker: is(
     "absent, true or an object, because Raft runs in a worker",
@@ -85,7 +85,7 @@ const ownShapes = {
 
 type NameOfStart = Exclude<
   keyof DatabaseOptions,
-  keyof typeof ownShapes | keyof StartNodeOptions<State> | "pageLimits"
+  keyof typeof ownSchemas | keyof StartNodeOptions<State> | "pageLimits"
 >;
 /** The options that `start` adds to those of `startNode`. The type keeps this list complete. */
 const addedByStart: Readonly<Record<NameOfStart, true>> = { secret: true, codec: true };
@@ -95,9 +95,9 @@ const reserved = new Set(["clock", "random", "host"]);
 /** Throws `QUORATE_OPTIONS_INVALID`. `start` checks all other options. */
 export function checkOptions(options: unknown): void {
   const hint = "correct this option of openDatabase";
-  check(object(ownShapes), { name: "", value: options, hint });
+  check(object(ownSchemas), { name: "", value: options, hint });
   const { names, groups } = optionNames();
-  const all = [...Object.keys({ ...ownShapes, ...addedByStart }), ...names];
+  const all = [...Object.keys({ ...ownSchemas, ...addedByStart }), ...names];
   const { pageLimits: _internal, ...given }: Record<string, unknown> = Object(options);
   checkNames(
     given,

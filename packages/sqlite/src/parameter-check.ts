@@ -1,4 +1,4 @@
-// Refuses a statement whose values do not match its parameters. SQLite would bind NULL to a
+// Rejects a statement whose values do not match its parameters. SQLite would bind NULL to a
 // parameter without a value, so a typing mistake could erase a column.
 
 import { QuorateError } from "@quorate/contracts";
@@ -13,7 +13,7 @@ type Parameters = {
   readonly names: readonly string[];
 };
 
-/** SQLite refuses a statement with a higher number, such as `?40000`. */
+/** SQLite rejects a statement with a higher number, such as `?40000`. */
 const MAX_PARAMETERS = 32_766;
 const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;

@@ -1,7 +1,7 @@
 // The two ways to write a statement: the tag `sql`, and `execute` for a string. The database, its
 // stale reads and its transactions offer both.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { noResult, type Result, type Statement } from "./sql/statement.ts";
 import {
   fromValue,
@@ -42,7 +42,7 @@ export type Queries<Options = never> = {
   ) => Promise<Executed<Row>>;
 };
 
-const template = shape.is(
+const template = schema.is(
   "a template, as in sql`select 1`; for a string, use execute",
   (value) => Array.isArray(value) && "raw" in value && !value.includes(undefined),
 );
@@ -76,7 +76,7 @@ export function sqlOf(strings: TemplateStringsArray): string {
 }
 
 export function fromString(sql: string, values: SqlArguments = []): Statement {
-  checkArgument(shape.string, "sql", sql);
+  checkArgument(schema.string, "sql", sql);
   return statementOf(sql, values);
 }
 

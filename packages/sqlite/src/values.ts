@@ -1,7 +1,7 @@
 // Converts between the values of JavaScript programs and the exact values of SQLite.
 
 import { isUint8Array } from "node:util/types";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { checkValueCount, checkValueNames } from "./parameter-check.ts";
 import type { Result, Statement, Value } from "./sql/statement.ts";
 
@@ -22,11 +22,11 @@ export type SqlRow = Record<string, SqlValue>;
 const MIN_SAFE = BigInt(Number.MIN_SAFE_INTEGER);
 const MAX_SAFE = BigInt(Number.MAX_SAFE_INTEGER);
 
-const input = shape.is(
+const input = schema.is(
   "null, a boolean, a number other than NaN, a 64-bit bigint, a string or bytes",
   (value) => toValue(value) !== undefined,
 );
-const plainObject = shape.is(
+const plainObject = schema.is(
   "an array or a plain object",
   (value) => Object.prototype.toString.call(value) === "[object Object]",
 );

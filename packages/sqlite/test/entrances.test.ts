@@ -87,7 +87,7 @@ function withCause(error: Error): string {
   return `${error.message} ${String(error.cause)}`;
 }
 
-const refusals = {
+const rejections = {
   "insert into t values (?)": /has no value|but 0 values/,
   "insert into t values (:a)": ":a has no value",
   "insert into t values (last_insert_rowid())": "all callers share",
@@ -104,11 +104,11 @@ const refusals = {
 };
 
 describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
-  it("refuses the same statements", async () => {
+  it("rejects the same statements", async () => {
     const { cluster, entrances, failureOf } = await start(way);
 
     for (const [name, run] of entrances) {
-      for (const [sql, reason] of Object.entries(refusals)) {
+      for (const [sql, reason] of Object.entries(rejections)) {
         expect.soft(await failureOf(run(sql)), `${name}: ${sql}`).toMatch(reason);
       }
     }
@@ -129,7 +129,7 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
     await expectEverywhere(cluster, "select * from seen", nothing);
   });
 
-  it("refuses a write beside the transaction that waits for it", async () => {
+  it("rejects a write beside the transaction that waits for it", async () => {
     const { cluster, entrances, transactions, failureOf } = await start(way);
 
     for (const [outer, transact] of Object.entries(transactions)) {

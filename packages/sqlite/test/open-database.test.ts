@@ -97,7 +97,7 @@ describe("a wrong option", () => {
     });
   });
 
-  it("is answered with a list that has no refused option", async () => {
+  it("is answered with a list that has no rejected option", async () => {
     await expect(openDatabase({ file: "shop.db" } as never)).rejects.toMatchObject({
       hint: expect.stringMatching(/^use one of (?!.*ephemeral).*from/),
     });

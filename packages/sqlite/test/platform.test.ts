@@ -26,8 +26,8 @@ describe("the runtime", () => {
     {},
     { platform: "darwin", nodeVersion: "100.0.0-pre" },
     { sqlite: { ...sqlite, version: "3.100.0" } },
-  ])("is accepted with %j", (facts) => {
-    expect(() => checkRuntime({ ...oldest, ...facts })).not.toThrow();
+  ])("is accepted with %j", (details) => {
+    expect(() => checkRuntime({ ...oldest, ...details })).not.toThrow();
   });
 
   it.each<[string, Partial<Runtime>]>([
@@ -39,11 +39,11 @@ describe("the runtime", () => {
     ["has 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],
     ["Windows", { platform: "win32" }],
     ["Windows cannot", { platform: "win32", nodeVersion: "22.24.0" }],
-  ])("is refused with the reason: %s", (reason, facts) => {
-    expect(() => checkRuntime({ ...oldest, ...facts })).toThrow(unsupported(reason));
+  ])("is rejected with the reason: %s", (reason, details) => {
+    expect(() => checkRuntime({ ...oldest, ...details })).toThrow(unsupported(reason));
   });
 
-  it("without node:sqlite imports the package, and is refused before a file is made", async () => {
+  it("without node:sqlite imports the package, and is rejected before a file is made", async () => {
     const cwd = temporaryDirectory();
     const program = `
       const { openDatabase } = await import("${new URL("../src/index.ts", import.meta.url).href}");
@@ -74,7 +74,7 @@ describe("the file system", () => {
     ["NFS", 0x6969n],
     ["SMB", BigInt.asIntN(32, 0xff534d42n)],
     ["9p", 0x01021997n],
-  ])("is refused if it is %s", async (name, type) => {
+  ])("is rejected if it is %s", async (name, type) => {
     // Only Linux reports these types.
     const { platform } = process;
     Object.defineProperty(process, "platform", { value: "linux" });
@@ -86,7 +86,7 @@ describe("the file system", () => {
     await expect(opened).rejects.toEqual(unsupported(`network file system ${name}`));
   });
 
-  it("is refused if it has no hard links", async () => {
+  it("is rejected if it has no hard links", async () => {
     const data = temporaryDirectory();
     replace("linkSync", () => {
       throw Object.assign(new Error("not permitted"), { code: "EPERM", syscall: "link" });
@@ -97,7 +97,7 @@ describe("the file system", () => {
     expect(fs.readdirSync(data, { recursive: true })).toEqual(["sqlite"]);
   });
 
-  it("is refused if mapped memory does not show the writes to a file", async () => {
+  it("is rejected if mapped memory does not show the writes to a file", async () => {
     const { writeSync } = fs;
     const WAL_INDEX_HEADER_BYTES = 96;
     replace("writeSync", (...args: [number, Uint8Array, number, number, number]) =>
@@ -154,7 +154,7 @@ describe("an option", () => {
   });
 
   it.each([{ worker: false }, { ephemeral: true }, { from: "" }, { setup: 1 }, { storage: {} }])(
-    "with a wrong value is refused: %j",
+    "with a wrong value is rejected: %j",
     async (options) => {
       await expect(openDatabase(options as never)).rejects.toMatchObject({
         code: "QUORATE_OPTIONS_INVALID",

@@ -1,6 +1,6 @@
 // Replicated state from plain functions. The folders, in the order in which a write passes them:
 //
-//   definition/   what an author writes: tables, commands, queries and refusals
+//   definition/   what an author writes: tables, commands, queries and rejections
 //   callers/      turns `call.counters.add(input)` into a request
 //   protocol/     the bytes of requests and results
 //   data/         plain data and its bytes, used by all other folders
@@ -31,12 +31,12 @@ export {
   type State,
 } from "./definition/definition.ts";
 export {
-  isRefusal,
-  refusal,
-  type Refusal,
-  refusalOf,
-  type RefusalsOf,
-} from "./definition/refusal.ts";
+  isRejection,
+  rejection,
+  type Rejection,
+  rejectionOf,
+  type RejectionsOf,
+} from "./definition/rejection.ts";
 export {
   maxKeyLength,
   maxPageEntries,

@@ -15,8 +15,8 @@ export { checkState } from "./definition/definition.ts";
 export { isReservedName } from "./definition/reserved-names.ts";
 
 // Plain data, requests and results as bytes.
-export { DataReader } from "./data/reader.ts";
-export { bytesOf, DataWriter } from "./data/writer.ts";
+export { Decoder } from "./data/decoder.ts";
+export { bytesOf, Encoder } from "./data/encoder.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
 export { type Call, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
@@ -26,10 +26,10 @@ export {
   dependsOnRelease,
   encodeOutcome,
   errorOf,
-  rejection,
+  rejectedOutcome,
 } from "./protocol/outcome.ts";
 export {
-  type CallName,
+  type RequestId,
   type CallRequest,
   decodeCall,
   decodeCalls,
@@ -37,7 +37,7 @@ export {
   encodeCall,
   encodeRequest,
   isBundleRequest,
-  keyShape,
+  keySchema,
   markRetry,
   type NumberedCall,
   type Request,

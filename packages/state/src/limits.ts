@@ -1,12 +1,12 @@
 // The limits of a replicated state. The leader checks them when it runs a call, so members may have
 // different limits.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 
 /** The limits of a replicated state. Only the limits of the current leader apply. */
 export type StateLimits = {
   /**
-   * The memory of all records, in bytes. Beyond it, writes that make the state larger are refused.
+   * The memory of all records, in bytes. Beyond it, writes that make the state larger are rejected.
    * Default: a quarter of the memory that the process may use, at most 1 GiB.
    */
   readonly maxStateBytes: number;
@@ -16,7 +16,7 @@ export type StateLimits = {
   readonly feedBytes: number;
   /**
    * The memory of all answers that are kept for repetitions, in bytes. Beyond it, new calls with a
-   * session or a key are refused. Default: an eighth of the heap, at most 256 MiB.
+   * session or a key are rejected. Default: an eighth of the heap, at most 256 MiB.
    */
   readonly maxAnswerBytes: number;
   /** How long the answer to a call with an idempotency key is kept, in ms. Default one minute. */
@@ -57,11 +57,11 @@ export function resolveLimits(
   };
   const limits = { ...defaults };
   const hint = "correct the limits of the replicated state";
-  const nameShape = shape.oneOf(...Object.keys(defaults));
+  const nameSchema = schema.oneOf(...Object.keys(defaults));
   for (const [name, value] of Object.entries<unknown>(given)) {
-    check(nameShape, { name: "the name of a limit", value: name, hint });
+    check(nameSchema, { name: "the name of a limit", value: name, hint });
     if (value === undefined) continue;
-    check(shape.wholeNumber({ from: 1 }), { name: `limits.${name}`, value, hint });
+    check(schema.wholeNumber({ from: 1 }), { name: `limits.${name}`, value, hint });
     Object.assign(limits, { [name]: value });
   }
   return limits;

@@ -2,7 +2,7 @@
 // browser. It uses the same engine as a member, with a log that commits at once.
 
 import { codeOf, type EngineContext } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { batchCaller } from "./callers/batch.ts";
 import type { Batch, Calls, Changes, Reads } from "./callers/caller-types.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers/callers.ts";
@@ -43,10 +43,10 @@ export type LocalState<S extends State> = {
   readonly size: () => StateSize;
 };
 
-const optionsShape = shape.exactObject<LocalStateOptions>({
-  now: shape.optional(shape.callback),
-  limits: shape.optional(shape.anyObject),
-  onCommandFailed: shape.optional(shape.callback),
+const optionsSchema = schema.exactObject<LocalStateOptions>({
+  now: schema.optional(schema.callback),
+  limits: schema.optional(schema.anyObject),
+  onCommandFailed: schema.optional(schema.callback),
 });
 
 /**
@@ -64,7 +64,7 @@ export function localState<S extends State>(
   state: S,
   options: LocalStateOptions = {},
 ): LocalState<S> {
-  checkArgument(optionsShape, "options", options);
+  checkArgument(optionsSchema, "options", options);
   const log = new LocalLog(state, options);
   const planners = commandPlanners(state);
   const watchChanges = localWatch(state, () => log.currentEngine());

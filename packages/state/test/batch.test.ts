@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import { batchCaller } from "../src/callers/batch.ts";
-import { checked, type Data, defineState, localState, refusal, table } from "../src/index.ts";
+import { checked, type Data, defineState, localState, rejection, table } from "../src/index.ts";
 import { Member } from "./member.ts";
 import { counters } from "./service-state.ts";
 
@@ -10,9 +10,9 @@ const notes = defineState({
   tables: { notes: table<Data>("notes") },
   commands: {
     write: (tables, value: Data) => tables.notes.set("note", value),
-    writeAndRefuse(tables) {
-      tables.notes.set("note", "refused");
-      return refusal("NO", { why: "because" });
+    writeAndReject(tables) {
+      tables.notes.set("note", "rejected");
+      return rejection("NO", { why: "because" });
     },
     fail() {
       throw new Error("a defect");
@@ -26,11 +26,11 @@ const state = { counters, notes };
 const hit = { name: "hits", by: 1 };
 const add = { path: "counters.add", input: hit };
 
-test("each call has its own result, and a refusal or a failure undoes only that call", async () => {
+test("each call has its own result, and a rejection or a failure undoes only that call", async () => {
   const { batch, read } = localState(state);
   const results = await batch((call) => [
     call.notes.write("kept"),
-    call.notes.writeAndRefuse(),
+    call.notes.writeAndReject(),
     call.notes.fail(),
     call.counters.add(hit),
     call.notes.repeat(),
@@ -39,7 +39,7 @@ test("each call has its own result, and a refusal or a failure undoes only that 
     { status: "fulfilled", value: undefined },
     {
       status: "rejected",
-      reason: { code: "NO", outcome: "none", details: { refusal: { why: "because" } } },
+      reason: { code: "NO", outcome: "none", details: { rejection: { why: "because" } } },
     },
     { status: "rejected", reason: { code: "QUORATE_COMMAND_FAILED" } },
     { status: "fulfilled", value: 1 },
@@ -60,7 +60,7 @@ test("each call of a batch that writes uses its own revision", async () => {
   const { batch, call } = localState(state);
   const results = await batch(({ notes: plan }) => [
     plan.write(1),
-    plan.writeAndRefuse(),
+    plan.writeAndReject(),
     plan.revision(),
     plan.write(2),
   ]);
@@ -99,7 +99,7 @@ test.each([
   expect(await read.counters.get("hits")).toBeUndefined();
 });
 
-test("the leader refuses more than 1,000 calls from a client that does not check", () => {
+test("the leader rejects more than 1,000 calls from a client that does not check", () => {
   const outcome = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
   expect(outcome).toMatchObject({ code: "QUORATE_BYTES_MALFORMED" });
 });

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { decodeBundle } from "../src/protocol/bundle.ts";
 import { Bundler, type OutgoingRequest } from "../src/callers/bundler.ts";
 import { decodeBody } from "../src/protocol/call.ts";
-import { bytesOf } from "../src/data/writer.ts";
+import { bytesOf } from "../src/data/encoder.ts";
 import { writeOutcome } from "../src/protocol/outcome.ts";
 import type { CallResult } from "../src/protocol/result.ts";
 

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Data } from "../src/index.ts";
-import { decodeValue } from "../src/data/reader.ts";
+import { decodeValue } from "../src/data/decoder.ts";
 import type { StoredChange } from "../src/engine/change-feed.ts";
 import type { CopyPosition } from "../src/engine/table-copy.ts";
 import { Member } from "./member.ts";

@@ -37,7 +37,7 @@ test("a cursor outlasts any amount of writes to other tables", async () => {
   expect(value.writes).toEqual([{ key: "a", value: "a" }]);
 });
 
-test("a cursor of another local state is refused", async () => {
+test("a cursor of another local state is rejected", async () => {
   const { cursor: after } = (await localState({ notes }).changes.notes.notes().next()).value;
   const foreign = localState({ notes }).changes.notes.notes({ after }).next();
   await expect(foreign).rejects.toMatchObject({ code: "QUORATE_CURSOR_EXPIRED" });
@@ -54,7 +54,7 @@ test("a record of several slices is copied while other writes go on", async () =
   expect((await copy).value.writes[0].value).toHaveLength(3_000_000);
 });
 
-test("a cursor under another name than `after` is refused, and does not begin a copy", () => {
+test("a cursor under another name than `after` is rejected, and does not begin a copy", () => {
   const { changes } = localState({ notes });
   expect(() => changes.notes.notes({ cursor: "a.1" } as never)).toThrow(
     'a property of options must be "after" or "signal" or "timeoutMs", not "cursor".',

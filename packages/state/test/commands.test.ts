@@ -1,4 +1,4 @@
-// The writes that a command may make, and the state after a command has refused, failed or timed
+// The writes that a command may make, and the state after a command has rejected, failed or timed
 // out.
 import { runInNewContext } from "node:vm";
 import * as v from "valibot";
@@ -8,8 +8,8 @@ import {
   type Context,
   type Data,
   defineState,
-  isRefusal,
-  refusal,
+  isRejection,
+  rejection,
   table,
   type WritableTable,
 } from "../src/index.ts";
@@ -60,11 +60,11 @@ const FAILED = "QUORATE_COMMAND_FAILED";
 const coded = (code: string): unknown => expect.objectContaining({ code });
 
 test.each<[string, Body, string]>([
-  ["returns a refusal", () => refusal("NO"), "NO"],
-  ["throws a refusal", throwing(refusal("NO")), "NO"],
-  ["forgets to return its refusal", () => void refusal("NO"), FAILED],
-  ["checks one of two refusals", () => isRefusal([refusal("A"), refusal("B")][1]), FAILED],
-  ["refuses with a date", () => refusal("NO", new Date(0)), FAILED],
+  ["returns a rejection", () => rejection("NO"), "NO"],
+  ["throws a rejection", throwing(rejection("NO")), "NO"],
+  ["forgets to return its rejection", () => void rejection("NO"), FAILED],
+  ["checks one of two rejections", () => isRejection([rejection("A"), rejection("B")][1]), FAILED],
+  ["rejects with a date", () => rejection("NO", new Date(0)), FAILED],
   ["throws an error", throwing(new Error("a defect")), FAILED],
   ["throws undefined", throwing(undefined), FAILED],
   ["throws a value without a string", throwing(Object.create(null)), FAILED],
@@ -92,13 +92,13 @@ test.each<[string, Body, string]>([
     return end(items, context);
   });
   const { hash } = member.engine;
-  expect(member.call("own.run")).toMatchObject({ type: "refused", code });
+  expect(member.call("own.run")).toMatchObject({ type: "rejected", code });
   expect([member.read("own.all"), member.engine.hash, member.revision]).toEqual([filled, hash, 2]);
 });
 
-test("a command may go on after a refusal that it has checked, or that an earlier call made", () => {
-  memberWith(() => void refusal("EARLIER")).call("own.run");
-  expect(memberWith(() => isRefusal(refusal("NO"))).call("own.run")).toEqual(answered(true));
+test("a command may go on after a rejection that it has checked, or that an earlier call made", () => {
+  memberWith(() => void rejection("EARLIER")).call("own.run");
+  expect(memberWith(() => isRejection(rejection("NO"))).call("own.run")).toEqual(answered(true));
 });
 
 test("the error of a command is reported, and its caller gets a shortened message", () => {
@@ -117,15 +117,15 @@ test("a command gets the next revision and the time, and uses the revision only 
   expect([member.call("own.run"), member.call("own.run")]).toEqual([expected, expected]);
 });
 
-test("the revisions of registers never repeat, and a refusal carries its facts", () => {
+test("the revisions of registers never repeat, and a rejection carries its details", () => {
   const member = new Member(service);
   member.call("registers.put", { key: "k", value: 1 });
   member.call("registers.remove", { key: "k" });
   member.call("registers.put", { key: "k", value: 1 });
   expect(member.call("registers.put", { key: "k", value: 2, expected: 1 })).toEqual({
-    type: "refused",
+    type: "rejected",
     code: "QUORATE_PRECONDITION",
-    facts: { revision: 3 },
+    details: { revision: 3 },
   });
 });
 
@@ -140,7 +140,7 @@ test("changing a value that was read or stored does not change the table", () =>
   expect(member.call("own.run")).toEqual(answered([[1], filled.b]));
 });
 
-test("a getter that writes and encodes other values does not damage the value that has it", () => {
+test("a getter that writes and encodes other values does not corrupt the value that has it", () => {
   const member = memberWith((items) =>
     items.set("outer", {
       first: "one",
@@ -252,7 +252,7 @@ test("an unknown command depends on the release, and malformed bytes do not", ()
   expect(malformed.dependsOnRelease).toBe(false);
 });
 
-test("a schema refuses an input with its first issues, and a schema that throws has failed", () => {
+test("a schema rejects an input with its first issues, and a schema that throws has failed", () => {
   const commands = {
     sum: checked(v.array(v.number()), () => 0),
     broken: checked(v.custom(throwing(new Error("a defect"))), () => 0),
@@ -261,7 +261,7 @@ test("a schema refuses an input with its first issues, and a schema that throws 
   const issues = Array.from({ length: 20 }, (_, at) => ({ path: String(at) }));
   const input = Array.from({ length: 1000 }, () => "text");
   const code = "QUORATE_INPUT_INVALID";
-  expect(member.call("own.sum", input)).toMatchObject({ code, facts: { issues } });
+  expect(member.call("own.sum", input)).toMatchObject({ code, details: { issues } });
   expect(member.call("own.broken")).toMatchObject({ code: FAILED });
 });
 
@@ -298,11 +298,11 @@ test.each([
   ["the reserved prefix of a table", { a: withTable("quorate.own") }],
   ["a step that drops a declared table", { a: withTable("t"), b: dropping("t") }],
   ["a step that drops a reserved table", { a: dropping("quorate.migrations") }],
-])("a state is refused for %s", (_problem, state) => {
+])("a state is rejected for %s", (_problem, state) => {
   expect(() => new Member(state)).toThrow(coded("QUORATE_STATE_INVALID"));
 });
 
-test("a definition is refused for a part that defineState does not know", () => {
+test("a definition is rejected for a part that defineState does not know", () => {
   const definition = { tables: {}, comands: {} };
   expect(() => defineState(definition)).toThrow(coded("QUORATE_OPTIONS_INVALID"));
 });

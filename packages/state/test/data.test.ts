@@ -4,8 +4,8 @@ import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { type Data, isSameData, maxDataDepth, copyData } from "../src/data/plain-data.ts";
 import { decodeBody } from "../src/protocol/call.ts";
-import { DataReader } from "../src/data/reader.ts";
-import { bytesOf, DataWriter } from "../src/data/writer.ts";
+import { Decoder } from "../src/data/decoder.ts";
+import { bytesOf, Encoder } from "../src/data/encoder.ts";
 import { decodeCall, encodeCall, encodeRequest } from "../src/protocol/request.ts";
 
 const plain: fc.Arbitrary<Data> = fc.letrec<{ data: Data }>((tie) => ({
@@ -31,7 +31,7 @@ function encode(value: Data | undefined): Uint8Array {
 }
 
 function decode(bytes: Uint8Array): Data | undefined {
-  const reader = new DataReader(bytes);
+  const reader = new Decoder(bytes);
   const value = reader.value();
   reader.end();
   return value;
@@ -53,8 +53,8 @@ test("plain data is the same after encoding and decoding", () => {
   );
 });
 
-test("bytes that are not data are refused with a code, and never read beyond their end", () => {
-  const isRefused = (bytes: Uint8Array): boolean => {
+test("bytes that are not data are rejected with a code, and never read beyond their end", () => {
+  const isRejected = (bytes: Uint8Array): boolean => {
     try {
       decode(bytes);
       return true;
@@ -62,20 +62,20 @@ test("bytes that are not data are refused with a code, and never read beyond the
       return Object(error).code === "QUORATE_BYTES_MALFORMED";
     }
   };
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), isRefused));
+  fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), isRejected));
   fc.assert(
-    fc.property(plain, fc.nat(), (value, end) => isRefused(encode(value).subarray(0, end))),
+    fc.property(plain, fc.nat(), (value, end) => isRejected(encode(value).subarray(0, end))),
   );
 });
 
-test("names that are not UTF-8 are refused, even if they look like a name read before", () => {
+test("names that are not UTF-8 are rejected, even if they look like a name read before", () => {
   // Both names have the same slot in the cache of names.
   decode(new Uint8Array([0x81, 0xa3, 0xc3, 0xac, 0x61, 1]));
   expect(() => decode(new Uint8Array([0x81, 0xa2, 0xec, 0x61, 1]))).toThrow(/UTF-8/);
 });
 
 test("a writer whose growth was interrupted still writes numbers into its bytes", () => {
-  const writer = new DataWriter();
+  const writer = new Encoder();
   const overflow = vi.spyOn(globalThis, "DataView").mockImplementation(function () {
     throw new RangeError("Maximum call stack size exceeded");
   });

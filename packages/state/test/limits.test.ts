@@ -9,7 +9,7 @@ import { manyKeys, notes } from "./notes-state.ts";
 
 const stringOf = (length: number) => "x".repeat(length);
 const full = { code: "QUORATE_STATE_FULL" };
-const tooLarge = { code: "QUORATE_TOO_LARGE", facts: { maxBytes: 1000 } };
+const tooLarge = { code: "QUORATE_TOO_LARGE", details: { maxBytes: 1000 } };
 
 const large = defineState({
   tables: { values: table<Data>("values") },
@@ -49,7 +49,7 @@ test("a state above a lowered quota allows smaller values, deletions and expiry"
   expect(member.read("notes.all")).toEqual({ a: 0 });
 });
 
-test("a state is full from a refusal until its size changes, unless it is half empty", () => {
+test("a state is full from a rejection until its size changes, unless it is half empty", () => {
   const member = new Member({ notes }, { limits: { maxStateBytes: 1000 } });
   const isFullAfter = (edit: object) => {
     member.call("notes.edit", edit);

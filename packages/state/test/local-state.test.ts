@@ -1,19 +1,26 @@
 // A state in one process, called like one of a cluster.
 import { expect, test } from "vitest";
-import { defineState, isRefusal, localState, refusal, refusalOf, table } from "../src/index.ts";
+import {
+  defineState,
+  isRejection,
+  localState,
+  rejection,
+  rejectionOf,
+  table,
+} from "../src/index.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 import { service } from "./service-state.ts";
 
-test("a local state answers commands and queries, and rejects with refusals", async () => {
+test("a local state answers commands and queries, and rejects with rejections", async () => {
   const { call, read } = localState(service);
   expect(await call.counters.add({ name: "hits", by: 2 ** 53 - 1 })).toBe(2 ** 53 - 1);
   expect(await read.counters.get("hits")).toBe(2 ** 53 - 1);
   const error: unknown = await call.counters
     .add({ name: "hits", by: 1 })
     .catch((reason: unknown) => reason);
-  expect(refusalOf<typeof service>(error)).toEqual({
+  expect(rejectionOf<typeof service>(error)).toEqual({
     code: "QUORATE_COUNTER_RANGE",
-    facts: { value: 2 ** 53 - 1 },
+    details: { value: 2 ** 53 - 1 },
   });
 });
 
@@ -68,17 +75,17 @@ test("the hash depends on the records, and not on how they came about", async ()
   expect(one.stateHash()).toBe(other.stateHash());
 });
 
-test("a command can pass on the refusal of a command that it calls as a function", async () => {
+test("a command can pass on the rejection of a command that it calls as a function", async () => {
   const stock = defineState({
     tables: {},
-    commands: { take: (_tables, count: number) => (count > 1 ? refusal("OUT_OF_STOCK") : count) },
+    commands: { take: (_tables, count: number) => (count > 1 ? rejection("OUT_OF_STOCK") : count) },
   });
   const shop = defineState({
     tables: { orders: table<number>("orders") },
     commands: {
       place(tables, count: number) {
         const taken = stock.commands.take(tables, count);
-        if (isRefusal(taken)) return taken;
+        if (isRejection(taken)) return taken;
         tables.orders.set("order", taken);
         return taken;
       },

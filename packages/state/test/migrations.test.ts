@@ -73,7 +73,7 @@ test("a step drops a table that the release no longer declares, even in a full s
   expect(old.read("notes.all")).toEqual({});
 });
 
-test("a leader that lacks a step refuses it like an unknown command", () => {
+test("a leader that lacks a step rejects it like an unknown command", () => {
   const { engine, context } = new Member({ notes });
   const body = encodeBody({ path: migratePath, input: "notes.step" });
   expect(engine.run(body, context)).toMatchObject({ dependsOnRelease: true, revisions: 0 });
@@ -87,7 +87,7 @@ test("a release without a step that is not breaking continues to work", () => {
   expect(old.call("notes.edit", { set: ["a"] })).toEqual(answered(null));
 });
 
-test("a release without a begun breaking step replicates, but refuses calls and queries", async () => {
+test("a release without a begun breaking step replicates, but rejects calls and queries", async () => {
   const leader = memberWith({ ...addOne, breaking: true });
   const old = new Member({ notes });
   const onReplaced = vi.fn<() => void>();
@@ -111,7 +111,7 @@ test.each([
   [{ table: "absent", each: () => 1 }, "QUORATE_STATE_INVALID"],
   [{ table: "notes" }, "QUORATE_STATE_INVALID"],
   [{ drop: "old", table: "notes" }, "QUORATE_STATE_INVALID"],
-])("the step %j is refused", (step, code) => {
+])("the step %j is rejected", (step, code) => {
   const unchecked = { ...notes, migrations: { step: step as never } };
   expect(() => new Member({ notes: unchecked })).toThrow(expect.objectContaining({ code }));
 });
@@ -177,6 +177,6 @@ test.each<[string, State, string]>([
 test.each<[State, string]>([
   [{ notes: same, other: withSteps({ first: emptied }) }, "two different migrations"],
   [{ notes: withSteps({ first: addOne, 2: addOne }) }, "JavaScript moves"],
-])("steps whose identity or order is ambiguous are refused: %#", (state, cause) => {
+])("steps whose identity or order is ambiguous are rejected: %#", (state, cause) => {
   expect(() => new Member(state)).toThrow(cause);
 });

@@ -3,14 +3,14 @@
 import { deepStrictEqual as assertSame } from "node:assert";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Data, defineState, refusal, table } from "../src/index.ts";
+import { type Data, defineState, rejection, table } from "../src/index.ts";
 import { answered, Member } from "./member.ts";
 
 type Name = "left" | "right";
 type Step =
   | { type: "set"; table: Name; key: string; value: Data; ttlMs: number | undefined }
   | { type: "delete" | "get" | "page"; table: Name; key: string };
-type Script = { readonly steps: readonly Step[]; readonly end: "return" | "refuse" | "throw" };
+type Script = { readonly steps: readonly Step[]; readonly end: "return" | "reject" | "throw" };
 type Event = Script | "seal" | "confirm" | "undo" | "elect" | "tick" | "snapshot" | "restore";
 type Stored = { readonly value: Data; readonly deadlineMs: number };
 type Model = Record<Name, Map<string, Stored>>;
@@ -27,7 +27,7 @@ const scripted = defineState({
         return [own.size, own.get(step.key) ?? null, own.remainingMs(step.key) ?? Infinity];
       });
       if (end === "throw") throw new Error("a defect");
-      return end === "refuse" ? refusal("REFUSED") : seen;
+      return end === "reject" ? rejection("REJECTED") : seen;
     },
   },
   queries: { all: ({ left, right }) => [[...left.entries()], [...right.entries()]] },
@@ -48,7 +48,7 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
 );
 const anyScript: fc.Arbitrary<Script> = fc.record({
   steps: fc.array(anyStep, { maxLength: 8 }),
-  end: fc.constantFrom("return", "return", "return", "refuse", "throw"),
+  end: fc.constantFrom("return", "return", "return", "reject", "throw"),
 });
 const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   { weight: 6, arbitrary: anyScript },
@@ -98,7 +98,7 @@ class Cluster {
     const model = copyOf(this.#pending);
     const seen = script.steps.map((step) => runStep(model, step, this.#leader.elapsedMs));
     const outcome = this.#leader.run("scripted.run", script);
-    if (script.end !== "return") return assertSame(outcome.type, "refused");
+    if (script.end !== "return") return assertSame(outcome.type, "rejected");
     assertSame(outcome, answered(seen));
     this.#pending = model;
   }

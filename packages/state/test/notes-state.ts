@@ -1,5 +1,5 @@
 // A state whose one command writes what its input says, for tests of the engine.
-import { type Data, defineState, type PageRequest, refusal, table } from "../src/index.ts";
+import { type Data, defineState, type PageRequest, rejection, table } from "../src/index.ts";
 
 export type Edit = {
   readonly table?: "notes" | "other";
@@ -7,7 +7,7 @@ export type Edit = {
   readonly set?: readonly string[];
   readonly value?: Data;
   readonly ttlMs?: number;
-  readonly refuses?: boolean;
+  readonly rejects?: boolean;
 };
 
 export const notes = defineState({
@@ -16,7 +16,7 @@ export const notes = defineState({
     edit(tables, { table: name = "notes", remove = [], set = [], value = 0, ...rest }: Edit) {
       for (const key of remove) tables[name].delete(key);
       for (const key of set) tables[name].set(key, value, { ttlMs: rest.ttlMs });
-      return rest.refuses === true ? refusal("REFUSED") : null;
+      return rest.rejects === true ? rejection("REJECTED") : null;
     },
     page: (tables, request?: PageRequest) => tables.notes.page(request),
   },

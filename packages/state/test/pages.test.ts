@@ -42,7 +42,7 @@ test("pages list every key once and in order, while many writes are pending", ()
   const member = memberAfter({ set: many.slice(0, 3000) });
   member.run("notes.edit", { set: many.slice(2000, 4000) });
   expect(keysOf(member)).toEqual(many.slice(0, 4000).toSorted());
-  member.run("notes.edit", { set: many, refuses: true });
+  member.run("notes.edit", { set: many, rejects: true });
   member.run("notes.edit", { remove: many.filter((key) => key < "7"), set: many.slice(5000) });
   const kept = many.slice(0, 4000).filter((key) => key >= "7");
   expect(keysOf(member)).toEqual([...kept, ...many.slice(5000)].toSorted());
@@ -104,7 +104,7 @@ test.each([
   { limit: 0 },
   { limit: 1001 },
   { limit: 1.5 },
-])("the request %j is refused", (request) => {
+])("the request %j is rejected", (request) => {
   expect(() => pageOf(memberAfter(), request)).toThrow(
     expect.objectContaining({ code: "QUORATE_INPUT_INVALID" }),
   );

@@ -15,7 +15,7 @@ test("a member keeps the tables that its release does not know, also in snapshot
 
 test("a batch without writes has no effects", () => {
   const member = new Member({ notes });
-  member.run("notes.edit", { set: ["a"], refuses: true });
+  member.run("notes.edit", { set: ["a"], rejects: true });
   expect(member.engine.seal()).toHaveLength(0);
 });
 
@@ -68,10 +68,10 @@ test.each<[string, (pieces: Uint8Array[]) => Uint8Array[], string]>([
   ["two ends", (pieces) => [...pieces, ...pieces.slice(-1)], "QUORATE_SNAPSHOT_CORRUPT"],
   ["an empty piece", (pieces) => [new Uint8Array(), ...pieces], "QUORATE_SNAPSHOT_CORRUPT"],
   ["a new kind of piece", (pieces) => [Uint8Array.of(99), ...pieces], "QUORATE_VERSION_UNKNOWN"],
-])("a snapshot with %s is refused", async (_what, damage, code) => {
+])("a snapshot with %s is rejected", async (_what, corruption, code) => {
   const leader = new Member({ notes });
   leader.call("notes.edit", { set: manyKeys(200), value: "x".repeat(1000) });
-  const pieces = damage([...leader.engine.snapshot()]);
+  const pieces = corruption([...leader.engine.snapshot()]);
   await expect(new Member({ notes }).restore(pieces)).rejects.toMatchObject({ code });
 });
 

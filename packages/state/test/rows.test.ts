@@ -67,6 +67,6 @@ test.each([
   [{ table: "stored-items" }, "QUORATE_QUERY_UNKNOWN"],
   [{ prefix: 1 }, "QUORATE_INPUT_INVALID"],
   [{ limit: 1000 }, "QUORATE_INPUT_INVALID"],
-])("the input %j is refused with %s", (input, code) => {
+])("the input %j is rejected with %s", (input, code) => {
   expect(() => memberWith([]).rows(input)).toThrow(expect.objectContaining({ code }));
 });

@@ -1,5 +1,5 @@
 // Counters and registers with the semantics of the service, as the tests' example of a real state.
-import { type Data, defineState, isSameData, refusal, table } from "../src/index.ts";
+import { type Data, defineState, isSameData, rejection, table } from "../src/index.ts";
 
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
@@ -7,7 +7,7 @@ export const counters = defineState({
     add({ counters }, { name, by }: { name: string; by: number }) {
       const value = (counters.get(name) ?? 0) + by;
       if (!Number.isSafeInteger(value)) {
-        return refusal("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
+        return rejection("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
       }
       counters.set(name, value);
       return value;
@@ -37,22 +37,22 @@ const registers = defineState({
       context,
     ) {
       const revision = registers.get(key)?.revision;
-      if (!holds(expected, revision)) return refusal("QUORATE_PRECONDITION", { revision });
+      if (!holds(expected, revision)) return rejection("QUORATE_PRECONDITION", { revision });
       registers.set(key, { value, revision: context.revision });
       return { revision: context.revision, created: revision === undefined };
     },
     compareAndSet({ registers }, input: { key: string; expected?: Data; value: Data }, context) {
       const current = registers.get(input.key);
       if (!isSameData(current?.value, input.expected)) {
-        return refusal("QUORATE_PRECONDITION", { current });
+        return rejection("QUORATE_PRECONDITION", { current });
       }
       registers.set(input.key, { value: input.value, revision: context.revision });
       return { revision: context.revision, created: current === undefined };
     },
     remove({ registers }, { key, expected }: { key: string; expected?: Precondition }) {
       const revision = registers.get(key)?.revision;
-      if (revision === undefined) return refusal("QUORATE_NOT_FOUND");
-      if (!holds(expected, revision)) return refusal("QUORATE_PRECONDITION", { revision });
+      if (revision === undefined) return rejection("QUORATE_NOT_FOUND");
+      if (!holds(expected, revision)) return rejection("QUORATE_PRECONDITION", { revision });
       registers.delete(key);
       return revision;
     },

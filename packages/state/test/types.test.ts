@@ -8,8 +8,8 @@ import {
   checked,
   defineState,
   type Reads,
-  refusal,
-  refusalOf,
+  rejection,
+  rejectionOf,
   table,
 } from "../src/index.ts";
 import { queryCallers } from "../src/internal.ts";
@@ -25,7 +25,7 @@ const stock = defineState({
       v.object({ name: v.string(), count: v.optional(v.number(), 1) }),
       ({ items }, { name, count }) => {
         const item = items.get(name);
-        if (item === undefined || item.count < count) return refusal("OUT_OF_STOCK", { name });
+        if (item === undefined || item.count < count) return rejection("OUT_OF_STOCK", { name });
         items.set(name, { ...item, count: item.count - count });
         return { left: item.count - count };
       },
@@ -41,7 +41,7 @@ const stock = defineState({
 declare const call: Calls<typeof service & { readonly stock: typeof stock }, Options>;
 declare const read: Reads<typeof service & { readonly stock: typeof stock }, Options>;
 
-test("commands and queries have the types of their functions, without refusals", () => {
+test("commands and queries have the types of their functions, without rejections", () => {
   type Add = (input: { name: string; by: number }, options?: Options) => Promise<number>;
   expectTypeOf<typeof call.counters.add>().toEqualTypeOf<Add>();
   type Get = (input: string, options?: Options) => Promise<number | undefined>;
@@ -61,15 +61,15 @@ test("commands and queries without an input are called without one", () => {
   expectTypeOf(() => read.stock.all(undefined, { timeoutMs: 1 })).toBeFunction();
 });
 
-test("the code of a refusal determines the type of its facts", () => {
-  const refused = refusalOf<typeof stock>(new Error("not a refusal"));
-  expect(refused).toBeUndefined();
-  if (refused?.code === "OUT_OF_STOCK") {
-    expectTypeOf(refused.facts).toEqualTypeOf<{ name: string }>();
+test("the code of a rejection determines the type of its details", () => {
+  const rejected = rejectionOf<typeof stock>(new Error("not a rejection"));
+  expect(rejected).toBeUndefined();
+  if (rejected?.code === "OUT_OF_STOCK") {
+    expectTypeOf(rejected.details).toEqualTypeOf<{ name: string }>();
   }
-  const ofState = refusalOf<typeof service>(new Error("not a refusal"));
+  const ofState = rejectionOf<typeof service>(new Error("not a rejection"));
   if (ofState?.code === "QUORATE_COUNTER_RANGE") {
-    expectTypeOf(ofState.facts).toEqualTypeOf<{ value: number | undefined }>();
+    expectTypeOf(ofState.details).toEqualTypeOf<{ value: number | undefined }>();
   }
 });
 

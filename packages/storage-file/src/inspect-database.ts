@@ -10,7 +10,7 @@ import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
 import { DATABASE_FOLDER } from "./database-mark.ts";
-import type { Damage } from "./inspect.ts";
+import type { Corruption } from "./inspect.ts";
 
 /** The database as of a snapshot. */
 export type DatabaseReport = {
@@ -20,8 +20,8 @@ export type DatabaseReport = {
    * itself contains the pages, as after a restore.
    */
   readonly files: readonly string[];
-  /** The first damage, if there is any. */
-  readonly damage: Damage | undefined;
+  /** The first corruption, if there is any. */
+  readonly corruption: Corruption | undefined;
 };
 
 type Paths = { readonly pages: string; readonly checksums: string };
@@ -40,7 +40,7 @@ export async function inspectDatabase(
   const magic = start.toString("latin1", 0, 8);
   if (start.length < MANIFEST_BYTES || !magic.startsWith("QSQL")) return undefined;
   if (magic === "QSQLITE1") {
-    return { sizeBytes: start.readUInt32LE(12) * PAGE_BYTES, files: [], damage: undefined };
+    return { sizeBytes: start.readUInt32LE(12) * PAGE_BYTES, files: [], corruption: undefined };
   }
   if (magic !== "QSQLMAN1") {
     const version = Number.parseInt(magic.slice(7), 36);
@@ -53,12 +53,17 @@ export async function inspectDatabase(
   // A journal exists only if the member has stopped during a checkpoint.
   const recordCount = existsSync(path) ? start.readUInt32LE(20) : 0;
   const journal = await readJournal(path, recordCount);
-  const damage =
+  const corruption =
     recordCount > 0 && journal.checksum !== start.readUInt32LE(24)
-      ? damageOf({ file: path, offset: 0, expected: "a complete journal", found: "other bytes" })
+      ? corruptionOf({
+          file: path,
+          offset: 0,
+          expected: "a complete journal",
+          found: "other bytes",
+        })
       : await verifyPages(paths, { pageCount, skipped: journal.pageNumbers });
   const files = [paths.pages, paths.checksums, ...(recordCount > 0 ? [path] : [])];
-  return { sizeBytes: pageCount * PAGE_BYTES, files, damage };
+  return { sizeBytes: pageCount * PAGE_BYTES, files, corruption };
 }
 
 /** Returns the beginning of the content of an intact snapshot file. */
@@ -83,14 +88,14 @@ async function readJournal(path: string, recordCount: number) {
 async function verifyPages(
   paths: Paths,
   { pageCount, skipped }: { readonly pageCount: number; readonly skipped: ReadonlySet<number> },
-): Promise<Damage | undefined> {
+): Promise<Corruption | undefined> {
   const checksums = await readFile(paths.checksums).catch((error: unknown) => {
     if (codeOf(error) !== "ENOENT") throw error;
     return Buffer.alloc(0);
   });
   if (checksums.length < 4 * pageCount) {
     const expected = `${pageCount} checksums`;
-    return damageOf({
+    return corruptionOf({
       file: paths.checksums,
       offset: checksums.length,
       expected,
@@ -98,20 +103,20 @@ async function verifyPages(
     });
   }
   let count = 0;
-  const damaged: number[] = [];
+  const corrupted: number[] = [];
   for await (const page of piecesOf(paths.pages, { sizeBytes: PAGE_BYTES, count: pageCount })) {
     const isIntact = (crc32(page) ^ crcOfZeros) === checksums.readInt32LE(4 * count);
     count += 1;
-    if (!isIntact && !skipped.has(count)) damaged.push(count);
+    if (!isIntact && !skipped.has(count)) corrupted.push(count);
   }
-  const facts = { file: paths.pages, expected: `${pageCount} intact pages` };
+  const details = { file: paths.pages, expected: `${pageCount} intact pages` };
   if (count < pageCount) {
-    return damageOf({ ...facts, offset: count * PAGE_BYTES, found: "its end" });
+    return corruptionOf({ ...details, offset: count * PAGE_BYTES, found: "its end" });
   }
-  const [first] = damaged;
+  const [first] = corrupted;
   if (first === undefined) return undefined;
-  const found = `a wrong checksum in ${damaged.length} of them, first in page ${first}`;
-  return damageOf({ ...facts, offset: (first - 1) * PAGE_BYTES, found });
+  const found = `a wrong checksum in ${corrupted.length} of them, first in page ${first}`;
+  return corruptionOf({ ...details, offset: (first - 1) * PAGE_BYTES, found });
 }
 
 /** Yields the first `count` pieces of a file, or fewer if it is short or missing. */
@@ -130,10 +135,12 @@ async function* piecesOf(
   }
 }
 
-function damageOf(facts: Pick<Damage, "file" | "offset" | "expected" | "found">): Damage {
+function corruptionOf(
+  details: Pick<Corruption, "file" | "offset" | "expected" | "found">,
+): Corruption {
   return {
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    ...facts,
+    ...details,
     means: "The database cannot be rebuilt from this directory alone.",
     remedy:
       "If a majority of the members is intact, move this directory aside and start the member " +

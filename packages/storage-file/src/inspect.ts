@@ -1,5 +1,6 @@
-// Reads the log and the snapshots of a stopped server and reports their contents and damage, for
-// `quorate log verify` and `quorate log show`. It runs the checks of `load`, but changes nothing.
+// Reads the log and the snapshots of a stopped server and reports their contents and corruption,
+// for `quorate log verify` and `quorate log show`. It runs the checks of `load`, but changes
+// nothing.
 
 import { resolve } from "node:path";
 import {
@@ -18,7 +19,7 @@ import { readHardStateSlots, checkLogAgainstSlot } from "./log/hard-state-slots.
 import { readIdentity, checkLogAgainstIdentity } from "./log/identity-file.ts";
 import type { LockName } from "./disk/lock.ts";
 import { readEntries } from "./log/log-reader.ts";
-import { readNotes } from "./log/notes-file.ts";
+import { readMetadata } from "./log/metadata-file.ts";
 import { Recovery } from "./log/recovery.ts";
 import { segmentPath } from "./log/segment-files.ts";
 import {
@@ -30,7 +31,7 @@ import {
 } from "./snapshots/snapshot-file.ts";
 
 /** Data in a directory that differs from what was written. */
-export type Damage = {
+export type Corruption = {
   /** `QUORATE_LOG_CORRUPT`, `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_FORMAT_UNSUPPORTED`. */
   readonly code: string;
   readonly file: string;
@@ -38,7 +39,7 @@ export type Damage = {
   readonly offset: number;
   readonly expected: string;
   readonly found: string;
-  /** Explains the consequence of the damage to an operator. */
+  /** Explains the consequence of the corruption of an operator. */
   readonly means: string;
   readonly remedy: string;
 };
@@ -49,25 +50,25 @@ export type SegmentReport = {
   readonly sizeBytes: number;
   /** Number of valid bytes from the beginning of the file. */
   readonly usedBytes: number;
-  /** `spare`: created ahead of time and not used yet. `unread`: after damage, not read. */
+  /** `spare`: created ahead of time and not used yet. `unread`: after corruption, not read. */
   readonly state: "used" | "spare" | "unread";
   /** The entries in this segment; undefined if it has none. */
   readonly entries: IndexRange | undefined;
 };
 
-/** The contents of a log. If the log is damaged, the contents before the damage. */
+/** The contents of a log. If the log is corrupted, the contents before the corruption. */
 export type LogReport = {
   readonly directory: string;
   readonly identity: StoreIdentity | undefined;
-  /** See `LogStorage.writeNotes`. Undefined if there are none, or if they are damaged. */
-  readonly notes: string | undefined;
+  /** See `LogStorage.writeMetadata`. Undefined if there are none, or if they are corrupted. */
+  readonly metadata: string | undefined;
   readonly hardState: HardState;
   /**
    * The entry before the first one of the log, or before the first readable one if the log is
-   * damaged.
+   * corrupted.
    */
   readonly base: EntryId;
-  /** The last entry, or the last one before the damage. Equals `base` if the log is empty. */
+  /** The last entry, or the last one before the corruption. Equals `base` if the log is empty. */
   readonly last: EntryId;
   readonly configurations: readonly Entry[];
   readonly segments: readonly SegmentReport[];
@@ -79,12 +80,12 @@ export type LogReport = {
     | { readonly file: string; readonly offset: number; readonly bytes: number }
     | undefined;
   /**
-   * Whether the log ends with a seal. Damage to the last write is then not mistaken for a torn
+   * Whether the log ends with a seal. Corruption to the last write is then not mistaken for a torn
    * write.
    */
   readonly isSealed: boolean;
   /** Undefined if the log is intact. */
-  readonly damage: Damage | undefined;
+  readonly corruption: Corruption | undefined;
 };
 
 /** An entry and its location. */
@@ -104,7 +105,7 @@ export type SnapshotReport = {
   /** The description in the file's header; undefined if the header cannot be read. */
   readonly stored: ChecksummedSnapshot | undefined;
   /** Undefined if the file is intact. */
-  readonly damage: Damage | undefined;
+  readonly corruption: Corruption | undefined;
 };
 
 /** The snapshots of a directory. */
@@ -123,17 +124,17 @@ const readAtOnceBytes = 1024 * 1024;
 
 const meanings: Readonly<Record<string, string>> = {
   QUORATE_LOG_CORRUPT:
-    "The damaged data was acknowledged, or is needed to verify data that was. " +
+    "The corrupted data was acknowledged, or is needed to verify data that was. " +
     "It is not a torn write, which would be removed without loss.",
   QUORATE_SNAPSHOT_CORRUPT:
     "The log entries that the snapshot includes have been deleted, " +
     "so the state cannot be rebuilt from this directory.",
   QUORATE_FORMAT_UNSUPPORTED:
-    "The file was written by a later version of the program, or its version number is damaged.",
+    "The file was written by a later version of the program, or its version number is corrupted.",
 };
 
 /**
- * Reads and verifies the whole log of a stopped server. Damage is reported in the result.
+ * Reads and verifies the whole log of a stopped server. Corruption is reported in the result.
  *
  * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
@@ -146,7 +147,7 @@ export function inspectFileLog(
 }
 
 /**
- * Reads and verifies all snapshots of a stopped server. Damage is reported in the result.
+ * Reads and verifies all snapshots of a stopped server. Corruption is reported in the result.
  *
  * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
@@ -162,12 +163,12 @@ export function inspectFileSnapshots(
 async function inspectSnapshots(place: Place, names: readonly string[]): Promise<SnapshotsReport> {
   const snapshots: SnapshotReport[] = [];
   for (const index of numbersIn(names, snapshotName)) {
-    const [snapshot, ofHeader] = await orDamage(() => openSnapshotFile(place, index));
-    const [, ofContent] = await orDamage(async () => {
+    const [snapshot, ofHeader] = await orCorruption(() => openSnapshotFile(place, index));
+    const [, ofContent] = await orCorruption(async () => {
       if (snapshot !== undefined) await verifySnapshotFile(place.fileSystem, snapshot);
     });
     const file = snapshotPath(place, index);
-    snapshots.push({ file, index, stored: snapshot?.stored, damage: ofHeader ?? ofContent });
+    snapshots.push({ file, index, stored: snapshot?.stored, corruption: ofHeader ?? ofContent });
   }
   const unfinished = names.filter((name) => unfinishedSnapshotName.test(name));
   return { directory: place.directory, snapshots, unfinished };
@@ -175,21 +176,21 @@ async function inspectSnapshots(place: Place, names: readonly string[]): Promise
 
 /**
  * Runs `look` on the files of a directory. Throws `QUORATE_DATA_LOCKED` if the directory is locked
- * before or after the run, because the writes of a running server would look like damage.
+ * before or after the run, because the writes of a running server would look like corruption.
  */
 async function whileUnlocked<Result>(
   { fileSystem, directory }: Place,
   lockName: LockName,
   look: (place: Place, names: readonly string[]) => Promise<Result>,
 ): Promise<Result> {
-  const refuse = async (): Promise<void> => {
+  const reject = async (): Promise<void> => {
     const holder = await fileSystem.holder(directory, lockName);
     if (holder !== undefined) throw dataLocked({ directory, holder });
   };
   try {
-    await refuse();
+    await reject();
     const result = await look({ fileSystem, directory }, await fileSystem.list(directory));
-    await refuse();
+    await reject();
     return result;
   } catch (cause) {
     throw asStorageFailure(cause, { action: "inspect", path: directory });
@@ -198,11 +199,11 @@ async function whileUnlocked<Result>(
 
 async function inspectLog(place: Place, names: readonly string[]): Promise<LogInspection> {
   const recovery = new Recovery(place, names);
-  const [identity, ofIdentity] = await orDamage(() => readIdentity(place, names));
-  const [notes, ofNotes] = await orDamage(() => readNotes(place, names));
-  const [slot, ofSlots] = await orDamage(() => readHardStateSlots(place, names));
-  const [log, ofLog] = await orDamage(() => recovery.run(slot?.base.index));
-  const [, betweenFiles] = await orDamage(async () => {
+  const [identity, ofIdentity] = await orCorruption(() => readIdentity(place, names));
+  const [metadata, ofMetadata] = await orCorruption(() => readMetadata(place, names));
+  const [slot, ofSlots] = await orCorruption(() => readHardStateSlots(place, names));
+  const [log, ofLog] = await orCorruption(() => recovery.run(slot?.base.index));
+  const [, betweenFiles] = await orCorruption(async () => {
     checkLogAgainstIdentity(place, identity, log);
     checkLogAgainstSlot(place, slot, log);
   });
@@ -216,7 +217,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
   const report: LogReport = {
     directory: place.directory,
     identity: identity?.identity,
-    notes,
+    metadata,
     hardState,
     base: index.readableBase,
     last: { index: index.lastIndex, term: index.lastTerm },
@@ -230,7 +231,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
       ? { file: log.end.segment.path, offset: log.end.offset, bytes: log.tornBytes }
       : undefined,
     isSealed: log?.end.lastKind === batchKinds.seal,
-    damage: ofSlots ?? ofLog ?? ofIdentity ?? ofNotes ?? betweenFiles,
+    corruption: ofSlots ?? ofLog ?? ofIdentity ?? ofMetadata ?? betweenFiles,
   };
   return { report, entries: (range) => entriesOf(place, index, range) };
 }
@@ -254,10 +255,12 @@ async function* entriesOf(
   }
 }
 
-/** Returns the result of `read`, or the damage that `read` has found. Throws all other errors. */
-async function orDamage<Value>(
+/**
+ * Returns the result of `read`, or the corruption that `read` has found. Throws all other errors.
+ */
+async function orCorruption<Value>(
   read: () => Promise<Value>,
-): Promise<[value?: Value | undefined, damage?: Damage]> {
+): Promise<[value?: Value | undefined, corruption?: Corruption]> {
   try {
     return [await read()];
   } catch (error) {
@@ -265,7 +268,7 @@ async function orDamage<Value>(
     const means = meanings[error.code];
     if (means === undefined) throw error;
     const { file, offset, expected, found, version } = error.details;
-    const damage = {
+    const corruption = {
       code: error.code,
       file: String(file),
       offset: typeof offset === "number" ? offset : 0,
@@ -274,6 +277,6 @@ async function orDamage<Value>(
       means,
       remedy: error.hint,
     };
-    return [undefined, damage];
+    return [undefined, corruption];
   }
 }

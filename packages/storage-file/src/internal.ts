@@ -12,7 +12,7 @@ export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.t
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
 export { type DatabaseReport, inspectDatabase, readSnapshotStart } from "./inspect-database.ts";
 export type {
-  Damage,
+  Corruption,
   LogReport,
   ReportedEntry,
   SegmentReport,

@@ -2,7 +2,7 @@
 // snapshots/file-snapshot-store.ts, and checks them with `directoryOf`.
 
 import { resolve } from "node:path";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 
 /** An event that an operator should see, usually in the server's diagnostic log. */
 export type FileLogEvent =
@@ -19,10 +19,10 @@ export type FileLogEvent =
     }
   | {
       /**
-       * The next segment or the file of the notes could not be created. The log can still take
+       * The next segment or the file of the metadata could not be created. The log can still take
        * `remainingBytes`.
        *
-       * If the disk is full, the store sets `isShortOfSpace`, retries, and delays the writes that
+       * If the disk is full, the store sets `isDiskLow`, retries, and delays the writes that
        * do not fit. After any other error, the store fails if it still cannot create the file when
        * the file is needed.
        */
@@ -55,8 +55,8 @@ export type FileLogStorageOptions = {
    */
   readonly maxQueuedBytes?: number | undefined;
   /**
-   * Time without writes after which the log is sealed. After a seal, damage to the last write is
-   * detected instead of being mistaken for a torn write. 1 to 60,000 ms, default 100 ms.
+   * Time without writes after which the log is sealed. After a seal, corruption of the last write
+   * is detected instead of being mistaken for a torn write. 1 to 60,000 ms, default 100 ms.
    */
   readonly sealAfterMs?: number | undefined;
   /** Receives the events of the store. Must not throw. */
@@ -71,7 +71,7 @@ export type LogSettings = {
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
 
-const { callback, exactObject, optional, text, wholeNumber } = shape;
+const { callback, exactObject, optional, text, wholeNumber } = schema;
 
 const logOptions = exactObject<FileLogStorageOptions>({
   directory: text,
@@ -100,7 +100,7 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
 
 /** Returns the absolute path of the option `directory`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function directoryOf(options: { readonly directory: string }): string {
-  check(exactObject({ directory: shape.text }), {
+  check(exactObject({ directory: schema.text }), {
     name: "",
     value: options,
     hint: "Pass { directory }.",

@@ -1,4 +1,4 @@
-// Flips every bit of a store, one at a time. The store must name the damaged file, or return the
+// Flips every bit of a store, one at a time. The store must name the corrupted file, or return the
 // same data as before.
 
 import type { Entry } from "@quorate/contracts";
@@ -80,7 +80,7 @@ async function flipEveryBit(
     for (const other of disk.fileNames) {
       copy.replace(other, other === name ? flipped : disk.bytesOf(other));
     }
-    const outcome = await look(copy).then(JSON.stringify, codeOfDamage);
+    const outcome = await look(copy).then(JSON.stringify, codeOfCorruption);
     if (typeof outcome === "object") {
       detected.set(outcome.code, (detected.get(outcome.code) ?? 0) + 1);
     } else if (outcome === original) harmless += 1;
@@ -94,7 +94,7 @@ async function flipEveryBit(
 }
 
 /** Returns the code of an error that names the file and a remedy. Rethrows any other error. */
-function codeOfDamage(error: unknown): { readonly code: string } {
+function codeOfCorruption(error: unknown): { readonly code: string } {
   if (
     error instanceof Error &&
     "code" in error &&

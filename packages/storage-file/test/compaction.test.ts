@@ -134,10 +134,10 @@ describe("a compacted log", () => {
     const storage = storageOn(new TestDisk());
     await storage.load();
     expect(await codeOfRejection(storage.compact({ index: 1.5, term: 1 }))).toBe(
-      "QUORATE_WRITE_REFUSED",
+      "QUORATE_WRITE_REJECTED",
     );
     expect(await codeOfRejection(storage.compact({ index: 1, term: -1 }))).toBe(
-      "QUORATE_WRITE_REFUSED",
+      "QUORATE_WRITE_REJECTED",
     );
     await storage.close();
   });
@@ -246,49 +246,54 @@ describe("segments that are no longer needed", () => {
   });
 });
 
-describe("damage to a compacted log", () => {
-  const refused: readonly { readonly title: string; readonly damage: (disk: TestDisk) => void }[] =
-    [
-      {
-        title: "the first segment that is needed missing",
-        damage: (disk) => disk.replace(name(4), undefined),
+describe("corruption of a compacted log", () => {
+  const rejected: readonly {
+    readonly title: string;
+    readonly corruption: (disk: TestDisk) => void;
+  }[] = [
+    {
+      title: "the first segment that is needed missing",
+      corruption: (disk) => disk.replace(name(4), undefined),
+    },
+    { title: "one in the middle missing", corruption: (disk) => disk.replace(name(5), undefined) },
+    {
+      title: "the first one zeroed",
+      corruption: (disk) => void disk.bytesOf(name(4)).fill(0, 4096),
+    },
+    {
+      title: "the head of the first checkpoint corrupted",
+      corruption: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4100, 4101),
+    },
+    {
+      title: "the body of the first checkpoint corrupted",
+      corruption: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4160, 4161),
+    },
+    {
+      title: "nothing left but a torn checkpoint",
+      corruption: (disk) => {
+        for (const id of segmentIds(disk).slice(1)) disk.replace(name(id), undefined);
+        disk.bytesOf(name(4)).fill(0, 4096 + 60);
       },
-      { title: "one in the middle missing", damage: (disk) => disk.replace(name(5), undefined) },
-      { title: "the first one zeroed", damage: (disk) => void disk.bytesOf(name(4)).fill(0, 4096) },
-      {
-        title: "the head of the first checkpoint damaged",
-        damage: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4100, 4101),
-      },
-      {
-        title: "the body of the first checkpoint damaged",
-        damage: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4160, 4161),
-      },
-      {
-        title: "nothing left but a torn checkpoint",
-        damage: (disk) => {
-          for (const id of segmentIds(disk).slice(1)) disk.replace(name(id), undefined);
-          disk.bytesOf(name(4)).fill(0, 4096 + 60);
-        },
-      },
-      {
-        title: "nothing but the first segment left",
-        damage: (disk) =>
-          segmentIds(disk)
-            .slice(1)
-            .forEach((id) => disk.replace(name(id), undefined)),
-      },
-      {
-        title: "nothing but its last segments left",
-        damage: (disk) =>
-          segmentIds(disk)
-            .slice(0, 2)
-            .forEach((id) => disk.replace(name(id), undefined)),
-      },
-    ];
+    },
+    {
+      title: "nothing but the first segment left",
+      corruption: (disk) =>
+        segmentIds(disk)
+          .slice(1)
+          .forEach((id) => disk.replace(name(id), undefined)),
+    },
+    {
+      title: "nothing but its last segments left",
+      corruption: (disk) =>
+        segmentIds(disk)
+          .slice(0, 2)
+          .forEach((id) => disk.replace(name(id), undefined)),
+    },
+  ];
 
-  test.each(refused)("with $title is refused", async ({ damage }) => {
+  test.each(rejected)("with $title is rejected", async ({ corruption }) => {
     const disk = await compactedLog();
-    damage(disk);
+    corruption(disk);
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 
@@ -310,17 +315,17 @@ describe("damage to a compacted log", () => {
     const checkpointEnd = 4096 + 200;
     // Skip the middle, which other tests cover. Only the beginning and the end are special here.
     for (let at = 4096; at < end; at += at === checkpointEnd ? end - 500 - at : 1) {
-      const damaged = new TestDisk();
-      for (const one of disk.fileNames) damaged.replace(one, disk.bytesOf(one));
+      const corrupted = new TestDisk();
+      for (const one of disk.fileNames) corrupted.replace(one, disk.bytesOf(one));
       const bytes = whole.slice();
       bytes[at] = (bytes[at] ?? 0) ^ (1 << (at % 8));
-      damaged.replace(name(segmentId), bytes);
-      expect(await findOn(damaged).catch(() => found), `byte ${at}`).toEqual(found);
+      corrupted.replace(name(segmentId), bytes);
+      expect(await findOn(corrupted).catch(() => found), `byte ${at}`).toEqual(found);
     }
   });
 });
 
-test("a log whose first segment is gone although nothing was compacted is refused, and the error names the missing segment", async () => {
+test("a log whose first segment is gone although nothing was compacted is rejected, and the error names the missing segment", async () => {
   const disk = new TestDisk();
   const storage = storageOn(disk);
   await storage.load();

@@ -1,4 +1,4 @@
-// The files of a store's directory, for the suites that damage them.
+// The files of a store's directory, for the suites that corrupt them.
 
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -80,7 +80,7 @@ test("foreign files are left alone, and what a crash left unfinished is removed"
   for (const name of foreign) expect(readFileSync(join(directory, name), "utf8")).toBe(name);
 });
 
-test("a path that is a file is refused with a remedy", async () => {
+test("a path that is a file is rejected with a remedy", async () => {
   const path = join(temporaryDirectory(), "file");
   writeFileSync(path, "");
   const error: unknown = await fileLogStorage({ directory: join(path, "data") })

@@ -49,7 +49,7 @@ describe("after a failed sync", () => {
     expect(failed).toHaveLength(1);
   });
 
-  test("P05 every later call is refused with the cause, even when the disk works again", async () => {
+  test("P05 every later call is rejected with the cause, even when the disk works again", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
@@ -71,14 +71,14 @@ describe("after a failed sync", () => {
     expect(await codeOfRejection(storage.read(someRange))).toBe("QUORATE_CLOSED");
   });
 
-  test("queued notes are not written: they could tear the only sound copy", async () => {
+  test("queued metadata is not written: they could tear the only sound copy", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
-    await storage.writeNotes("first");
-    const failed = failOn(disk, "sync", { name: /notes/, code: "EIO" });
-    const writes = ["second", "third"].map(async (notes) =>
-      codeOfRejection(storage.writeNotes(notes)),
+    await storage.writeMetadata("first");
+    const failed = failOn(disk, "sync", { name: /metadata/, code: "EIO" });
+    const writes = ["second", "third"].map(async (metadata) =>
+      codeOfRejection(storage.writeMetadata(metadata)),
     );
     expect(await Promise.all(writes)).toEqual(["QUORATE_STORAGE_FAILED", "QUORATE_STORAGE_FAILED"]);
     await storage.close();
@@ -100,7 +100,7 @@ describe("after a failed sync", () => {
 
 describe("a full disk", () => {
   /** Returns a log on a disk that has no space for a further segment. */
-  async function shortOfSpace(): Promise<{
+  async function diskLow(): Promise<{
     disk: TestDisk;
     storage: LogStorage;
     events: FileLogEvent[];
@@ -116,8 +116,8 @@ describe("a full disk", () => {
   }
 
   test("is noticed while there is space for half a segment, and reported once", async () => {
-    const { disk, storage, events } = await shortOfSpace();
-    expect(storage.isShortOfSpace).toBe(true);
+    const { disk, storage, events } = await diskLow();
+    expect(storage.isDiskLow).toBe(true);
     await storage.write({ hardState: { term: 2, votedFor: "n2" }, entries: [command(3, 2, 100)] });
     expect(events).toEqual([
       {
@@ -134,7 +134,7 @@ describe("a full disk", () => {
   });
 
   test("makes writes wait, in order, while reads continue, and resumes when there is space", async () => {
-    const { disk, storage, events } = await shortOfSpace();
+    const { disk, storage, events } = await diskLow();
     const order: number[] = [];
     const writes = [3, 4].map(async (index) => {
       await storage.write({ entries: [command(index, 1, 30_000)] });
@@ -148,14 +148,14 @@ describe("a full disk", () => {
     disk.capacityBytes = 1_000_000;
     await Promise.all(writes);
     expect(order).toEqual([3, 4]);
-    await vi.waitUntil(() => !storage.isShortOfSpace, 60_000);
+    await vi.waitUntil(() => !storage.isDiskLow, 60_000);
     expect(events.at(-1)).toEqual({ type: "spaceReturned", file: "/disk/segment-0000000003.log" });
     await storage.close();
     expect((await findOn(disk)).entries).toHaveLength(4);
   });
 
   test("delays no write if space returns in time", async () => {
-    const { disk, storage, events } = await shortOfSpace();
+    const { disk, storage, events } = await diskLow();
     const returned = Promise.withResolvers<void>();
     disk.onOperation = (operation, name) => {
       if (operation === "rename" && name === "segment-0000000002.log") returned.resolve();
@@ -169,16 +169,16 @@ describe("a full disk", () => {
   });
 
   test("does not let the next attempt for a small segment overwrite the larger one that replaced it", async () => {
-    const { disk, storage } = await shortOfSpace();
+    const { disk, storage } = await diskLow();
     disk.capacityBytes = 1_000_000;
     await storage.write({ entries: [command(3, 1, 100_000)] });
-    await vi.waitUntil(() => !storage.isShortOfSpace, 60_000);
+    await vi.waitUntil(() => !storage.isDiskLow, 60_000);
     await storage.close();
     expect((await findOn(disk)).entries).toHaveLength(3);
   });
 
   test("does not keep a store from being closed, nor from being opened: the waiting writes are dropped", async () => {
-    const { disk, storage } = await shortOfSpace();
+    const { disk, storage } = await diskLow();
     const waiting = storage
       .write({ entries: [command(3, 1, 40_000)] })
       .catch((reason: unknown) => reason);
@@ -222,7 +222,7 @@ test("a next segment that cannot be made for another reason than space is a fail
   expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 40_000)] }))).toBe(
     "QUORATE_STORAGE_FAILED",
   );
-  expect(storage.isShortOfSpace).toBe(false);
+  expect(storage.isDiskLow).toBe(false);
   expect(events).toEqual([expect.objectContaining({ type: "nextSegmentFailed", reason: "EIO" })]);
   await storage.close();
 });
@@ -231,7 +231,7 @@ describe("a directory that cannot be used", () => {
   test.each([
     { code: "EACCES", remedy: "permission" },
     { code: "EROFS", remedy: "Mount the file system writable" },
-  ])("is refused with a remedy ($code)", async ({ code, remedy }) => {
+  ])("is rejected with a remedy ($code)", async ({ code, remedy }) => {
     const disk = new TestDisk();
     failOn(disk, "makeDirectory", { name: /disk/, code });
     const error: unknown = await storageOn(disk)
@@ -265,7 +265,7 @@ describe("an identity that cannot be written", () => {
 });
 
 describe("limits", () => {
-  test("writes beyond maxQueuedBytes are refused, change nothing, and may be sent again later", async () => {
+  test("writes beyond maxQueuedBytes are rejected, change nothing, and may be sent again later", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk, { maxQueuedBytes: 1024 * 1024 });
     await storage.load();
@@ -289,12 +289,12 @@ describe("limits", () => {
     expect((await findOn(disk)).entries).toEqual([command(1, 1, 3_000_000), command(2, 1, 10)]);
   });
 
-  test("a vote for a name that is too long is refused", async () => {
+  test("a vote for a name that is too long is rejected", async () => {
     const storage = storageOn(new TestDisk());
     await storage.load();
     const hardState = { term: 1, votedFor: "n".repeat(513) };
     expect(await codeOfRejection(storage.write({ hardState, entries: [] }))).toBe(
-      "QUORATE_WRITE_REFUSED",
+      "QUORATE_WRITE_REJECTED",
     );
     await storage.close();
   });
@@ -312,13 +312,13 @@ describe("limits", () => {
     [{ sealAfterMs: 0 }, "sealAfterMs must be a whole number from 1 to 60000, not 0."],
     [{ sealAfterMs: 1.5 }, "sealAfterMs must be a whole number from 1 to 60000, not 1.5."],
     [{ directory: "" }, 'directory must be a string that is not empty, not "".'],
-  ])("the option %o is refused with its bounds", (option, message) => {
+  ])("the option %o is rejected with its bounds", (option, message) => {
     expect(() => storageOn(new TestDisk(), option)).toThrowError(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),
     );
   });
 
-  test("a misspelled option is refused", () => {
+  test("a misspelled option is rejected", () => {
     const misspelled = { directory: "/nowhere", sealAfterMS: 5 };
     expect(() => storageOn(new TestDisk(), misspelled)).toThrow("sealAfterMS");
   });

@@ -39,20 +39,20 @@ test("a batch header in its place is read as it was written", () => {
   expect(getBatchHeader(encoded(100), { segmentId: 3, seed })).toMatchObject({ header });
 });
 
-test("a batch header at another offset is refused", () => {
+test("a batch header at another offset is rejected", () => {
   expect(getBatchHeader(encoded(200), { segmentId: 3, seed })).toEqual({
     problem: "a batch of segment 3, offset 100",
   });
 });
 
-test("a batch header that names another segment is refused", () => {
+test("a batch header that names another segment is rejected", () => {
   const other = encoded(100, { ...header, segmentId: 4 });
   expect(getBatchHeader(other, { segmentId: 3, seed })).toEqual({
     problem: "a batch of segment 4, offset 100",
   });
 });
 
-test("a batch header of another log is refused", () => {
+test("a batch header of another log is rejected", () => {
   const other = encodeSegmentHeader({
     version: 1,
     segmentId: 3,

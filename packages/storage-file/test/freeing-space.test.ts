@@ -74,12 +74,12 @@ test("an inspection of such a log reports the base that a start finds", async ()
   expect(report).toMatchObject({
     base: { index: 3, term: 1 },
     last: { index: 3, term: 1 },
-    damage: undefined,
+    corruption: undefined,
   });
 });
 
 test.each([0, 4096])(
-  "damage to the slot at offset %i of such a log is harmless",
+  "corruption of the slot at offset %i of such a log is harmless",
   async (offset) => {
     const disk = await compactedEarly();
     disk.bytesOf("hard-state.bin").fill(0, offset, offset + 512);
@@ -87,7 +87,7 @@ test.each([0, 4096])(
   },
 );
 
-test("a missing segment after the base of such a log is damage", async () => {
+test("a missing segment after the base of such a log is corruption", async () => {
   const { disk, storage } = await fullLog();
   disk.capacityBytes = 0;
   const calls = [
@@ -114,18 +114,18 @@ test("segments that were created ahead of time and cannot be reused are deleted 
   expect(disk.fileNames.filter((name) => name.endsWith(".log"))).toEqual([segment(1), segment(2)]);
 });
 
-test("the first notes wait for space, and the store reports that", async () => {
+test("the first metadata waits for space, and the store reports that", async () => {
   const disk = new TestDisk();
   const storage = storageOn(disk);
   await storage.load();
   disk.capacityBytes = 100_000;
-  const noted = codeOfRejection(storage.writeNotes("first"));
-  await vi.waitUntil(() => storage.isShortOfSpace, 5000);
+  const noted = codeOfRejection(storage.writeMetadata("first"));
+  await vi.waitUntil(() => storage.isDiskLow, 5000);
   await storage.write({ entries: [command(1, 1)] });
-  expect(storage.isShortOfSpace).toBe(true);
+  expect(storage.isDiskLow).toBe(true);
   disk.capacityBytes = Infinity;
   expect(await noted).toBeUndefined();
-  expect(storage.isShortOfSpace).toBe(false);
+  expect(storage.isDiskLow).toBe(false);
   await storage.close();
 });
 

@@ -1,5 +1,5 @@
 // Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes,
-// truncations, compactions, notes, snapshots, failed operations, closes and crashes overlap with
+// truncations, compactions, metadata, snapshots, failed operations, closes and crashes overlap with
 // the work that the stores do in the background. SEED repeats a history; SEEDS runs more.
 
 import { syncBuiltinESMExports } from "node:module";
@@ -101,7 +101,7 @@ class History {
   /** The state after all calls. */
   #state = emptyState;
   #states = new Allowed(emptyState);
-  #notes = new Allowed<string | undefined>(undefined);
+  #metadata = new Allowed<string | undefined>(undefined);
   #snapshotIndexes = new Allowed<number | undefined>(undefined);
   /**
    * Entries that compactions have removed since the start. The log may delete them ahead of waiting
@@ -124,8 +124,8 @@ class History {
     while (this.#steps > 0 && this.#random() < 0.4) await this.#openWithFault();
     this.#mayReject = this.#isClosed = this.#wasToldOfShortage = false;
     const { report } = await inspectFileLog("/disk", this.#disk.clone().fileSystem);
-    const { hardState, log, notes } = await completed(this.#stores.log.load());
-    const inspected = [report.hardState, report.base, report.last.index, report.damage];
+    const { hardState, log, metadata } = await completed(this.#stores.log.load());
+    const inspected = [report.hardState, report.base, report.last.index, report.corruption];
     const isAgreed = isDeepStrictEqual(inspected, [hardState, log.base, log.lastIndex, undefined]);
     if (!isAgreed) this.problems.push("the inspection differs from the loaded log");
     const range = {
@@ -144,12 +144,12 @@ class History {
     if (!states.some((state) => isDeepStrictEqual(state, this.#state))) {
       throw new Error("the log has lost a change");
     }
-    if (!this.#notes.values.includes(notes)) throw new Error("the log has lost its notes");
+    if (!this.#metadata.values.includes(metadata)) throw new Error("the log has lost its metadata");
     if (!this.#snapshotIndexes.values.includes(snapshot?.index)) {
       throw new Error("a snapshot was lost");
     }
     this.#states = new Allowed(this.#state);
-    this.#notes = new Allowed(notes);
+    this.#metadata = new Allowed(metadata);
     this.#snapshotIndexes = new Allowed(snapshot?.index);
     this.#compacted = [];
   }
@@ -160,15 +160,15 @@ class History {
     const sizes = { usualBytes: 1500, largestBytes: 3 * segmentBytes };
     if (choice < 0.45) this.#change({ write: randomWrite(this.#state, this.#random, sizes) });
     else if (choice < 0.53) this.#change({ base: randomBase(this.#state, this.#random) });
-    else if (choice < 0.57) this.#writeNotes();
+    else if (choice < 0.57) this.#writeMetadata();
     else if (choice < 0.61) this.#takeSnapshot();
     else if (choice < 0.71) {
       this.#disk.capacityBytes = this.#disk.usedBytes + this.#random() * 2 * segmentBytes;
     } else if (choice < 0.77) this.#disk.capacityBytes = Infinity;
     else if (choice < 0.8) await this.#checkFreedSpace();
     else await vi.advanceTimersByTimeAsync(Math.floor(this.#random() ** 2 * 600));
-    const isReported = this.#stores.log.isShortOfSpace === this.#wasToldOfShortage;
-    if (!isReported) this.problems.push("isShortOfSpace changed without an event");
+    const isReported = this.#stores.log.isDiskLow === this.#wasToldOfShortage;
+    if (!isReported) this.problems.push("isDiskLow changed without an event");
   }
 
   /** Closes the stores, with or without work in progress, or after a fault. */
@@ -178,7 +178,7 @@ class History {
     this.#mayReject = true;
     if (choice > 0.5) {
       this.#planFault();
-      this.#writeNotes();
+      this.#writeMetadata();
       await vi.advanceTimersByTimeAsync(Math.floor(this.#random() * 600));
     }
     await this.#restart();
@@ -214,7 +214,7 @@ class History {
     this.#disk.capacityBytes = Infinity;
     await completed(Promise.all(this.#calls));
     await vi.advanceTimersByTimeAsync(2000);
-    if (this.#stores.log.isShortOfSpace || this.#wasToldOfShortage) {
+    if (this.#stores.log.isDiskLow || this.#wasToldOfShortage) {
       this.problems.push("the shortage did not end");
     }
   }
@@ -225,8 +225,9 @@ class History {
   async #checkFreedSpace(): Promise<void> {
     await vi.advanceTimersByTimeAsync(5000);
     const copy = this.#disk.clone();
-    const { damage, segments } = (await inspectFileLog("/disk", copy.fileSystem)).report;
-    if (damage !== undefined) this.problems.push(`damage was reported: ${damage.found}`);
+    const { corruption, segments } = (await inspectFileLog("/disk", copy.fileSystem)).report;
+    if (corruption !== undefined)
+      this.problems.push(`corruption was reported: ${corruption.found}`);
     // Without the slots, the inspection also yields the entries that were compacted early.
     copy.replace("hard-state.bin", undefined);
     const inspection = await inspectFileLog("/disk", copy.fileSystem);
@@ -268,9 +269,9 @@ class History {
     );
   }
 
-  #writeNotes(): void {
-    const notes = `${this.#steps} ${this.#random()} `.repeat(100);
-    this.#track(this.#notes.add(notes, this.#stores.log.writeNotes(notes)));
+  #writeMetadata(): void {
+    const metadata = `${this.#steps} ${this.#random()} `.repeat(100);
+    this.#track(this.#metadata.add(metadata, this.#stores.log.writeMetadata(metadata)));
   }
 
   #takeSnapshot(): void {

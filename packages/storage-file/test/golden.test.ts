@@ -168,7 +168,7 @@ test("an identity of version 1 is read", async () => {
   await storage.close();
 });
 
-test("a log of a later version is refused as such", async () => {
+test("a log of a later version is rejected as such", async () => {
   const { bytes } = encodeSegmentHeader({
     version: FORMAT_VERSION + 1,
     segmentId: 1,

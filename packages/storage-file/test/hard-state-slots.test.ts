@@ -44,7 +44,7 @@ function countSyncs(disk: TestDisk): Record<string, number> {
 }
 
 describe("a vote that was acknowledged", () => {
-  test("is not mistaken for a torn write when its only record is damaged, before any seal", async () => {
+  test("is not mistaken for a torn write when its only record is corrupted, before any seal", async () => {
     const { disk, start, end } = await diskWithVote();
     for (let at = start; at < end; at += 1) {
       const rotten = disk.clone();
@@ -93,12 +93,12 @@ describe("a vote that was acknowledged", () => {
     const { disk, start } = await diskWithVote();
     disk.bytesOf(segment).fill(0, start);
     const { report } = await inspectFileLog("/disk", disk.fileSystem);
-    expect(report.damage).toMatchObject({ code: "QUORATE_LOG_CORRUPT", offset: start });
+    expect(report.corruption).toMatchObject({ code: "QUORATE_LOG_CORRUPT", offset: start });
   });
 });
 
 describe("the slots", () => {
-  test("are written alternately, and the log loads if either slot is torn or damaged", async () => {
+  test("are written alternately, and the log loads if either slot is torn or corrupted", async () => {
     for (const torn of [0, 1]) {
       const { disk } = await diskWithVote();
       disk.bytesOf(slots).fill(0xa5, torn * pageBytes, torn * pageBytes + 300);
@@ -113,15 +113,18 @@ describe("the slots", () => {
   });
 
   test.each([
-    { title: "both damaged", damage: (disk: TestDisk) => void disk.bytesOf(slots).fill(0xa5) },
+    {
+      title: "both corrupted",
+      corruption: (disk: TestDisk) => void disk.bytesOf(slots).fill(0xa5),
+    },
     {
       title: "cut short",
-      damage: (disk: TestDisk) => disk.replace(slots, disk.bytesOf(slots).slice(0, 5000)),
+      corruption: (disk: TestDisk) => disk.replace(slots, disk.bytesOf(slots).slice(0, 5000)),
     },
-    { title: "missing", damage: (disk: TestDisk) => disk.replace(slots, undefined) },
-  ])("are refused when they are $title", async ({ damage }) => {
+    { title: "missing", corruption: (disk: TestDisk) => disk.replace(slots, undefined) },
+  ])("are rejected when they are $title", async ({ corruption }) => {
     const { disk } = await diskWithVote();
-    damage(disk);
+    corruption(disk);
     const error: unknown = await findOn(disk).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
@@ -129,7 +132,7 @@ describe("the slots", () => {
     });
   });
 
-  test("of another log are refused", async () => {
+  test("of another log are rejected", async () => {
     const { disk } = await diskWithVote();
     const other = await diskWithVote();
     disk.replace(slots, other.disk.bytesOf(slots).slice());
@@ -150,7 +153,7 @@ describe("the slots", () => {
     expect(crashed.bytesOf(slots)).toEqual(newer);
   });
 
-  test("of a later version are refused as such", async () => {
+  test("of a later version are rejected as such", async () => {
     const { disk } = await diskWithVote();
     const view = new DataView(disk.bytesOf(slots).buffer);
     for (const at of [0, pageBytes]) {

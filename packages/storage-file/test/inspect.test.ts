@@ -1,4 +1,4 @@
-// An inspection reports the contents and the damage of a directory, and never changes a byte.
+// An inspection reports the contents and the corruption of a directory, and never changes a byte.
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { fileLogStorage } from "../src/log/file-log-storage.ts";
@@ -60,7 +60,7 @@ describe("an intact log", () => {
       base: { index: 10, term: 2 },
       last: { index: 40, term: 2 },
       isSealed: true,
-      damage: undefined,
+      corruption: undefined,
       torn: undefined,
     });
     expect(report.segments.map(({ file }) => file)).toEqual(
@@ -78,7 +78,7 @@ describe("an intact log", () => {
     expect(await entriesIn(disk, { firstIndex: 39, lastIndex: 99 })).toHaveLength(2);
   });
 
-  test("is not changed by an inspection, and neither is a torn or damaged log", async () => {
+  test("is not changed by an inspection, and neither is a torn or corrupted log", async () => {
     const torn = disk.clone();
     const last = torn.bytesOf(
       name(
@@ -88,9 +88,9 @@ describe("an intact log", () => {
       ),
     );
     last.fill(0xee, last.length - 100);
-    const damaged = disk.clone();
-    damaged.bytesOf("snapshot-0000000000000010.bin").fill(1, 70_000, 70_010);
-    for (const looked of [disk, torn, damaged]) {
+    const corrupted = disk.clone();
+    corrupted.bytesOf("snapshot-0000000000000010.bin").fill(1, 70_000, 70_010);
+    for (const looked of [disk, torn, corrupted]) {
       const before = contentOfDisk(looked);
       looked.onOperation = (operation) => {
         if (operation !== "open") throw new Error(`a look did: ${operation}`);
@@ -104,7 +104,7 @@ describe("an intact log", () => {
 });
 
 describe("a torn write", () => {
-  test("is reported as what the next start removes, and not as damage", async () => {
+  test("is reported as what the next start removes, and not as corruption", async () => {
     const fresh = new TestDisk();
     const log = storageOn(fresh);
     await log.load();
@@ -115,14 +115,14 @@ describe("a torn write", () => {
     bytes.fill(0xee, 5000, 5100);
     const { report } = await inspectFileLog("/disk", crashed.fileSystem);
     expect(report).toMatchObject({
-      damage: undefined,
+      corruption: undefined,
       torn: { file: `/disk/${name(1)}`, offset: expect.any(Number) },
     });
     expect((await findOn(crashed)).entries).toHaveLength(report.last.index);
   });
 });
 
-describe("damage", () => {
+describe("corruption", () => {
   test("is reported with file, offset and remedy, and the entries before it can still be read", async () => {
     const segments = (await inspectFileLog("/disk", disk.fileSystem)).report.segments.filter(
       ({ entries }) => entries !== undefined,
@@ -130,7 +130,7 @@ describe("damage", () => {
     const second = segments[1]?.file.slice("/disk/".length) ?? "";
     disk.bytesOf(second).fill(0, 30_000, 30_001);
     const { report } = await inspectFileLog("/disk", disk.fileSystem);
-    expect(report.damage).toMatchObject({
+    expect(report.corruption).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       file: `/disk/${second}`,
       offset: expect.any(Number),
@@ -152,7 +152,7 @@ describe("damage", () => {
       {
         index: 10,
         stored: { index: 10, term: 2 },
-        damage: { code: "QUORATE_SNAPSHOT_CORRUPT", expected: "block 1" },
+        corruption: { code: "QUORATE_SNAPSHOT_CORRUPT", expected: "block 1" },
       },
     ]);
   });
@@ -160,7 +160,7 @@ describe("damage", () => {
   test("of the identity is reported even if the log is intact", async () => {
     disk.bytesOf("raft-log.file").fill(0x20, 40, 60);
     const { report } = await inspectFileLog("/disk", disk.fileSystem);
-    expect(report.damage).toMatchObject({
+    expect(report.corruption).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       file: "/disk/raft-log.file",
     });
@@ -170,12 +170,12 @@ describe("damage", () => {
   test("by a segment that is missing is reported", async () => {
     disk.replace(disk.fileNames.filter((file) => file.endsWith(".log"))[1] ?? "", undefined);
     const { report } = await inspectFileLog("/disk", disk.fileSystem);
-    expect(report.damage?.found).toContain("missing");
+    expect(report.corruption?.found).toContain("missing");
   });
 });
 
 describe("a directory that is in use", () => {
-  test("is refused, with the process that uses it", async () => {
+  test("is rejected, with the process that uses it", async () => {
     disk.holder = "process 42";
     expect(await codeOfRejection(inspectFileLog("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
@@ -185,7 +185,7 @@ describe("a directory that is in use", () => {
     );
   });
 
-  test("is refused if a server opens it during the inspection", async () => {
+  test("is rejected if a server opens it during the inspection", async () => {
     disk.onOperation = () => {
       disk.holder = "process 42";
     };

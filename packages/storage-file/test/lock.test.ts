@@ -59,7 +59,7 @@ test("a worker of node:cluster locks a directory with a long path", async () => 
 });
 
 describe("a directory that another process has open", () => {
-  test("is refused within a second, naming the process", async () => {
+  test("is rejected within a second, naming the process", async () => {
     const directory = temporaryDirectory();
     const { child } = await startHolder(directory);
     const startedAt = performance.now();
@@ -74,7 +74,7 @@ describe("a directory that another process has open", () => {
     });
   });
 
-  test("is refused while that process is stopped and cannot answer", async () => {
+  test("is rejected while that process is stopped and cannot answer", async () => {
     const directory = temporaryDirectory();
     const { child } = await startHolder(directory);
     child.kill("SIGSTOP");
@@ -97,7 +97,7 @@ describe("a directory that another process has open", () => {
     },
   );
 
-  test("is refused for the other process too", async () => {
+  test("is rejected for the other process too", async () => {
     const directory = temporaryDirectory();
     const storage = small(directory);
     await storage.load();
@@ -109,7 +109,7 @@ describe("a directory that another process has open", () => {
 });
 
 describe("the lock", () => {
-  test("refuses a second store in the same process until the first is closed", async () => {
+  test("rejects a second store in the same process until the first is closed", async () => {
     const directory = temporaryDirectory();
     const first = small(directory);
     await first.load();

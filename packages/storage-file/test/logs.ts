@@ -36,7 +36,7 @@ export function endOfBatches(segment: Uint8Array): number {
   return end;
 }
 
-/** Opens the disk, reads everything and closes it. Rejects if the store refuses the disk. */
+/** Opens the disk, reads everything and closes it. Rejects if the store rejects the disk. */
 export async function findOn(
   disk: TestDisk,
   onEvent: (event: FileLogEvent) => void = () => {},

@@ -73,7 +73,7 @@ test.each([
   { creator: "has ended", pid: 4_194_305, ps: "exit 1", state: "dead" },
   { creator: "has left its id to another process", pid: process.ppid, ps: after, state: "dead" },
   { creator: "cannot be examined", pid: process.ppid, ps: "exit 2", state: "held" },
-])("a socket that refuses connections is $state if its creator $creator", async (each) => {
+])("a socket that rejects connections is $state if its creator $creator", async (each) => {
   const directory = temporaryDirectory();
   writeFileSync(join(directory, "ps"), `#!/bin/sh\n${each.ps}\n`, { mode: 0o700 });
   vi.stubEnv("PATH", directory);

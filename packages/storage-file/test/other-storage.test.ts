@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { fileLogStorage } from "../src/index.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-test("the log of another storage is refused, and nothing is written beside it", async () => {
+test("the log of another storage is rejected, and nothing is written beside it", async () => {
   const directory = temporaryDirectory();
   writeFileSync(join(directory, "raft-log.other"), "");
   const storage = fileLogStorage({ directory });

@@ -14,11 +14,12 @@ type Write = (storage: LogStorage, version: number) => Promise<void>;
 
 const writeVote: Write = (storage, term) =>
   storage.write({ hardState: { term, votedFor: "n1" }, entries: [] });
-const writeNotes: Write = (storage, version) => storage.writeNotes(String(version).repeat(2000));
+const writeMetadata: Write = (storage, version) =>
+  storage.writeMetadata(String(version).repeat(2000));
 
 test.each([
   { file: "hard-state.bin", write: writeVote, syncsBeforeCrash: [Infinity, 0, 0] },
-  { file: "notes.bin", write: writeNotes, syncsBeforeCrash: [Infinity, 1, 0] },
+  { file: "metadata.bin", write: writeMetadata, syncsBeforeCrash: [Infinity, 1, 0] },
 ])(
   "two crashes in a row leave a sound copy in $file",
   async ({ file, write, syncsBeforeCrash }) => {
@@ -86,13 +87,13 @@ test.each([
   },
 );
 
-test.each(["hard-state.bin", "notes.bin"])(
+test.each(["hard-state.bin", "metadata.bin"])(
   "a start writes one copy in %s at a time",
   async (file) => {
     const disk = new TestDisk();
     const first = storageOn(disk);
     await first.load();
-    await Promise.all([writeVote(first, 1), writeNotes(first, 1)]);
+    await Promise.all([writeVote(first, 1), writeMetadata(first, 1)]);
     await first.close();
     // The power fails during the first write, and leaves all of its bytes invalid.
     const open: FileSystem["open"] = async (path, mode) => {
@@ -109,7 +110,7 @@ test.each(["hard-state.bin", "notes.bin"])(
     const third = storageOn(disk);
     expect(await third.load()).toMatchObject({
       hardState: { term: 1, votedFor: "n1" },
-      notes: "1".repeat(2000),
+      metadata: "1".repeat(2000),
     });
     await third.close();
   },

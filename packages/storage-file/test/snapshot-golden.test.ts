@@ -50,7 +50,7 @@ test("the same snapshot gives the same bytes", () => {
   expect(bytes.toString("hex")).toBe(Buffer.from(goldenBytes()).toString("hex"));
 });
 
-test("a snapshot of a later version is refused as such", async () => {
+test("a snapshot of a later version is rejected as such", async () => {
   const bytes = goldenBytes();
   const view = new DataView(bytes.buffer);
   view.setUint32(8, 2, true);

@@ -1,4 +1,4 @@
-// Snapshots on a disk that crashes, is damaged, is full or is locked. The store must return the
+// Snapshots on a disk that crashes, is corrupted, is full or is locked. The store must return the
 // complete old snapshot or the complete new snapshot, or reject.
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -97,8 +97,8 @@ test("a snapshot is synced before its rename, and the rename is synced before th
   await store.close();
 });
 
-describe("damage", () => {
-  test("of any byte of a snapshot is refused, and changes nothing", async () => {
+describe("corruption", () => {
+  test("of any byte of a snapshot is rejected, and changes nothing", async () => {
     const disk = await diskWithSnapshot(300);
     const whole = disk.bytesOf(name(10)).slice();
     for (let at = 0; at < whole.length; at += 1) {
@@ -113,7 +113,7 @@ describe("damage", () => {
     }
   });
 
-  test("by cutting it short or making it longer is refused", async () => {
+  test("by cutting it short or making it longer is rejected", async () => {
     const disk = await diskWithSnapshot(300);
     const whole = disk.bytesOf(name(10)).slice();
     for (let size = 0; size < whole.length; size += 1) {
@@ -126,7 +126,7 @@ describe("damage", () => {
     expect(await codeOfRejection(findSnapshotOn(disk))).toBe("QUORATE_SNAPSHOT_CORRUPT");
   });
 
-  test("by exchanging two blocks, or by one of another snapshot, is refused", async () => {
+  test("by exchanging two blocks, or by one of another snapshot, is rejected", async () => {
     const disk = await diskWithSnapshot(200_000);
     const other = (await diskWithSnapshot(200_000)).bytesOf(name(10));
     const whole = disk.bytesOf(name(10)).slice();
@@ -143,20 +143,20 @@ describe("damage", () => {
       expect(error).toMatchObject({
         code: "QUORATE_SNAPSHOT_CORRUPT",
         message: expect.stringMatching(
-          /snapshot-0000000000000010\.bin is damaged at offset \d+: expected block 0/,
+          /snapshot-0000000000000010\.bin is corrupted at offset \d+: expected block 0/,
         ),
         details: { file: `/disk/${name(10)}`, offset: start },
       });
     }
   });
 
-  test("under the name of another snapshot is refused", async () => {
+  test("under the name of another snapshot is rejected", async () => {
     const disk = await diskWithSnapshot();
     disk.replace(name(11), disk.bytesOf(name(10)).slice());
     expect(await codeOfRejection(findSnapshotOn(disk))).toBe("QUORATE_SNAPSHOT_CORRUPT");
   });
 
-  test("that comes after load is refused by the read, and a new snapshot heals the store", async () => {
+  test("that comes after load is rejected by the read, and a new snapshot heals the store", async () => {
     const disk = await diskWithSnapshot(200_000);
     const store = snapshotsOn(disk);
     await store.load();
@@ -319,14 +319,14 @@ describe("a store", () => {
     expect(disk.fileNames).toEqual([name(10)]);
   });
 
-  test.each([1.5, Number.NaN, 2 ** 53])("refuses a snapshot at index %d", async (index) => {
+  test.each([1.5, Number.NaN, 2 ** 53])("rejects a snapshot at index %d", async (index) => {
     const store = snapshotsOn(new TestDisk());
     await store.load();
-    expect(await codeOfRejection(store.create(positionAt(index)))).toBe("QUORATE_WRITE_REFUSED");
+    expect(await codeOfRejection(store.create(positionAt(index)))).toBe("QUORATE_WRITE_REJECTED");
     await store.close();
   });
 
-  test("refuses an empty directory name", () => {
+  test("rejects an empty directory name", () => {
     expect(() => fileSnapshotStore({ directory: "" })).toThrowError(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
     );

@@ -37,7 +37,7 @@ export async function take(
 }
 
 /**
- * Opens the disk, reads the latest snapshot and closes it. Rejects if the store refuses the disk.
+ * Opens the disk, reads the latest snapshot and closes it. Rejects if the store rejects the disk.
  */
 export async function findSnapshotOn(disk: TestDisk): Promise<FoundSnapshot | undefined> {
   const store = snapshotsOn(disk);

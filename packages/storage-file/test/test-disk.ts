@@ -1,4 +1,4 @@
-// An in-memory disk that can fail, be damaged and lose power.
+// An in-memory disk that can fail, be corrupted and lose power.
 //
 // After a loss of power, each unsynced sector may or may not survive, and changes of names since
 // the last sync of the directory may be undone. As on Linux, the data of a failed sync stays
@@ -166,7 +166,7 @@ export class TestDisk {
       },
       write: async (bytes, position) => {
         this.#step("write", name);
-        this.#refuseBeyondCapacity(Math.max(0, position + bytes.length - inode.current.length));
+        this.#rejectBeyondCapacity(Math.max(0, position + bytes.length - inode.current.length));
         inode.current = withBytes(inode.current, bytes, position);
         if (inode.dropped) {
           for (const at of sectorsOf(position, position + bytes.length)) inode.dropped.delete(at);
@@ -193,7 +193,7 @@ export class TestDisk {
     this.#operations += 1;
   }
 
-  #refuseBeyondCapacity(additionalBytes: number): void {
+  #rejectBeyondCapacity(additionalBytes: number): void {
     if (additionalBytes === 0 || this.usedBytes + additionalBytes <= this.capacityBytes) return;
     throw Object.assign(new Error("ENOSPC: no space left on the disk"), { code: "ENOSPC" });
   }

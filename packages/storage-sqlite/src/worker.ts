@@ -2,7 +2,7 @@
 // they must not run on the thread that sends heartbeats. Requests are processed in order.
 
 import { parentPort, workerData } from "node:worker_threads";
-import type { ErrorFacts } from "@quorate/contracts";
+import type { ErrorFields } from "@quorate/contracts";
 import type { DatabasePlace } from "./database/database.ts";
 import { logDatabase, snapshotDatabase } from "./database/formats.ts";
 import { LogEngine } from "./log/log-engine.ts";
@@ -21,7 +21,7 @@ export type WorkerRequest = {
   readonly parameters: readonly unknown[];
 };
 
-export type WorkerResponse = { readonly result: unknown } | { readonly error: ErrorFacts };
+export type WorkerResponse = { readonly result: unknown } | { readonly error: ErrorFields };
 
 // The cast holds because only `WorkerLink` starts this worker.
 const start = workerData as WorkerStart;
@@ -34,7 +34,7 @@ parentPort?.on("message", (request: WorkerRequest) => {
     const result = callEngine(request);
     parentPort?.postMessage({ result }, buffersOf(result));
   } catch (error) {
-    parentPort?.postMessage({ error: factsOf(error, request) }, []);
+    parentPort?.postMessage({ error: detailsOf(error, request) }, []);
   }
   if (request.method === "close") parentPort?.close();
 });
@@ -47,11 +47,16 @@ function callEngine({ method, parameters }: WorkerRequest): unknown {
 }
 
 /** Returns the error as plain data, because `postMessage` drops the custom fields of an Error. */
-function factsOf(error: unknown, { method }: WorkerRequest): ErrorFacts {
+function detailsOf(error: unknown, { method }: WorkerRequest): ErrorFields {
   const { file } = start;
   const action = method === "load" ? "open" : "read or write";
-  const damaged = (found: string) => kind.damaged({ file, expected: "a sound database", found });
-  const { code, message, hint, details, cause } = translateError(error, { action, file, damaged });
+  const corrupted = (found: string) =>
+    kind.corrupted({ file, expected: "a sound database", found });
+  const { code, message, hint, details, cause } = translateError(error, {
+    action,
+    file,
+    corrupted,
+  });
   return { code, message, hint, details, cause };
 }
 

@@ -1,4 +1,4 @@
-// Makes copies of a store's directory, intact or damaged. The store must be closed or no longer
+// Makes copies of a store's directory, intact or corrupted. The store must be closed or no longer
 // needed, because reading a database file releases SQLite's lock.
 
 import { cpSync, readFileSync, writeFileSync } from "node:fs";

@@ -83,7 +83,7 @@ describe("a full disk", () => {
   });
 });
 
-describe("a place that cannot be used is refused with a remedy:", () => {
+describe("a place that cannot be used is rejected with a remedy:", () => {
   test("a directory that cannot be written to", async () => {
     const directory = readOnlyDirectory();
     const error = await rejectionOf(sqliteLogStorage({ directory }).load());
@@ -100,9 +100,9 @@ describe("a place that cannot be used is refused with a remedy:", () => {
     const { platform } = process;
     Object.defineProperty(process, "platform", { value: "win32" });
     onTestFinished(() => void Object.defineProperty(process, "platform", { value: platform }));
-    const refusal = { code: "QUORATE_RUNTIME_UNSUPPORTED", hint: expect.stringContaining("WSL") };
-    await expect(sqliteLogStorage({ directory }).load()).rejects.toMatchObject(refusal);
-    await expect(sqliteSnapshotStore({ directory }).load()).rejects.toMatchObject(refusal);
+    const rejection = { code: "QUORATE_RUNTIME_UNSUPPORTED", hint: expect.stringContaining("WSL") };
+    await expect(sqliteLogStorage({ directory }).load()).rejects.toMatchObject(rejection);
+    await expect(sqliteSnapshotStore({ directory }).load()).rejects.toMatchObject(rejection);
   });
 
   test("a path through a file", async () => {
@@ -125,7 +125,7 @@ describe("a place that cannot be used is refused with a remedy:", () => {
 });
 
 describe("a file that is not ours", () => {
-  test("but has our name is refused and left as it is", async () => {
+  test("but has our name is rejected and left as it is", async () => {
     const directory = temporaryDirectory();
     const text = "Not a database at all. ".repeat(300);
     writeFileSync(join(directory, "raft-log.sqlite"), text);
@@ -135,7 +135,7 @@ describe("a file that is not ours", () => {
     expect(readFileSync(join(directory, "raft-log.sqlite"), "utf8")).toBe(text);
   });
 
-  test("a database of another program is refused and left as it is", async () => {
+  test("a database of another program is rejected and left as it is", async () => {
     const directory = temporaryDirectory();
     const file = join(directory, "raft-log.sqlite");
     const other = new DatabaseSync(file);
@@ -163,7 +163,7 @@ describe("a file that is not ours", () => {
     );
   });
 
-  test("of a later version is refused as such", async () => {
+  test("of a later version is rejected as such", async () => {
     const directory = temporaryDirectory();
     const storage = sqliteLogStorage({ directory });
     await storage.load();
@@ -179,7 +179,7 @@ describe("a file that is not ours", () => {
 });
 
 describe("limits", () => {
-  test("writes beyond maxQueuedBytes are refused, change nothing, and may be sent again later", async () => {
+  test("writes beyond maxQueuedBytes are rejected, change nothing, and may be sent again later", async () => {
     const storage = sqliteLogStorage({
       directory: temporaryDirectory(),
       maxQueuedBytes: 1024 * 1024,
@@ -194,18 +194,18 @@ describe("limits", () => {
     await storage.close();
   });
 
-  test("a vote for a name that is too long, and terms that are not integers, are refused", async () => {
+  test("a vote for a name that is too long, and terms that are not integers, are rejected", async () => {
     const storage = sqliteLogStorage({ directory: temporaryDirectory() });
     await storage.load();
     const votedFor = "n".repeat(513);
-    const refused = [
+    const rejected = [
       storage.write({ hardState: { term: 1, votedFor }, entries: [] }),
       storage.write({ hardState: { term: 1.5, votedFor: undefined }, entries: [] }),
       storage.write({ entries: [command(1, Number.NaN)] }),
       storage.compact({ index: -1, term: 0 }),
     ];
-    expect(await Promise.all(refused.map(codeOfRejection))).toEqual(
-      refused.map(() => "QUORATE_WRITE_REFUSED"),
+    expect(await Promise.all(rejected.map(codeOfRejection))).toEqual(
+      rejected.map(() => "QUORATE_WRITE_REJECTED"),
     );
     await storage.close();
   });
@@ -223,13 +223,13 @@ describe("limits", () => {
     [{ sealAfterMs: 0 }, "sealAfterMs must be a whole number from 1 to 60000, not 0."],
     [{ sealAfterMs: 1.5 }, "sealAfterMs must be a whole number from 1 to 60000, not 1.5."],
     [{ directory: "" }, 'directory must be a string that is not empty, not "".'],
-  ])("the option %o is refused with its bounds", (option, message) => {
+  ])("the option %o is rejected with its bounds", (option, message) => {
     expect(() => sqliteLogStorage({ directory: "/nowhere", ...option })).toThrowError(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),
     );
   });
 
-  test("a misspelled option is refused", () => {
+  test("a misspelled option is rejected", () => {
     const misspelled = { directory: "/nowhere", sealAfterMS: 5 };
     expect(() => sqliteLogStorage(misspelled)).toThrow("sealAfterMS");
   });

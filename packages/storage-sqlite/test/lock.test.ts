@@ -30,7 +30,7 @@ async function startHolder(
 }
 
 describe("a directory that is open", () => {
-  test("in another process is refused, naming the process, and is free when that was killed", async () => {
+  test("in another process is rejected, naming the process, and is free when that was killed", async () => {
     const directory = temporaryDirectory();
     const { child, said } = await startHolder(directory);
     expect(said).toBe("open");
@@ -52,7 +52,7 @@ describe("a directory that is open", () => {
     await storage.close();
   });
 
-  test("in this process is refused here and elsewhere, again and again, until it is closed", async () => {
+  test("in this process is rejected here and elsewhere, again and again, until it is closed", async () => {
     const directory = temporaryDirectory();
     const storage = sqliteLogStorage({ directory });
     await storage.load();
@@ -92,8 +92,8 @@ test("nothing is left open: the write-ahead log is gone, and no thread is left",
   await storage.write({ entries: [command(1, 1)] });
   await Promise.all([storage.close(), snapshots.close()]);
   expect(readdirSync(directory).toSorted()).toEqual(["raft-log.sqlite", "snapshots.sqlite"]);
-  const refused = sqliteLogStorage({ directory: "/dev/null" });
-  expect(await codeOfRejection(refused.load())).toBe("QUORATE_STORAGE_FAILED");
-  await refused.close();
+  const rejected = sqliteLogStorage({ directory: "/dev/null" });
+  expect(await codeOfRejection(rejected.load())).toBe("QUORATE_STORAGE_FAILED");
+  await rejected.close();
   expect(process.getActiveResourcesInfo()).not.toContain("MessagePort");
 });

@@ -8,7 +8,7 @@ import { sqliteLogStorage } from "../src/index.ts";
 import { rejectionOf } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-test("the log of another storage is refused, and nothing is written beside it", async () => {
+test("the log of another storage is rejected, and nothing is written beside it", async () => {
   const directory = temporaryDirectory();
   writeFileSync(join(directory, "raft-log.other"), "{}");
   const storage = sqliteLogStorage({ directory });

@@ -28,7 +28,7 @@ type LinkOwner = {
   /** Receives the events about the broker. `brokerUnreachable` is reported once per reason. */
   onEvent(event: TransportEvent): void;
   /** Called if the broker's permissions do not allow publishing on a subject. */
-  onPublishRefused(subject: string, failure: Failure): void;
+  onPublishRejected(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
 };
 
@@ -49,8 +49,8 @@ export class BrokerLink {
   #connection: NatsConnection | undefined;
   #statuses: ReturnType<NatsConnection["status"]> | undefined;
   #subscription: Subscription | undefined;
-  /** Set if the broker refuses the subscription. */
-  #refusal: Obstacle | undefined;
+  /** Set if the broker rejects the subscription. */
+  #rejection: Obstacle | undefined;
   #reported: string | undefined;
   #isUp = false;
 
@@ -64,7 +64,7 @@ export class BrokerLink {
   }
 
   /**
-   * Resolves after the first attempt to connect, or after `startMs`. Rejects if the broker refuses
+   * Resolves after the first attempt to connect, or after `startMs`. Rejects if the broker rejects
    * this server.
    */
   async start(): Promise<void> {
@@ -163,22 +163,22 @@ export class BrokerLink {
   }
 
   /**
-   * Subscribes on a new connection, and reports the link as up. Retries while the broker refuses.
+   * Subscribes on a new connection, and reports the link as up. Retries while the broker rejects.
    */
   async #establish(connection: NatsConnection): Promise<void> {
     const epoch = this.epoch;
     const isCurrent = () => !this.#isClosed && !connection.isClosed() && this.epoch === epoch;
     while (isCurrent()) {
       try {
-        this.#refusal = undefined;
+        this.#rejection = undefined;
         this.#subscription ??= this.#subscribe(connection);
-        // If the broker refuses the subscription, the refusal arrives before `flush` resolves.
+        // If the broker rejects the subscription, the rejection arrives before `flush` resolves.
         await connection.flush();
       } catch {
         // The connection was lost. This method runs again after the reconnect.
         return;
       }
-      // The library reports a reconnect for each refused login too. All those calls of this method
+      // The library reports a reconnect for each rejected login too. All those calls of this method
       // wait in `flush`, and continue together when a login succeeds.
       if (!isCurrent() || this.#isUp) return;
       const obstacle = this.#obstacle(connection);
@@ -201,7 +201,7 @@ export class BrokerLink {
           return;
         }
         const failure = this.#notPermitted(`subscribe to ${inbox}`);
-        this.#refusal = { failure, cause: error };
+        this.#rejection = { failure, cause: error };
         this.#subscription = undefined;
         if (!this.#isUp) return;
         // The permission was revoked while the link was up. Try to subscribe again.
@@ -213,17 +213,17 @@ export class BrokerLink {
 
   #onError(error: Error): void {
     if (error.name === "PermissionViolationError" && "subject" in error && "operation" in error) {
-      // A refused subscription is handled in `#subscribe`.
+      // A rejected subscription is handled in `#subscribe`.
       if (error.operation !== "publish") return;
       const subject = String(error.subject);
       const failure = this.#notPermitted(`publish to ${subject}`);
-      OwnedSockets.outside(() => this.#owner.onPublishRefused(subject, failure));
+      OwnedSockets.outside(() => this.#owner.onPublishRejected(subject, failure));
       return;
     }
-    // Report only a login that is refused during a reconnect. Other errors are followed by a
+    // Report only a login that is rejected during a reconnect. Other errors are followed by a
     // disconnect, which is reported.
     const failure = this.#describe(error);
-    if (failure.code === "QUORATE_BROKER_REFUSED" && !this.#isUp) {
+    if (failure.code === "QUORATE_BROKER_REJECTED" && !this.#isUp) {
       this.#fail({ failure, cause: error });
     }
   }
@@ -260,7 +260,7 @@ export class BrokerLink {
 
   /** Returns the reason why an open connection cannot be used, if there is one. */
   #obstacle(connection: NatsConnection): Obstacle | undefined {
-    if (this.#refusal !== undefined) return this.#refusal;
+    if (this.#rejection !== undefined) return this.#rejection;
     const neededBytes = this.#owner.settings.limits.maxMessageBytes;
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
@@ -272,7 +272,7 @@ export class BrokerLink {
 
   #notPermitted(action: string): Failure {
     return {
-      code: "QUORATE_BROKER_REFUSED",
+      code: "QUORATE_BROKER_REJECTED",
       detail: `${this.#broker} does not permit this user to ${action}`,
     };
   }
@@ -315,7 +315,7 @@ export class BrokerLink {
       maxPingOut: 2,
       maxReconnectAttempts: -1,
       reconnectDelayHandler: () => Math.round(this.#pauseMs()),
-      // A login may be refused while a broker is being set up; that must not end the attempts.
+      // A login may be rejected while a broker is being set up; that must not end the attempts.
       ignoreAuthErrorAbort: true,
       noAsyncTraces: true,
     };

@@ -12,16 +12,16 @@ export function describeBrokerError(
   error: unknown,
   { broker, inbox }: { broker: string; inbox: string },
 ): Failure {
-  const isRefusal =
+  const isRejection =
     error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
   const problem = `for ${inbox}: ${reasonOf(error)}`;
-  if (isRefusal) {
-    return { code: "QUORATE_BROKER_REFUSED", detail: `${broker} refused the login ${problem}` };
+  if (isRejection) {
+    return { code: "QUORATE_BROKER_REJECTED", detail: `${broker} rejected the login ${problem}` };
   }
   return { code: "QUORATE_BROKER_UNAVAILABLE", detail: `cannot reach ${broker} ${problem}` };
 }
 
-/** Returns the error with which `start` rejects after a refusal or a payload limit. */
+/** Returns the error with which `start` rejects after a rejection or a payload limit. */
 export function startError({ code, detail }: Failure, neededBytes: number, cause: unknown): Error {
   const hint =
     code === "QUORATE_BROKER_PAYLOAD_LIMIT"

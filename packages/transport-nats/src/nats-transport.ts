@@ -42,7 +42,7 @@ export type NatsTransport = Transport & {
  * `brokerUnreachable` and resolves, and the transport connects later. `start` rejects with:
  *
  * - `QUORATE_BROKER_PAYLOAD_LIMIT` if the broker's `max_payload` is below `maxMessageBytes`,
- * - `QUORATE_BROKER_REFUSED` if the broker refuses the login or the subscription,
+ * - `QUORATE_BROKER_REJECTED` if the broker rejects the login or the subscription,
  * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
@@ -106,7 +106,7 @@ class RunningTransport implements NatsTransport {
         if (event.type === "brokerDisconnected") outflow.clear();
         this.#emit(event);
       },
-      onPublishRefused: (subject, failure) => this.#reportPublishRefused(subject, failure),
+      onPublishRejected: (subject, failure) => this.#reportPublishRejected(subject, failure),
       onMessage: (subject, data) => this.#onArrival(parts, subject, data),
     });
     const outflow = new Outflow({
@@ -208,7 +208,7 @@ class RunningTransport implements NatsTransport {
     });
   }
 
-  #reportPublishRefused(subject: string, failure: Failure): void {
+  #reportPublishRejected(subject: string, failure: Failure): void {
     const peer = [...this.#outboxes].find(([, outbox]) => outbox === subject)?.[0] ?? subject;
     this.#reports.add(`publish ${subject}`, () =>
       this.#emit({ type: "peerUnreachable", peer, ...failure }),

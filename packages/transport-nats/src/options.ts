@@ -7,7 +7,7 @@ import type {
   TlsOptions,
 } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
-import { check, shape, wholeNumbersOf } from "@quorate/contracts/internal";
+import { check, schema, wholeNumbersOf } from "@quorate/contracts/internal";
 
 /** Size limits of messages and queues. Messages that exceed a limit are dropped. */
 export type NatsLimits = {
@@ -118,17 +118,17 @@ const MiB = 1024 * KiB;
 /** The largest control message. Real control messages are much smaller. */
 export const maxControlBytes: number = 16 * KiB;
 
-const { exactObject, onlyKeys, optional, port } = shape;
+const { exactObject, onlyKeys, optional, port } = schema;
 
 /** Checks only the types. The functions below check the bounds and the addresses. */
 const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
-  // The error of a shape would contain the value, and with it a password.
+  // The error of a schema would contain the value, and with it a password.
   servers: () => undefined,
-  authenticator: optional(shape.callback),
-  tls: optional(shape.anyObject),
+  authenticator: optional(schema.callback),
+  tls: optional(schema.anyObject),
   connection: optional(port("a connection", "publish", "subscribe")),
   codec: port("a codec", "encode", "decode"),
-  subjectPrefix: optional(shape.text),
+  subjectPrefix: optional(schema.text),
   limits: optional(
     onlyKeys(
       "maxMessageBytes",
@@ -223,7 +223,7 @@ export function readOwnConnection({
   tls,
 }: NatsOwnConnection): BrokerOptions {
   const texts = typeof servers === "string" ? [servers] : servers;
-  if (shape.listOf(shape.string)(texts, "servers") !== undefined) {
+  if (schema.listOf(schema.string)(texts, "servers") !== undefined) {
     throw invalid("servers must be a string or an array of strings.");
   }
   if (texts.length === 0) throw invalid("servers is empty.");

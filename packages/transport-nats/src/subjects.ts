@@ -2,7 +2,7 @@
 // subject, so a name must never add a token, act as a wildcard, or collide with another name.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 
 /** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
 const maxSubjectBytes = 1024;
@@ -14,26 +14,26 @@ export class Subjects {
   readonly #self: string;
 
   /** @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject. */
-  constructor(facts: {
+  constructor(details: {
     readonly prefix: string;
     readonly clusterName: string;
     readonly nodeId: string;
   }) {
-    const cluster = subjectToken(facts.clusterName);
-    const self = subjectToken(facts.nodeId);
-    if (!prefixPattern.test(facts.prefix)) {
+    const cluster = subjectToken(details.clusterName);
+    const self = subjectToken(details.nodeId);
+    if (!prefixPattern.test(details.prefix)) {
       throw invalid(
-        `subjectPrefix "${facts.prefix}" is not made of letters, digits, "_" and "-", ` +
+        `subjectPrefix "${details.prefix}" is not made of letters, digits, "_" and "-", ` +
           "with dots between.",
       );
     }
     if (cluster === undefined) {
-      throw invalid(`The cluster's name "${facts.clusterName}" is empty or not text.`);
+      throw invalid(`The cluster's name "${details.clusterName}" is empty or not text.`);
     }
     if (self === undefined) {
-      throw invalid(`The server's name "${facts.nodeId}" is empty or not text.`);
+      throw invalid(`The server's name "${details.nodeId}" is empty or not text.`);
     }
-    this.#root = `${facts.prefix}.${cluster}`;
+    this.#root = `${details.prefix}.${cluster}`;
     this.#self = self;
     if (`${this.inbox}${self}`.length > maxSubjectBytes) {
       throw invalid(`Prefix and names make a subject of more than ${maxSubjectBytes} bytes.`);
@@ -69,7 +69,7 @@ export class Subjects {
  * hexadecimal digits. Returns undefined if the name is empty or not well-formed Unicode.
  */
 export function subjectToken(name: string): string | undefined {
-  checkArgument(shape.string, "name", name);
+  checkArgument(schema.string, "name", name);
   if (name === "" || !name.isWellFormed()) return undefined;
   const escape = (character: string) =>
     Buffer.from(character).toString("hex").toUpperCase().replaceAll(/../g, "=$&");

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 
 /** How to start a broker. */
 export type NatsServerOptions = {
@@ -45,7 +45,7 @@ export class NatsServer {
    * `QUORATE_BROKER_MISSING` if it cannot be started.
    */
   static async start(options: NatsServerOptions = {}): Promise<NatsServer> {
-    checkArgument(shape.object({ config: shape.optional(shape.string) }), "options", options);
+    checkArgument(schema.object({ config: schema.optional(schema.string) }), "options", options);
     const server = new NatsServer(await mkdtemp(join(tmpdir(), "quorate-nats-")));
     try {
       await server.configure(options.config ?? "");
@@ -183,7 +183,7 @@ function killLiving(): void {
  * the guard kills the child.
  */
 export function killWithParent(child: ChildProcess): void {
-  checkArgument(shape.port("a child process", "kill"), "child", child);
+  checkArgument(schema.port("a child process", "kill"), "child", child);
   if (child.pid === undefined) return;
   if (living.size === 0) process.on("exit", killLiving);
   living.add(child);

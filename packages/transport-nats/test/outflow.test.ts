@@ -56,7 +56,7 @@ function makeOutflow() {
   const outflow = new Outflow({
     link,
     limits,
-    onDropped: (...facts) => dropped.push(facts.join(" ")),
+    onDropped: (...details) => dropped.push(details.join(" ")),
   });
   const send = (peer: string, lane: Lane, size: number) =>
     outflow.send(peer, lane, { subject: `${peer} ${lane} ${size}`, bytes: new Uint8Array(size) });

@@ -58,32 +58,32 @@ test("start rejects with the missing permission if a server has the login of ano
   await using stage = await Stage.open(config);
   const n1 = stage.prepare("n1", { servers: serversFor(stage, "n2") });
   await expect(n1.start()).rejects.toMatchObject({
-    code: "QUORATE_BROKER_REFUSED",
+    code: "QUORATE_BROKER_REJECTED",
     message: `${stage.broker.url} does not permit this user to subscribe to raft.c-1.n1.*.`,
     cause: expect.objectContaining({ name: "PermissionViolationError" }),
   });
 });
 
-test("a wrong password ends the start with a clear refusal that does not repeat it", async () => {
+test("a wrong password ends the start with a clear rejection that does not repeat it", async () => {
   await using stage = await Stage.open(config);
   const n1 = stage.prepare("n1", { servers: `nats://n1:guess@127.0.0.1:${stage.broker.port}` });
   const error = await n1.start().catch((reason: unknown) => reason);
   expect(error).toMatchObject({
-    code: "QUORATE_BROKER_REFUSED",
-    message: expect.stringContaining(`${stage.broker.url} refused the login for raft.c-1.n1.*: `),
+    code: "QUORATE_BROKER_REJECTED",
+    message: expect.stringContaining(`${stage.broker.url} rejected the login for raft.c-1.n1.*: `),
     cause: expect.objectContaining({ name: "AuthorizationError" }),
   });
   expect(`${String(error)} ${JSON.stringify(n1.events)}`).not.toContain("guess");
 });
 
-test("a login that is refused after a restart is reported once, and retried until it is accepted", async () => {
+test("a login that is rejected after a restart is reported once, and retried until it is accepted", async () => {
   await using stage = await Stage.open(config);
   const n1 = await stage.start("n1", { servers: serversFor(stage, "n1") });
   const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
   await stage.broker.configure(config.replaceAll("secret-of-", "other-secret-of-"));
   await stage.broker.restart();
   await eventually(() =>
-    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_BROKER_REFUSED" }]),
+    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_BROKER_REJECTED" }]),
   );
   await stage.broker.configure(config);
   await stage.broker.restart();
@@ -91,7 +91,7 @@ test("a login that is refused after a restart is reported once, and retried unti
   expect(eventsOf(n1, "brokerUnreachable")).toHaveLength(1);
 });
 
-test("a refused publication is reported with its peer", async () => {
+test("a rejected publication is reported with its peer", async () => {
   const restricted = config.replace('publish: ["raft.c-1.*.n1"]', 'publish: ["raft.c-1.n3.n1"]');
   expect(restricted).not.toBe(config);
   await using stage = await Stage.open(restricted);
@@ -101,14 +101,14 @@ test("a refused publication is reported with its peer", async () => {
     expect(eventsOf(n1, "peerUnreachable")).toMatchObject([
       {
         peer: "n2",
-        code: "QUORATE_BROKER_REFUSED",
+        code: "QUORATE_BROKER_REJECTED",
         detail: expect.stringContaining("raft.c-1.n2.n1"),
       },
     ]),
   );
 });
 
-test("a connection after several refused logins is reported once", async () => {
+test("a connection after several rejected logins is reported once", async () => {
   await using stage = await Stage.open(config);
   let logins = 0;
   const authenticator = () => {

@@ -42,8 +42,8 @@ test.each([
   { prefix: "raft", clusterName: "", nodeId: "n" },
   { prefix: "raft", clusterName: "c", nodeId: "" },
   { prefix: "raft", clusterName: "c", nodeId: "n".repeat(2000) },
-])("refuses %j", (facts) => {
-  expect(() => new Subjects(facts)).toThrow(
+])("rejects %j", (details) => {
+  expect(() => new Subjects(details)).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
   );
 });
@@ -76,7 +76,7 @@ test.each([
   [["nats://a/path"]],
   [["nats://a:99999"]],
   [["nats://u:p@a", "nats://v:q@b"]],
-])("refuses the servers %j without repeating them", (servers) => {
+])("rejects the servers %j without repeating them", (servers) => {
   const attempt = () => natsTransport({ servers, codec: plainCodec() });
   expect(attempt).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
   expect(attempt).not.toThrow(/u:p/);
@@ -92,7 +92,7 @@ test.each([
   { timeouts: { connectMs: 0 } },
   { timeouts: { startMs: Number.NaN } },
   { reconnect: { minMs: 100, maxMs: 50 } },
-])("refuses the options %j", (options) => {
+])("rejects the options %j", (options) => {
   expect(() => natsTransport({ servers: "nats://a", codec: plainCodec(), ...options })).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
   );

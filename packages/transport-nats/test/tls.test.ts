@@ -70,7 +70,7 @@ test("an expired or future certificate of the authority may be anywhere in ca", 
   expect([n1.transport.isConnected, n2.transport.isConnected]).toEqual([true, true]);
 });
 
-test("a server without a certificate, or with one of another authority, is refused", async () => {
+test("a server without a certificate, or with one of another authority, is rejected", async () => {
   await using stage = await Stage.open(config);
   const servers = `tls://localhost:${stage.broker.port}`;
   const stranger = new Authority("Another authority").issue({

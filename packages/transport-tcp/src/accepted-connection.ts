@@ -10,7 +10,7 @@ import {
   maxHandshakeBytes,
   type Overdue,
   protocolVersion,
-  refusalFrame,
+  rejectionFrame,
 } from "@quorate/connection/internal";
 import type { Envelope } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
@@ -18,10 +18,10 @@ import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
 import { maxBytesOn } from "./options.ts";
 
-/** The part of the listener that decides on hellos and reports refusals. */
+/** The part of the listener that decides on hellos and reports rejections. */
 type Admission = {
   admit(hello: Hello): Failure | undefined;
-  reportRefusal(hello: Hello, from: string, failure: Failure): void;
+  reportRejection(hello: Hello, from: string, failure: Failure): void;
 };
 
 const aliveFrame = encodeFrame("alive");
@@ -76,9 +76,9 @@ export class AcceptedConnection {
   }
 
   /** Sends the reason and closes the connection. The other side reports it and tries again. */
-  #refuse(failure: Failure): void {
+  #reject(failure: Failure): void {
     const { clusterName, nodeId } = this.#context.identity;
-    this.#endWith(refusalFrame({ ...failure, clusterName, nodeId }));
+    this.#endWith(rejectionFrame({ ...failure, clusterName, nodeId }));
   }
 
   #endWith(frame: Uint8Array): void {
@@ -93,7 +93,7 @@ export class AcceptedConnection {
     try {
       this.#reader.push(chunk);
     } catch (error) {
-      this.#refuseGarbage(failureOf(error));
+      this.#rejectGarbage(failureOf(error));
       return;
     }
     this.#liveness.onData();
@@ -104,14 +104,14 @@ export class AcceptedConnection {
     const { identity, settings, certificates, links } = this.#context;
     const { nodeId } = hello;
     const onUntrusted = ({ code, detail }: Failure) =>
-      this.#refuseHello(hello, { code, detail: `${nodeId}: ${detail}` });
+      this.#rejectHello(hello, { code, detail: `${nodeId}: ${detail}` });
     // Check the certificate first: an unauthenticated server must not learn anything about the
     // peers.
-    const untrusted = certificates?.refusalOf(this.#socket, nodeId);
+    const untrusted = certificates?.rejectionOf(this.#socket, nodeId);
     if (untrusted !== undefined) return onUntrusted(untrusted);
     const failure = this.#listener.admit(hello);
     if (failure !== undefined) {
-      this.#refuseHello(hello, failure);
+      this.#rejectHello(hello, failure);
       return;
     }
     const welcome = { ...identity, version: protocolVersion };
@@ -133,7 +133,7 @@ export class AcceptedConnection {
   #onMessage(envelope: Envelope): void {
     const detail = this.#findForgery(envelope);
     if (detail === undefined) this.#context.deliver(envelope);
-    else this.#refuseGarbage({ code: codes.peerMismatch, detail });
+    else this.#rejectGarbage({ code: codes.peerMismatch, detail });
   }
 
   /**
@@ -178,21 +178,21 @@ export class AcceptedConnection {
       handshake: `no complete handshake within ${handshakeMs} ms`,
       frame: `a frame that was not complete after ${frameMs} ms`,
     };
-    this.#refuseGarbage({ code: codes.garbage, detail: problems[what] });
+    this.#rejectGarbage({ code: codes.garbage, detail: problems[what] });
   }
 
-  #refuseHello(hello: Hello, reason: Failure): void {
+  #rejectHello(hello: Hello, reason: Failure): void {
     // The text contains names from an unauthenticated server.
     const failure = { ...reason, detail: printable(reason.detail) };
-    this.#refuse(failure);
-    this.#listener.reportRefusal(hello, this.#remote, failure);
+    this.#reject(failure);
+    this.#listener.reportRejection(hello, this.#remote, failure);
   }
 
-  #refuseGarbage(failure: Failure): void {
+  #rejectGarbage(failure: Failure): void {
     if (this.#isEnded) return;
     const from =
       this.#hello === undefined ? this.#remote : `${this.#hello.nodeId} (${this.#remote})`;
-    this.#refuse(failure);
+    this.#reject(failure);
     this.#context.emit({ type: "garbageReceived", from: printable(from), ...failure });
   }
 

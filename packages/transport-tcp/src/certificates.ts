@@ -65,7 +65,7 @@ export class Certificates {
   createServer(): Server {
     this.#server = createServer({
       requestCert: true,
-      // The certificate is checked after the TLS handshake, so that a refused server receives the
+      // The certificate is checked after the TLS handshake, so that a rejected server receives the
       // reason.
       rejectUnauthorized: false,
       handshakeTimeout: this.#owner.settings.timeouts.handshakeMs,
@@ -79,19 +79,19 @@ export class Certificates {
       ...target,
       secureContext: this.#credentials?.context,
       minVersion: "TLSv1.3",
-      // The connection calls `refusalOf` before it writes anything.
+      // The connection calls `rejectionOf` before it writes anything.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
     }).setNoDelay(true);
   }
 
   /** Returns why the other end of a connection is not accepted as this peer; undefined if it is. */
-  refusalOf(socket: Socket, nodeId: string): Failure | undefined {
+  rejectionOf(socket: Socket, nodeId: string): Failure | undefined {
     if (!(socket instanceof TLSSocket)) {
-      return { code: codes.certificateRefused, detail: "it is not encrypted" };
+      return { code: codes.certificateRejected, detail: "it is not encrypted" };
     }
-    const reason = this.#trust.refusalOf(socket);
-    if (reason !== undefined) return { code: codes.certificateRefused, detail: printable(reason) };
+    const reason = this.#trust.rejectionOf(socket);
+    if (reason !== undefined) return { code: codes.certificateRejected, detail: printable(reason) };
     const { clusterName } = this.#owner.identity;
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
@@ -110,7 +110,7 @@ export class Certificates {
 
   #checkWatched(): void {
     for (const [socket, { nodeId, onUntrusted }] of this.watched) {
-      const failure = this.refusalOf(socket, nodeId);
+      const failure = this.rejectionOf(socket, nodeId);
       if (failure !== undefined) onUntrusted(failure);
     }
   }

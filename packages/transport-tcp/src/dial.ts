@@ -10,8 +10,8 @@ import {
   maxHandshakeBytes,
   type Overdue,
   protocolVersion,
-  readRefusal,
-  type Refusal,
+  readRejection,
+  type Rejection,
 } from "@quorate/connection/internal";
 import { codeOf, type Lane } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
@@ -49,8 +49,8 @@ const pingFrame = encodeFrame("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
 /**
- * A connection that this server opened. It sends messages, and receives only `alive` and `refusal`
- * after the handshake.
+ * A connection that this server opened. It sends messages, and receives only `alive` and
+ * `rejection` after the handshake.
  */
 export class DialledConnection {
   readonly #context: Context;
@@ -85,9 +85,9 @@ export class DialledConnection {
     this.#name = `${route.peer ?? "the server"} at ${address}`;
     this.#attempt = `dialled ${address} expecting ${route.peer ?? "a server"}`;
     this.#reader = new FrameReader(
-      { welcome: maxHandshakeBytes, refusal: maxHandshakeBytes },
+      { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes },
       (type, payload) => {
-        if (type === "refusal") this.#end(this.#describeRefusal(readRefusal(payload)));
+        if (type === "rejection") this.#end(this.#describeRejection(readRejection(payload)));
         if (type === "welcome") this.#onWelcome(readWelcome(payload));
       },
     );
@@ -137,13 +137,14 @@ export class DialledConnection {
     if (this.#state !== "connecting") return;
     const { identity, settings, certificates } = this.#context;
     const { peer, lane } = this.#route;
-    const untrusted = peer === undefined ? undefined : certificates?.refusalOf(this.#socket, peer);
+    const untrusted =
+      peer === undefined ? undefined : certificates?.rejectionOf(this.#socket, peer);
     if (untrusted !== undefined) {
       this.#onUntrusted(untrusted);
       return;
     }
     this.#state = "greeting";
-    const otherSecret = settings.secret?.refusalOf(this.#socket);
+    const otherSecret = settings.secret?.rejectionOf(this.#socket);
     if (otherSecret !== undefined) {
       this.#closeUntrusted(otherSecret);
       return;
@@ -186,7 +187,7 @@ export class DialledConnection {
   }
 
   #onWelcome(welcome: Welcome): void {
-    const failure = this.#refusalOf(welcome);
+    const failure = this.#rejectionOf(welcome);
     if (failure !== undefined) {
       this.#end(failure);
       return;
@@ -196,8 +197,8 @@ export class DialledConnection {
     this.#openedMs = settings.clock.now();
     const onUntrusted = (untrusted: Failure): void => this.#onUntrusted(untrusted);
     certificates?.watched.set(this.#socket, { nodeId: welcome.nodeId, onUntrusted });
-    // A refusal may still come: a certificate can expire while its connection is open.
-    this.#reader.limits = { alive: 0, refusal: maxHandshakeBytes };
+    // A rejection may still come: a certificate can expire while its connection is open.
+    this.#reader.limits = { alive: 0, rejection: maxHandshakeBytes };
     this.#liveness.opened();
     this.#events.onOpen(welcome, this.#socket.localAddress);
     this.#events.onWritable();
@@ -209,10 +210,10 @@ export class DialledConnection {
   }
 
   /**
-   * Returns why a welcome is refused. Both sides check each other, so that a mistake in the
+   * Returns why a welcome is rejected. Both sides check each other, so that a mistake in the
    * settings of either side is found.
    */
-  #refusalOf(welcome: Welcome): Failure | undefined {
+  #rejectionOf(welcome: Welcome): Failure | undefined {
     if (welcome.version !== protocolVersion) {
       const detail =
         `${this.#name} chose protocol ${welcome.version}, ` +
@@ -227,10 +228,10 @@ export class DialledConnection {
     return undefined;
   }
 
-  #describeRefusal({ code, clusterName, nodeId, detail: reason }: Refusal): Failure {
+  #describeRejection({ code, clusterName, nodeId, detail: reason }: Rejection): Failure {
     if (code === codes.clusterMismatch) return this.#otherCluster(clusterName);
     if (code === codes.peerMismatch) return this.#otherNode(nodeId);
-    const detail = `${this.#name} refuses this server: ${reason}`;
+    const detail = `${this.#name} rejects this server: ${reason}`;
     if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
     return { code, detail };
   }
@@ -276,7 +277,7 @@ export class DialledConnection {
       const problem =
         " closed the connection: it may require a secret or a certificate, " +
         "or be down behind a proxy";
-      this.#lose(problem, { code: codes.unreachable, isRefusal: true });
+      this.#lose(problem, { code: codes.unreachable, isRejection: true });
     } else {
       this.#lose(" closed the connection");
     }

@@ -10,7 +10,7 @@ import {
   type TransportIdentity,
 } from "@quorate/contracts";
 import { lanes, printable } from "@quorate/contracts/adapter-kit";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 
 /** The upper bound of the option `maxMessageBytes`. */
 export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;
@@ -57,27 +57,29 @@ export const codes = {
   garbage: "QUORATE_DECODE_FAILED",
   tlsRequired: "QUORATE_TLS_REQUIRED",
   certificateMismatch: "QUORATE_CERTIFICATE_MISMATCH",
-  certificateRefused: "QUORATE_CERTIFICATE_REFUSED",
+  certificateRejected: "QUORATE_CERTIFICATE_REJECTED",
   secretMismatch: "QUORATE_SECRET_MISMATCH",
   lookupFailed: "QUORATE_LOOKUP_FAILED",
 } as const;
 
-/** A wrong node id is no refusal: the peer may be down, and another server may have its address. */
-const refusalCodes: readonly string[] = [
+/**
+ * A wrong node id is no rejection: the peer may be down, and another server may have its address.
+ */
+const rejectionCodes: readonly string[] = [
   codes.clusterMismatch,
   codes.versionMismatch,
   codes.tlsRequired,
   codes.certificateMismatch,
-  codes.certificateRefused,
+  codes.certificateRejected,
   codes.secretMismatch,
 ];
 
-/** Sets `isRefusal` if the settings of the two servers cause the failure. */
-export function markRefusal(failure: Failure): Failure {
-  return refusalCodes.includes(failure.code) ? { ...failure, isRefusal: true } : failure;
+/** Sets `isRejection` if the settings of the two servers cause the failure. */
+export function markRejection(failure: Failure): Failure {
+  return rejectionCodes.includes(failure.code) ? { ...failure, isRejection: true } : failure;
 }
 
-const { count, listOf, object, oneOf, optional, string, wholeNumber } = shape;
+const { count, listOf, object, oneOf, optional, string, wholeNumber } = schema;
 const identity = { clusterName: string, nodeId: string, incarnation: string };
 
 /** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */

@@ -5,7 +5,7 @@ import { Backoff, frameHeader } from "@quorate/connection/internal";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import type { Context } from "./context.ts";
 import { DialledConnection, type Route } from "./dial.ts";
-import { codes, type Failure, markRefusal } from "./handshake.ts";
+import { codes, type Failure, markRejection } from "./handshake.ts";
 
 type LaneOwner = {
   /**
@@ -127,7 +127,7 @@ export class LaneLink {
       this.#cancelPause = undefined;
       if (this.#owner.isWanted()) this.dial();
     });
-    this.#owner.onFailure(markRefusal(failure));
+    this.#owner.onFailure(markRejection(failure));
   }
 }
 

@@ -1,9 +1,9 @@
-// The listening port. Limits the number of accepted connections, decides which hellos are refused,
-// and reports refusals.
+// The listening port. Limits the number of accepted connections, decides which hellos are rejected,
+// and reports rejections.
 
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
-import { chooseVersion, listenError, refusalFrame } from "@quorate/connection/internal";
+import { chooseVersion, listenError, rejectionFrame } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
@@ -15,15 +15,15 @@ import { codes, type Failure, type Hello } from "./handshake.ts";
 /** An incoming socket. With TLS, `connection` is set only after the TLS handshake. */
 type Incoming = { readonly socket: Socket; connection?: AcceptedConnection };
 
-/** Bounds the log of refusals, because unauthenticated servers choose the names in it. */
-const maxLoggedRefusals = 128;
+/** Bounds the log of rejections, because unauthenticated servers choose the names in it. */
+const maxLoggedRejections = 128;
 
 export class Listener {
   readonly #context: Context;
   readonly #server: Server;
   /** The sockets by remote address and port. A TLS socket has the same key as its TCP socket. */
   readonly #incoming = new Map<string, Incoming>();
-  readonly #refusals = new RefusalLog();
+  readonly #rejections = new RejectionLog();
 
   constructor(context: Context) {
     this.#context = context;
@@ -65,25 +65,25 @@ export class Listener {
   }
 
   /**
-   * Returns why a hello is refused, or undefined if it is accepted.
+   * Returns why a hello is rejected, or undefined if it is accepted.
    *
    * Earlier connections with the same node id stay open. They may belong to another live process,
    * and the two processes would close each other's connections without end. Dead connections close
    * after `idleMs`.
    */
   admit(hello: Hello): Failure | undefined {
-    const failure = this.#refusalOf(hello);
-    if (failure === undefined) this.#refusals.forget(hello.nodeId);
+    const failure = this.#rejectionOf(hello);
+    if (failure === undefined) this.#rejections.forget(hello.nodeId);
     return failure;
   }
 
-  reportRefusal(hello: Hello, from: string, failure: Failure): void {
+  reportRejection(hello: Hello, from: string, failure: Failure): void {
     const peer = printable(hello.nodeId);
-    if (!this.#refusals.isNew(peer, failure)) return;
-    this.#context.emit({ type: "peerRefused", peer, from, ...failure });
+    if (!this.#rejections.isNew(peer, failure)) return;
+    this.#context.emit({ type: "peerRejected", peer, from, ...failure });
   }
 
-  #refusalOf(hello: Hello): Failure | undefined {
+  #rejectionOf(hello: Hello): Failure | undefined {
     const { identity, settings } = this.#context;
     const { clusterName, nodeId } = identity;
     const peer = hello.nodeId;
@@ -138,24 +138,24 @@ export class Listener {
   /** Starts to read from the TCP socket, or from the TLS socket on top of it. */
   #onReadable(socket: Socket): void {
     const incoming = this.#incoming.get(remoteOf(socket));
-    const otherSecret = this.#context.settings.secret?.refusalOf(socket);
+    const otherSecret = this.#context.settings.secret?.rejectionOf(socket);
     if (incoming === undefined) socket.destroy();
-    else if (otherSecret !== undefined) this.#refuseSecret(socket, otherSecret);
+    else if (otherSecret !== undefined) this.#rejectSecret(socket, otherSecret);
     else incoming.connection = new AcceptedConnection(this.#context, this, socket);
   }
 
   /** Sends the reason without any name, and parses nothing that the other side has sent. */
-  #refuseSecret(socket: Socket, failure: Failure): void {
+  #rejectSecret(socket: Socket, failure: Failure): void {
     const from = remoteOf(socket);
     const host = socket.remoteAddress?.replace(/^::ffff:/, "") ?? from;
     socket.on("error", () => {});
-    // Unread data would reset the connection, and the reset could overtake the refusal.
+    // Unread data would reset the connection, and the reset could overtake the rejection.
     socket.resume();
-    socket.write(refusalFrame({ ...failure, clusterName: "", nodeId: "" }));
+    socket.write(rejectionFrame({ ...failure, clusterName: "", nodeId: "" }));
     socket.destroySoon();
     const peer = `a server at ${host}`;
-    if (!this.#refusals.isNew(peer, failure)) return;
-    this.#context.emit({ type: "peerRefused", peer, from, ...failure });
+    if (!this.#rejections.isNew(peer, failure)) return;
+    this.#context.emit({ type: "peerRejected", peer, from, ...failure });
   }
 
   /**
@@ -211,26 +211,26 @@ function drop({ socket, connection }: Incoming): void {
 }
 
 /**
- * Remembers the reported refusals, so that a misconfigured peer that reconnects every second causes
- * only one event.
+ * Remembers the reported rejections, so that a misconfigured peer that reconnects every second
+ * causes only one event.
  */
-export class RefusalLog {
+export class RejectionLog {
   readonly #reported: Map<string, string> = new Map();
 
-  /** Records a refusal. Returns false if the peer's previous refusal had the same reason. */
+  /** Records a rejection. Returns false if the peer's previous rejection had the same reason. */
   isNew(peer: string, { code, detail }: Failure): boolean {
     const reason = `${code} ${detail}`;
     if (this.#reported.get(peer) === reason) return false;
     this.#reported.delete(peer);
     this.#reported.set(peer, reason);
     const [oldest] = this.#reported.keys();
-    if (this.#reported.size > maxLoggedRefusals && oldest !== undefined) {
+    if (this.#reported.size > maxLoggedRejections && oldest !== undefined) {
       this.#reported.delete(oldest);
     }
     return true;
   }
 
-  /** Call this when a peer is accepted, so that its next refusal is reported again. */
+  /** Call this when a peer is accepted, so that its next rejection is reported again. */
   forget(peer: string): void {
     this.#reported.delete(peer);
   }

@@ -10,7 +10,7 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
-import { check, shape, wholeNumbersOf } from "@quorate/contracts/internal";
+import { check, schema, wholeNumbersOf } from "@quorate/contracts/internal";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { checkPlainText, type TcpAddress } from "./address.ts";
 import { LARGEST_MESSAGE_BYTES } from "./handshake.ts";
@@ -124,7 +124,7 @@ const maxControlBytes = 64 * 1024;
 
 const hint = "Correct this option of the transport. The other options are not checked yet.";
 
-const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber } = shape;
+const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber } = schema;
 
 /** Checks only the types. The functions below check the bounds. */
 const transportOptions = exactObject<TcpTransportOptions>({
@@ -133,8 +133,8 @@ const transportOptions = exactObject<TcpTransportOptions>({
     "an object with the addresses of the peers, or a function",
     (peers) => typeof peers === "function" || (typeof peers === "object" && peers !== null),
   ),
-  codec: shape.port("a codec", "encode", "decode"),
-  // `Secret` checks it, because the error of a shape would contain the value.
+  codec: schema.port("a codec", "encode", "decode"),
+  // `Secret` checks it, because the error of a schema would contain the value.
   secret: () => undefined,
   tls: optional(onlyKeys("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock")),
   dnsServers: optional(is("a list of IP addresses, with optional ports", areDnsServers)),
@@ -150,7 +150,7 @@ const transportOptions = exactObject<TcpTransportOptions>({
   ),
   timeouts: optional(onlyKeys("handshakeMs", "keepAliveMs", "idleMs", "frameMs")),
   backoff: optional(onlyKeys("minMs", "maxMs")),
-  clock: optional(shape.port("a clock", "now", "schedule", "defer")),
+  clock: optional(schema.port("a clock", "now", "schedule", "defer")),
   random: optional(callback),
 });
 

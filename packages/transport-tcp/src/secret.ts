@@ -31,19 +31,19 @@ export class Secret {
   }
 
   createServer(handshakeTimeout: number): Server {
-    // The listener calls `refusalOf` before it reads or writes anything.
+    // The listener calls `rejectionOf` before it reads or writes anything.
     const checks = { requestCert: true, rejectUnauthorized: false };
     return createServer({ ...this.#tlsOptions, ...checks, handshakeTimeout, noDelay: true });
   }
 
   dial(target: DialTarget): Socket {
-    // The connection calls `refusalOf` before it writes anything.
+    // The connection calls `rejectionOf` before it writes anything.
     const checks = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
     return connect({ ...target, ...checks, secureContext: this.#context }).setNoDelay(true);
   }
 
   /** Returns why the other end of a connection is not accepted; undefined if it is. */
-  refusalOf(socket: Socket): Failure | undefined {
+  rejectionOf(socket: Socket): Failure | undefined {
     const presented = socket instanceof TLSSocket ? socket.getPeerCertificate()?.raw : undefined;
     const isTrusted = presented !== undefined && this.#trusted.some((own) => own.equals(presented));
     return isTrusted ? undefined : secretMismatch;

@@ -20,7 +20,7 @@ export async function readSystemNames(): Promise<SystemNames> {
  * Returns the IPv4 addresses of a name in a hosts file, or else its IPv6 addresses.
  *
  * Such a name is one machine, which often listens on only one address family. The address of the
- * other family would never respond, and that would prevent a cluster from forming.
+ * other family would never respond, and that would prevent a cluster from bootstrapping.
  */
 export function addressesInHosts(name: string, { hosts }: SystemNames): readonly string[] {
   const listed = linesOf(hosts.toLowerCase())

@@ -18,7 +18,7 @@ import {
   afterPredecessor,
   checkArgument,
   isRemoteAddress,
-  shape,
+  schema,
 } from "@quorate/contracts/internal";
 import { parseAddress, type TcpAddress } from "./address.ts";
 import { Certificates } from "./certificates.ts";
@@ -84,7 +84,7 @@ export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
  * await startNode({ members, transport: tcp({ codec, secret }), … });
  */
 export function tcp(options: TcpOptions): (address: string) => TcpTransport {
-  checkArgument(shape.object({ codec: shape.anyObject }), "options", options);
+  checkArgument(schema.object({ codec: schema.anyObject }), "options", options);
   return (address) => {
     const listen = options.listen ?? parseAddress(address);
     if (listen === undefined) {

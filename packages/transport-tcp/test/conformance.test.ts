@@ -23,7 +23,7 @@ function networkOf(optionsOf: (nodeId: string) => Partial<TcpTransportOptions>) 
   return { transport };
 }
 
-/** Sends bytes to a server's port. Resolves when they are written or refused. */
+/** Sends bytes to a server's port. Resolves when they are written or rejected. */
 function sendNoise(server: TestServer, bytes: Uint8Array): Promise<void> {
   // The suite was given transports of this kind.
   const { address } = server.transport as TcpTransport;

@@ -2,7 +2,7 @@
 // reconnect, and must deliver only messages that were sent.
 
 import { plainCodec } from "@quorate/conformance";
-import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection/internal";
+import { handshakeFrame, headerBytes, rejectionFrame } from "@quorate/connection/internal";
 import type { Lane } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
 import { byDepth } from "@quorate/repo/depth";
@@ -59,7 +59,7 @@ const sizes = {
     codec.encode({ clusterName: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] })
       .length,
   welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
-  refusal: refusalFrame({
+  rejection: rejectionFrame({
     code: "QUORATE_CLUSTER_MISMATCH",
     detail: "n1 is in cluster c-1, not c-2",
     clusterName: "c-2",
@@ -194,11 +194,11 @@ describe("connections that are reset after any byte of", () => {
     expect(eventOf(n1, "garbageReceived")).toBeUndefined();
   });
 
-  test("a refusal are reopened until the refusal arrives, and then until the hello is accepted", async () => {
+  test("a rejection are reopened until the rejection arrives, and then until the hello is accepted", async () => {
     await using stage = new Stage();
     await using wire = await wired(stage, { clusterOfN2: "c-2" });
     const { n2, cutter, begin } = wire;
-    const { cutPolicy, total } = everyByte("acceptor", () => [1, sizes.refusal - 1]);
+    const { cutPolicy, total } = everyByte("acceptor", () => [1, sizes.rejection - 1]);
     cutter.cutPolicy = cutPolicy;
     const n1 = await begin();
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);

@@ -7,7 +7,7 @@ import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 
-test("servers of two clusters refuse each other, and both report it", async () => {
+test("servers of two clusters reject each other, and both report it", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { identity: { clusterName: "7c1e" } });
   const n2 = await stage.start("n2", { identity: { clusterName: "9f02" } });
@@ -20,12 +20,12 @@ test("servers of two clusters refuse each other, and both report it", async () =
       peer: "n2",
       code: "QUORATE_CLUSTER_MISMATCH",
       detail: `dialled 127.0.0.1:${port} expecting n2 of cluster 7c1e, but it is in cluster 9f02`,
-      isRefusal: true,
+      isRejection: true,
     },
   ]);
   expect(n2.events).toEqual([
     {
-      type: "peerRefused",
+      type: "peerRejected",
       peer: "n1",
       from: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
       code: "QUORATE_CLUSTER_MISMATCH",
@@ -46,8 +46,8 @@ test("the failure for a mistyped peer address names the server that responded", 
     code: "QUORATE_PEER_MISMATCH",
     detail: `dialled 127.0.0.1:${addressOf(n3).port} expecting n2, but n3 answered`,
   });
-  expect(eventOf(n1, "peerUnreachable")).not.toHaveProperty("isRefusal");
-  expect(eventOf(n3, "peerRefused")).toMatchObject({ peer: "n1", code: "QUORATE_PEER_MISMATCH" });
+  expect(eventOf(n1, "peerUnreachable")).not.toHaveProperty("isRejection");
+  expect(eventOf(n3, "peerRejected")).toMatchObject({ peer: "n1", code: "QUORATE_PEER_MISMATCH" });
 });
 
 test("a server detects that a peer address is its own", async () => {
@@ -68,16 +68,16 @@ test.each([
     plainCodec({ version: 2 }),
     /n1 writes messages as plain 2, but only plain up to 1/,
   ],
-])("a peer with %s is refused", async (_what, codec, detail) => {
+])("a peer with %s is rejected", async (_what, codec, detail) => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { codec });
   const n2 = await stage.start("n2");
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_VERSION_MISMATCH");
-  expect(eventOf(n1, "peerUnreachable")?.isRefusal).toBe(true);
+  expect(eventOf(n1, "peerUnreachable")?.isRejection).toBe(true);
   expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(detail);
-  expect(eventOf(n2, "peerRefused")?.detail).toMatch(detail);
+  expect(eventOf(n2, "peerRejected")?.detail).toMatch(detail);
 });
 
 test.each([
@@ -86,16 +86,16 @@ test.each([
   ["another node expected", { expects: "n7" }, "QUORATE_PEER_MISMATCH"],
   ["this server's own name", { nodeId: "n1" }, "QUORATE_DUPLICATE_ID"],
 ])(
-  "a hello with %s gets a refusal with a code and the connection ends",
+  "a hello with %s gets a rejection with a code and the connection ends",
   async (_what, changes, code) => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
     const raw = await RawPeer.dial(addressOf(n1));
     raw.socket.write(helloBytes(changes));
     await raw.closed;
-    const [refusal = "{}"] = raw.texts("refusal");
-    expect(JSON.parse(refusal)).toMatchObject({ code, nodeId: "n1", clusterName: "c-1" });
-    expect(eventOf(n1, "peerRefused")?.code).toBe(code);
+    const [rejection = "{}"] = raw.texts("rejection");
+    expect(JSON.parse(rejection)).toMatchObject({ code, nodeId: "n1", clusterName: "c-1" });
+    expect(eventOf(n1, "peerRejected")?.code).toBe(code);
   },
 );
 
@@ -149,7 +149,7 @@ test("a peer that reconnects while its old connection is still open is accepted"
   await eventually(() => expect(n1.messages).toEqual([beat("n2", "n1", 5)]));
 });
 
-test("a repeated refusal is reported once", async () => {
+test("a repeated rejection is reported once", async () => {
   await using stage = new Stage();
   const n2 = await stage.start("n2", { identity: { clusterName: "other" } });
   let attempts = 0;
@@ -182,7 +182,7 @@ test.each([
   expect(eventOf(n1, "garbageReceived")?.from).toMatch(/^n2 \(127\.0\.0\.1:\d+\)$/);
 });
 
-test("names that do not fit into a handshake are refused at start", async () => {
+test("names that do not fit into a handshake are rejected at start", async () => {
   await using stage = new Stage();
   await expect(
     stage.start("n1", { identity: { clusterName: "x".repeat(1000) } }),
@@ -198,7 +198,7 @@ test("names from an unauthenticated server are reported without control characte
   const raw = await RawPeer.dial(addressOf(n1));
   raw.socket.write(helloBytes({ nodeId: "evil\u001b[2J\n", clusterName: "x\r\ny" }));
   await raw.closed;
-  expect(eventOf(n1, "peerRefused")).toMatchObject({
+  expect(eventOf(n1, "peerRejected")).toMatchObject({
     peer: "evil?[2J?",
     detail: "evil?[2J? is in cluster x??y, not c-1",
   });

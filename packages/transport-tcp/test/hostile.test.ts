@@ -21,15 +21,15 @@ beforeAll(() => {
 });
 
 /** Returns a header with a valid checksum, so that only its fields are wrong. */
-function header(facts: {
+function header(details: {
   readonly type?: number;
   readonly version?: number;
   readonly length: number;
 }): Buffer {
   const bytes = Buffer.from(encodeFrame("message"));
-  bytes.writeUInt8(facts.version ?? 1, 4);
-  bytes.writeUInt8(facts.type ?? 4, 5);
-  bytes.writeUInt32BE(facts.length, 8);
+  bytes.writeUInt8(details.version ?? 1, 4);
+  bytes.writeUInt8(details.type ?? 4, 5);
+  bytes.writeUInt32BE(details.length, 8);
   bytes.writeUInt32BE(crc32(bytes.subarray(0, 16)), 16);
   return bytes;
 }

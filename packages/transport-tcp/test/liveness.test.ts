@@ -126,7 +126,7 @@ describe("a connection that was opened to us", () => {
     const { clock, peer } = await acceptedPeer(stage);
     clock.runSync(6000);
     await peer.closed;
-    expect(peer.count("refusal")).toBe(0);
+    expect(peer.count("rejection")).toBe(0);
   });
 
   test("answers pings, so that the dialler can tell that it is alive", async () => {

@@ -1,10 +1,10 @@
-// Unit tests of the outbox, the log of refusals and the options.
+// Unit tests of the outbox, the log of rejections and the options.
 
 import { plainCodec } from "@quorate/conformance";
 import { describe, expect, test } from "vitest";
 import { tcpTransport } from "../src/index.ts";
 import { Outbox } from "../src/lane-link.ts";
-import { RefusalLog } from "../src/listener.ts";
+import { RejectionLog } from "../src/listener.ts";
 
 const header = new Uint8Array(20);
 
@@ -34,11 +34,11 @@ describe("outbox", () => {
   });
 });
 
-describe("refusal log", () => {
+describe("rejection log", () => {
   const failure = { code: "QUORATE_PEER_MISMATCH", detail: "who?" };
 
-  test("reports a refusal once per peer and reason, and again after the peer was accepted", () => {
-    const log = new RefusalLog();
+  test("reports a rejection once per peer and reason, and again after the peer was accepted", () => {
+    const log = new RejectionLog();
     expect([log.isNew("n2", failure), log.isNew("n2", failure), log.isNew("n3", failure)]).toEqual([
       true,
       false,
@@ -49,8 +49,8 @@ describe("refusal log", () => {
     expect(log.isNew("n3", failure)).toBe(true);
   });
 
-  test("forgets the oldest refusal when there are too many names", () => {
-    const log = new RefusalLog();
+  test("forgets the oldest rejection when there are too many names", () => {
+    const log = new RejectionLog();
     for (let count = 0; count <= 128; count += 1) log.isNew(`x${count}`, failure);
     expect([log.isNew("x128", failure), log.isNew("x0", failure)]).toEqual([false, true]);
   });

@@ -11,7 +11,7 @@ import type { Message } from "./stage.ts";
 const everything = {
   hello: 4096,
   welcome: 4096,
-  refusal: 4096,
+  rejection: 4096,
   message: 2 ** 26,
   ping: 0,
   alive: 0,

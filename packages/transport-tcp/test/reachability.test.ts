@@ -203,7 +203,7 @@ describe("listening", () => {
     ["an address of all networks", { listen: { host: "0.0.0.0", port: 0 } }],
     ["an address of one network", { listen: { host: "192.0.2.1", port: 0 } }],
     ["a peer elsewhere", { peers: { n2: { host: "127.example.com", port: 1 } } }],
-  ])("in plain text is refused with %s", (_what, settings) => {
+  ])("in plain text is rejected with %s", (_what, settings) => {
     const stage = new Stage();
     expect(() => stage.make(settings)).toThrow(
       expect.objectContaining({ code: "QUORATE_TLS_REQUIRED" }),

@@ -61,12 +61,12 @@ describe("servers", () => {
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2", { secret: newSecret });
     n1.transport.send(beat("n1", "n2"));
-    await eventually(() => expect(eventOf(n2, "peerRefused")).toBeDefined());
+    await eventually(() => expect(eventOf(n2, "peerRejected")).toBeDefined());
     for (let count = 0; count < 5; count += 1) {
       await expect(identify(n1, n2)).rejects.toMatchObject(mismatch);
     }
-    expect(n1.events).toMatchObject([{ type: "peerUnreachable", ...mismatch, isRefusal: true }]);
-    expect(n2.events).toMatchObject([{ type: "peerRefused", ...mismatch }]);
+    expect(n1.events).toMatchObject([{ type: "peerUnreachable", ...mismatch, isRejection: true }]);
+    expect(n2.events).toMatchObject([{ type: "peerRejected", ...mismatch }]);
     expect(n2.messages).toEqual([]);
   });
 
@@ -114,7 +114,7 @@ describe("without the secret", () => {
     await expect(identify(n2, n1)).rejects.toThrow(/may require a secret/);
   });
 
-  test("a server in plain text and its peer both report a refusal", async () => {
+  test("a server in plain text and its peer both report a rejection", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2");
@@ -122,8 +122,8 @@ describe("without the secret", () => {
     n2.transport.send(beat("n2", "n1"));
     await eventually(() =>
       expect([eventOf(n1, "peerUnreachable"), eventOf(n2, "peerUnreachable")]).toMatchObject([
-        { code: "QUORATE_TLS_REQUIRED", isRefusal: true },
-        { code: "QUORATE_PEER_UNREACHABLE", isRefusal: true },
+        { code: "QUORATE_TLS_REQUIRED", isRejection: true },
+        { code: "QUORATE_PEER_UNREACHABLE", isRejection: true },
       ]),
     );
   });

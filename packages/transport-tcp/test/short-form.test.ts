@@ -21,7 +21,7 @@ test("a member listens at its own address, or at the option listen", async () =>
   expect(second.address).toEqual({ host: "127.0.0.1", port });
 });
 
-test("an address that is not host:port is refused", () => {
+test("an address that is not host:port is rejected", () => {
   expect(() => tcp({ codec: plainCodec() })("a")).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
   );

@@ -81,7 +81,7 @@ describe("files that change while a server runs", () => {
     await step((index) => files[index].write({ ca: newer.pem }));
     expect(n1.transport.certificate).toBeDefined();
     await using late = await Caller.dial(n1, filesOf("n2"));
-    await eventually(() => expect(late.heard).toContain("QUORATE_CERTIFICATE_REFUSED"));
+    await eventually(() => expect(late.heard).toContain("QUORATE_CERTIFICATE_REJECTED"));
   });
 
   test("close the connections of peers whose authority is no longer trusted", async () => {
@@ -90,10 +90,10 @@ describe("files that change while a server runs", () => {
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
     files[0].write({ ca: newer.pem });
     await eventually(() =>
-      expect(eventOf(n1, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REFUSED"),
+      expect(eventOf(n1, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REJECTED"),
     );
     await eventually(() =>
-      expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate is signed by/),
+      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate is signed by/),
     );
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
@@ -112,7 +112,7 @@ describe("files that change while a server runs", () => {
     await untilBothHear(n1, n2);
     files[0].write({ ca: newer.pem });
     await eventually(() =>
-      expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate is signed by/),
+      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate is signed by/),
     );
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
@@ -178,10 +178,10 @@ describe("the expiry of a certificate", () => {
     await untilBothHear(n1, n2);
     nowMs += 21 * 24 * 60 * 60 * 1000;
     await eventually(() =>
-      expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate expired on/),
+      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate expired on/),
     );
     await eventually(() =>
-      expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REFUSED"),
+      expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REJECTED"),
     );
     nowMs += 300 * 24 * 60 * 60 * 1000;
     await eventually(() =>

@@ -1,4 +1,4 @@
-// Mutual TLS. Both sides report why a certificate is refused, and no hello is sent to an untrusted
+// Mutual TLS. Both sides report why a certificate is rejected, and no hello is sent to an untrusted
 // server.
 
 import { connect as connectPlain } from "node:net";
@@ -118,12 +118,12 @@ describe("servers with certificates", () => {
   });
 });
 
-describe("a server is refused", () => {
+describe("a server is rejected", () => {
   test.each<[string, Files, string, RegExp]>([
     [
       "of another authority",
       filesOf({ nodeId: "n2" }, { by: stranger }),
-      "QUORATE_CERTIFICATE_REFUSED",
+      "QUORATE_CERTIFICATE_REJECTED",
       /not accepted/,
     ],
     [
@@ -148,19 +148,19 @@ describe("a server is refused", () => {
     [
       "whose time is over",
       filesOf({ nodeId: "n2", validDays: [-9, -1] }),
-      "QUORATE_CERTIFICATE_REFUSED",
+      "QUORATE_CERTIFICATE_REJECTED",
       /expired/i,
     ],
     [
       "whose certificate does not allow to dial others",
       filesOf({ nodeId: "n2", uses: ["serverAuth"] }),
-      "QUORATE_CERTIFICATE_REFUSED",
+      "QUORATE_CERTIFICATE_REJECTED",
       /needs the key usage digitalSignature and the extended key usages serverAuth and clientAuth/,
     ],
     [
       "whose time has not come",
       filesOf({ nodeId: "n2", validDays: [1, 9] }),
-      "QUORATE_CERTIFICATE_REFUSED",
+      "QUORATE_CERTIFICATE_REJECTED",
       /not.yet.valid/i,
     ],
   ])("%s: it hears why when it calls", async (_what, files, code, detail) => {
@@ -168,16 +168,16 @@ describe("a server is refused", () => {
     const n1 = await stage.start("n1", tlsOf("n1"));
     await using forger = await Caller.dial(n1, files);
     await eventually(() => expect(forger.heard).toContain(code));
-    expect(eventOf(n1, "peerRefused")).toMatchObject({ peer: "n2", code });
-    expect(eventOf(n1, "peerRefused")?.detail).toMatch(detail);
+    expect(eventOf(n1, "peerRejected")).toMatchObject({ peer: "n2", code });
+    expect(eventOf(n1, "peerRejected")?.detail).toMatch(detail);
   });
 
   test("without a certificate, and it receives the reason", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
     await using forger = await Caller.dial(n1, undefined);
-    await eventually(() => expect(forger.heard).toContain("QUORATE_CERTIFICATE_REFUSED"));
-    expect(eventOf(n1, "peerRefused")?.detail).toBe("n2: it presented no certificate");
+    await eventually(() => expect(forger.heard).toContain("QUORATE_CERTIFICATE_REJECTED"));
+    expect(eventOf(n1, "peerRejected")?.detail).toBe("n2: it presented no certificate");
     expect(forger.heard).not.toContain("incarnation");
   });
 
@@ -188,11 +188,11 @@ describe("a server is refused", () => {
     await eventually(() =>
       expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_CERTIFICATE_MISMATCH"),
     );
-    expect(eventOf(n1, "peerUnreachable")?.isRefusal).toBe(true);
+    expect(eventOf(n1, "peerUnreachable")?.isRejection).toBe(true);
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
       /expecting n2: its certificate names .*n3/,
     );
-    expect(n3.events.filter((event) => event.type === "peerRefused")).toEqual([]);
+    expect(n3.events.filter((event) => event.type === "peerRejected")).toEqual([]);
   });
 
   test("that has no TLS at all, on both sides", async () => {

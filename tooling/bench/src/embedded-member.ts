@@ -101,7 +101,7 @@ const actions = {
 
   /** Waits until this member has the entry. Returns the time and the CPU time since its start. */
   async catchUp({ key, value }: Entry) {
-    // A member may refuse reads while it loads a snapshot.
+    // A member may reject reads while it loads a snapshot.
     const read = () => node.read.store.get(key, stale).catch(() => undefined);
     while ((await read()) !== value) await delay(10);
     const { user, system } = process.cpuUsage(cpuAtStart);

@@ -109,7 +109,7 @@ test.each([
   expect(existsSync(machine.workspace)).toBe(false);
 });
 
-test("a commit without benchmarks is refused before anything is installed", async () => {
+test("a commit without benchmarks is rejected before anything is installed", async () => {
   const machine = new Machine();
   machine.hasBenchmarks = false;
   await expect(machine.compare()).rejects.toThrow(

@@ -96,7 +96,7 @@ test.each([
   "--against HEAD --pairs 0",
   "--pairs 3",
   "--readme core",
-])("%s is refused with the usage", (line) => {
+])("%s is rejected with the usage", (line) => {
   expect(bench(...line.split(" "))).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("usage: bench"),

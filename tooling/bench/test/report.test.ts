@@ -74,7 +74,7 @@ test("the bars of the picture have the ratio of their values", () => {
   );
 });
 
-test("figures replace the text between the marks, and a document without marks is refused", () => {
+test("figures replace the text between the marks, and a document without marks is rejected", () => {
   const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "README.md");

@@ -30,7 +30,7 @@ test("a prefix selects all benchmarks whose names begin with it", () => {
   expect(names("core")).toEqual(["core-commit"]);
 });
 
-test("an unknown name is refused", () => {
+test("an unknown name is rejected", () => {
   expect(() => names("core", "cod")).toThrow(/^unknown benchmark: cod$/);
 });
 

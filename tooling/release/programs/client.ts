@@ -1,14 +1,14 @@
 // Uses the client against the servers of `cluster.ts`, on any platform, and returns the results as
 // one string.
 import { connect } from "@quorate/client";
-import { refusalOf } from "@quorate/state";
+import { rejectionOf } from "@quorate/state";
 import type { state } from "./cluster.ts";
 
 export async function useClient(endpoints: readonly string[]): Promise<string> {
   await using client = connect<typeof state>({ endpoints, timeoutMs: 60_000 });
   const { add } = client.call.counter;
   const addTen = () => Promise.all(Array.from({ length: 10 }, () => add(1)));
-  const refused = await add(-1).catch((error: unknown) => refusalOf<typeof state>(error)?.code);
+  const rejected = await add(-1).catch((error: unknown) => rejectionOf<typeof state>(error)?.code);
   const aborted = await add(1000, { signal: AbortSignal.abort() }).catch(() => "aborted");
   // The leader stops during this watch.
   for await (const sum of client.watch.counter.get("sum")) {
@@ -20,5 +20,5 @@ export async function useClient(endpoints: readonly string[]): Promise<string> {
     await add(5, { idempotencyKey: "once" }),
     await add(5, { idempotencyKey: "once" }),
   ];
-  return [refused, aborted, ...repeated, await client.read.counter.get("sum")].join(" ");
+  return [rejected, aborted, ...repeated, await client.read.counter.get("sum")].join(" ");
 }

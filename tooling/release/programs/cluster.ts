@@ -3,13 +3,13 @@
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, rejection, table } from "@quorate/state";
 
 const counter = defineState({
   tables: { values: table<number>("values") },
   commands: {
     add({ values }, by: number) {
-      if (by < 0) return refusal("NEGATIVE", { by });
+      if (by < 0) return rejection("NEGATIVE", { by });
       values.set("sum", (values.get("sum") ?? 0) + by);
       return values.get("sum");
     },

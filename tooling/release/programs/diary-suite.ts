@@ -48,7 +48,7 @@ logStorageConformance(
     newLocation,
     open,
     supports: { durable: true },
-    cannotLock: "this is an example: a real one must refuse a second opener",
+    cannotLock: "this is an example: a real one must reject a second opener",
     runs: 5,
     files: {
       list: (directory) => readdirSync(directory),

@@ -13,7 +13,7 @@ const named = (name: string, dependencies = {}) => ({
 });
 
 test.each([undefined, "", "a/b", "https://me:secret@git.example/a/b", { url: repository }])(
-  "the repository %j is refused",
+  "the repository %j is rejected",
   (value) => {
     expect(() => repositoryOf({ repository: value })).toThrow("see RELEASING.md");
   },
@@ -46,7 +46,7 @@ test("a package follows its dependencies", () => {
   expect(dependenciesFirst(packages)).toEqual(packages.toReversed());
 });
 
-test("a cycle is refused", () => {
+test("a cycle is rejected", () => {
   expect(() => dependenciesFirst([named("a", { b: "*" }), named("b", { a: "*" })])).toThrow(
     "cycle among a, b",
   );

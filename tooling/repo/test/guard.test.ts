@@ -1,4 +1,4 @@
-// The guard refuses an old Node with a remedy, and accepts a new Node without output.
+// The guard rejects an old Node with a remedy, and accepts a new Node without output.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,7 +18,7 @@ function runGuard(nodeVersion: string) {
   return spawnSync(process.execPath, ["--require", preload, guard], { encoding: "utf8" });
 }
 
-test.each(["20.20.2", "22.17.1"])("Node %s is refused with what to do", (version) => {
+test.each(["20.20.2", "22.17.1"])("Node %s is rejected with what to do", (version) => {
   const { status, stderr } = runGuard(version);
   expect(status).toBe(1);
   expect(stderr).toContain(version);

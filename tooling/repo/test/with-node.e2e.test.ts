@@ -108,7 +108,7 @@ test("where the package cannot be had, the text names the library and what to in
   expect(cached()).toEqual([]);
 });
 
-test("a Node that does not start for another reason, or that the guard refuses, is quoted", () => {
+test("a Node that does not start for another reason, or that the guard rejects, is quoted", () => {
   const { startOffline } = machine({
     node: 'echo "This workspace needs another Node" >&2; exit 1',
   });

@@ -9,7 +9,7 @@ test("the patterns end where the next key starts", () => {
   ]);
 });
 
-test("a file without patterns is refused", () => {
+test("a file without patterns is rejected", () => {
   expect(() => packagePatterns("catalog:\n")).toThrow("packages:");
 });
 

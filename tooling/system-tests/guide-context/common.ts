@@ -3,7 +3,7 @@
 import type { StateClient } from "@quorate/client";
 import type { StartNodeOptions } from "@quorate/node";
 import type { Database } from "@quorate/sqlite";
-import { defineState, locks, refusal, start, table } from "quorate";
+import { defineState, locks, rejection, start, table } from "quorate";
 
 export { runCli } from "@quorate/cli";
 export { msgpackCodec } from "@quorate/codec-msgpack";
@@ -11,7 +11,7 @@ export { startNode } from "@quorate/node";
 export { serve } from "@quorate/server";
 export { openDatabase } from "@quorate/sqlite";
 export { tcp } from "@quorate/transport-tcp";
-export { defineState, locks, refusal, start, table };
+export { defineState, locks, rejection, start, table };
 
 export const tables = {
   counters: table<number>("counters"),
@@ -24,7 +24,7 @@ export const counters = defineState({
 });
 export const shop = defineState({
   tables: { orders: tables.orders },
-  commands: { buy: (_tables, left: number) => refusal("SOLD_OUT", { left }) },
+  commands: { buy: (_tables, left: number) => rejection("SOLD_OUT", { left }) },
 });
 const carts = defineState({
   tables: { carts: table<string[]>("carts") },

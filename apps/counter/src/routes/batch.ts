@@ -7,7 +7,7 @@ import {
   callBatch,
   operation,
   optional,
-  refusalMembers,
+  rejectionMembers,
   storableJson,
   validateJson,
 } from "@quorate/server/http";
@@ -66,7 +66,7 @@ const result = v.looseObject({
   status: v.pipe(v.number(), v.description("The status that this write alone would have.")),
   value: optional(storableJson, "The counter after an increment, or the value that differs."),
   revision: v.nullish(v.number()),
-  code: optional(v.string(), "Present if this write was refused, and had no effect."),
+  code: optional(v.string(), "Present if this write was rejected, and had no effect."),
   detail: v.optional(v.string()),
 });
 export const batchRoutes: Hono = new Hono();
@@ -74,7 +74,7 @@ export const batchRoutes: Hono = new Hono();
 batchRoutes.post(
   "/",
   operation({
-    summary: "Make many writes in order. A refused write does not undo the others.",
+    summary: "Make many writes in order. A rejected write does not undo the others.",
     kind: "write",
     responses: { 200: answerSchema({ results: v.array(result) }) },
   }),
@@ -86,13 +86,13 @@ batchRoutes.post(
       const outcome = outcomes[position];
       return outcome?.status === "fulfilled"
         ? resultOf(each, outcome.value)
-        : refusalMembers(outcome?.reason);
+        : rejectionMembers(outcome?.reason);
     });
     return answer(c, { results });
   },
 );
 
-/** A misspelled condition must not be ignored, so unknown members are refused. */
+/** A misspelled condition must not be ignored, so unknown members are rejected. */
 function writeOf<Type extends string, Members extends v.ObjectEntries>(
   type: Type,
   members: Members,

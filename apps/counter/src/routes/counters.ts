@@ -27,7 +27,7 @@ const responses = { 200: answerSchema(counter) };
 /** The members of a watch's events: for one counter, and for a page of counters. */
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
 
-/** JSON reads 1e999 as Infinity. Clamping lets the route refuse it for its size, not its type. */
+/** JSON reads 1e999 as Infinity. Clamping lets the route reject it for its size, not its type. */
 export const integer = v.pipe(
   v.number(notInteger),
   v.toMinValue(-1e308),

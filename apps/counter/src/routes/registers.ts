@@ -92,7 +92,7 @@ registerRoutes.put(
   async (c) => {
     const { value, ttlMs } = c.req.valid("json");
     const input = { key: nameParam(c, "key"), value, ttlMs, ...expectedRevisionOf(c) };
-    const written = await withEtagOnRefusal(c, call.registers.set(input, c));
+    const written = await withEtagOnRejection(c, call.registers.set(input, c));
     return answerWrite(c, input, written);
   },
 );
@@ -112,7 +112,7 @@ registerRoutes.post(
   async (c) => {
     const { expected, value, ttlMs } = c.req.valid("json");
     const input = { key: nameParam(c, "key"), value, ttlMs, expected };
-    const written = await withEtagOnRefusal(c, call.registers.compareAndSet(input, c));
+    const written = await withEtagOnRejection(c, call.registers.compareAndSet(input, c));
     return answerWrite(c, input, written);
   },
 );
@@ -127,7 +127,7 @@ registerRoutes.delete(
   }),
   async (c) => {
     const input = { key: nameParam(c, "key"), ...expectedRevisionOf(c) };
-    await withEtagOnRefusal(c, call.registers.delete(input, c));
+    await withEtagOnRejection(c, call.registers.delete(input, c));
     return emptyAnswer(c);
   },
 );
@@ -163,8 +163,8 @@ function answerWrite(
   return answer(c, { key, value, revision, ttlMs }, status, { etag: etagOf(revision) });
 }
 
-/** If the write is refused because of a condition, the problem gets the current ETag. */
-async function withEtagOnRefusal<T>(c: Context, writing: Promise<T>): Promise<T> {
+/** If the write is rejected because of a condition, the problem gets the current ETag. */
+async function withEtagOnRejection<T>(c: Context, writing: Promise<T>): Promise<T> {
   try {
     return await writing;
   } catch (error) {

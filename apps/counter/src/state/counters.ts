@@ -1,6 +1,6 @@
 // Counters: integers within ±(2^53−1) that start at 0.
 
-import { defineState, type PageRequest, refusal, table } from "@quorate/state";
+import { defineState, type PageRequest, rejection, table } from "@quorate/state";
 import { isName, nameRule } from "./inputs.ts";
 
 /** The table, the commands and the queries of the counters. */
@@ -9,12 +9,12 @@ export const counters = defineState({
   commands: {
     /** Returns the value after the addition. */
     add({ counters: values }, { name, by }: { readonly name: string; readonly by: number }) {
-      if (!isName(name)) return refusal("QUORATE_NAME_INVALID", nameRule);
+      if (!isName(name)) return rejection("QUORATE_NAME_INVALID", nameRule);
       const before = values.get(name) ?? 0;
       // The sum of two safe integers is less than 2^54 in magnitude, so rounding cannot bring an
       // unsafe sum back into the range.
       if (!Number.isSafeInteger(by) || !Number.isSafeInteger(before + by)) {
-        return refusal("QUORATE_COUNTER_RANGE", { value: before });
+        return rejection("QUORATE_COUNTER_RANGE", { value: before });
       }
       values.set(name, before + by);
       return before + by;
@@ -23,7 +23,7 @@ export const counters = defineState({
     delete({ counters: values }, { name }: { readonly name: string }) {
       const value = values.get(name);
       values.delete(name);
-      return value ?? refusal("QUORATE_NOT_FOUND");
+      return value ?? rejection("QUORATE_NOT_FOUND");
     },
   },
   queries: {

@@ -3,7 +3,7 @@
 
 const encoder = new TextEncoder();
 
-/** The bounds of a name. The refusal of a name has them as its facts. */
+/** The bounds of a name. The rejection of a name has them as its facts. */
 export const nameRule = { minBytes: 1, maxBytes: 256 };
 
 /** Returns true for a string of 1 to 256 bytes of UTF-8. */

@@ -5,7 +5,7 @@ import {
   isSameData,
   type PageRequest,
   type ReadableTable,
-  refusal,
+  rejection,
   table,
   type WritableTable,
 } from "@quorate/state";
@@ -61,7 +61,7 @@ export const registers = defineState({
     delete({ registers: all }, { key, expected }: Keyed & { expected?: ExpectedRevision }) {
       const register = all.get(key);
       // RFC 9110 13.2.1: a precondition is not evaluated if the request would fail without it.
-      if (register === undefined) return refusal("QUORATE_NOT_FOUND");
+      if (register === undefined) return rejection("QUORATE_NOT_FOUND");
       if (!isExpected(register, expected)) return unexpected(register);
       all.delete(key);
       return undefined;
@@ -112,10 +112,10 @@ function isExpected(
 }
 
 function write(all: WritableTable<Register>, { key, value, ttlMs }: Write, revision: number) {
-  if (!isName(key)) return refusal("QUORATE_NAME_INVALID", nameRule);
-  if (!isJson(value)) return refusal("QUORATE_REQUEST_INVALID", { field: "value", rule: "JSON" });
+  if (!isName(key)) return rejection("QUORATE_NAME_INVALID", nameRule);
+  if (!isJson(value)) return rejection("QUORATE_REQUEST_INVALID", { field: "value", rule: "JSON" });
   if (ttlMs !== undefined && !isTtl(ttlMs)) {
-    return refusal("QUORATE_REQUEST_INVALID", { field: "ttlMs", rule: ttlRule });
+    return rejection("QUORATE_REQUEST_INVALID", { field: "ttlMs", rule: ttlRule });
   }
   const created = !all.has(key);
   if (ttlMs === undefined) all.set(key, { value, revision });
@@ -133,6 +133,6 @@ function inspected(
 }
 
 function unexpected(register: Register | undefined, value?: JsonValue) {
-  const facts = { exists: register !== undefined, revision: register?.revision ?? null };
-  return refusal("QUORATE_PRECONDITION", { ...facts, ...(value !== undefined && { value }) });
+  const details = { exists: register !== undefined, revision: register?.revision ?? null };
+  return rejection("QUORATE_PRECONDITION", { ...details, ...(value !== undefined && { value }) });
 }

@@ -1,7 +1,7 @@
 // The replicated state of the service.
 
 import { locks } from "@quorate/locks";
-import type { RefusalsOf, State } from "@quorate/state";
+import type { RejectionsOf, State } from "@quorate/state";
 import { counters } from "./counters.ts";
 import { registers } from "./registers.ts";
 
@@ -11,26 +11,29 @@ export const serviceState = { counters, registers, locks: locks.state } satisfie
 /** The type parameter of `connect` for clients of this service. */
 export type ServiceState = typeof serviceState;
 
-/** Returns the message for a refusal of the state, or undefined for the default message. */
-export function describeRefusal({ code, facts }: RefusalsOf<ServiceState>): string | undefined {
+/** Returns the message for a rejection of the state, or undefined for the default message. */
+export function describeRejection({
+  code,
+  details,
+}: RejectionsOf<ServiceState>): string | undefined {
   switch (code) {
     case "QUORATE_COUNTER_RANGE":
       return (
-        `The counter is at ${facts.value}; the result would exceed ±(2^53−1). ` +
+        `The counter is at ${details.value}; the result would exceed ±(2^53−1). ` +
         "Its value is unchanged."
       );
     case "QUORATE_PRECONDITION":
-      return facts.exists
-        ? `The register is not as expected: its revision is ${facts.revision}.`
+      return details.exists
+        ? `The register is not as expected: its revision is ${details.revision}.`
         : "The register is not as expected: it does not exist.";
     case "QUORATE_NOT_FOUND":
       return "There is nothing with this name.";
     case "QUORATE_NAME_INVALID":
-      return `Names have ${facts.minBytes} to ${facts.maxBytes} bytes of UTF-8.`;
+      return `Names have ${details.minBytes} to ${details.maxBytes} bytes of UTF-8.`;
     case "QUORATE_REQUEST_INVALID":
-      return `The member "${facts.field}" is not ${facts.rule}.`;
+      return `The member "${details.field}" is not ${details.rule}.`;
     default:
-      // The catalogue of errors describes the refusals of the locks.
+      // The catalogue of errors describes the rejections of the locks.
       return undefined;
   }
 }

@@ -77,10 +77,10 @@ test("a value that is not JSON is a string, and so is any value with --string", 
   });
 });
 
-test("an integer that would be rounded is refused, and may be set as a string", async () => {
+test("an integer that would be rounded is rejected, and may be set as a string", async () => {
   const { nodes } = oneNode();
-  const refused = await run(["register", "set", "r", '{"owner":1048693844750901359}'], nodes);
-  expect(refused).toMatchObject({
+  const rejected = await run(["register", "set", "r", '{"owner":1048693844750901359}'], nodes);
+  expect(rejected).toMatchObject({
     exitCode: 2,
     stdout: "",
     stderr: expect.stringContaining("1048693844750901359"),

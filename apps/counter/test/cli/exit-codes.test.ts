@@ -74,18 +74,18 @@ function answering(bytes: Uint8Array): Fetch {
 }
 
 /** Fails like a node: in the binary protocol at the path of clients, and with JSON elsewhere. */
-function problem(status: number, code: string, extraFacts: object = {}): Fetch {
-  const facts = { code, outcome: "none", retryable: false, ...extraFacts } as const;
-  const binary = answering(encodeFailure(new QuorateError({ ...facts, message: "failed" })));
-  const json = responding(status, JSON.stringify(facts));
+function problem(status: number, code: string, extraDetails: object = {}): Fetch {
+  const fields = { code, outcome: "none", retryable: false, ...extraDetails } as const;
+  const binary = answering(encodeFailure(new QuorateError({ ...fields, message: "failed" })));
+  const json = responding(status, JSON.stringify(fields));
   return (url, init) => (url.endsWith(clientPath) ? binary : json)(url, init);
 }
 
 const position = { index: 1, term: 1, replayed: false };
 
-/** Answers like a state that has refused the call. */
-function refusing(code: string): Fetch {
-  return answering(encodeResult({ type: "refused", code, facts: {}, ...position }));
+/** Answers like a state that has rejected the call. */
+function rejecting(code: string): Fetch {
+  return answering(encodeResult({ type: "rejected", code, details: {}, ...position }));
 }
 
 /** Answers the query with which a client finds its cluster, so that only the write fails. */
@@ -112,13 +112,13 @@ describe.each([
   ["a timeout while connecting", systemError("UND_ERR_CONNECT_TIMEOUT"), 6, 6],
   ["https:// at a plain port", systemError("ERR_SSL_WRONG_VERSION_NUMBER"), 6, 6],
   ["the same with --ca-file", systemError("EPROTO", "SSL routines:wrong version number"), 6, 6],
-  ["a port that fetch refuses", failing(new Error("bad port")), 6, 6],
+  ["a port that fetch rejects", failing(new Error("bad port")), 6, 6],
   ["a connection that breaks", systemError("ECONNRESET"), 6, 4],
   ["no leader", noLeader, 3, 3],
   ["a timeout of the node", timedOut, 1, 4],
   ["a timeout before the proposal", problem(504, "QUORATE_PROPOSAL_TIMEOUT"), 1, 1],
   ["a missing role", problem(403, "QUORATE_FORBIDDEN"), 1, 1],
-  ["a proxy that refuses", responding(403, "<html>"), 1, 1],
+  ["a proxy that rejects", responding(403, "<html>"), 1, 1],
   ["a proxy that lost its node", responding(502, "<html>"), 1, 4],
   ["another service", responding(200, "{}"), 1, 4],
 ] as const)("with %s", (_name, fetch, ofRead, ofWrite) => {
@@ -160,10 +160,10 @@ test.each(["status", "doctor", "leader show"])(
 test.each([
   [problem(403, "QUORATE_FORBIDDEN"), 4],
   [problem(500, "QUORATE_RESTORE_FAILED"), 4],
-  [refusing("QUORATE_STATE_FULL"), 1],
+  [rejecting("QUORATE_STATE_FULL"), 1],
   [responding(404, "<html>"), 4],
-  [refusing("QUORATE_PRECONDITION"), 5],
-  [refusing("QUORATE_COUNTER_RANGE"), 1],
+  [rejecting("QUORATE_PRECONDITION"), 5],
+  [rejecting("QUORATE_COUNTER_RANGE"), 1],
 ])(
   "only an answer of the state ends the doubt about an earlier attempt (%#)",
   async (last, code) => {

@@ -82,7 +82,7 @@ describe.runIf(process.platform === "linux")("without a terminal", () => {
     expect(output).toBe("> input\n> file\n> pipe");
   });
 
-  test("an argument or a variable that is not UTF-8 is refused", async () => {
+  test("an argument or a variable that is not UTF-8 is rejected", async () => {
     const output = await bash(`
       $LOCK bytes -- echo $'caf\\351' 2>&1; echo "exit $?"
       NAME=$'caf\\351' $LOCK bytes -- true 2>&1; echo "exit $?"`);

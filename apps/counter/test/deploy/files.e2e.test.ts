@@ -79,8 +79,9 @@ test.each([
 ])("the configuration in $folder is valid with $flags, without a warning", async (given) => {
   const { folder, flags, node } = { node: "any instance", ...given };
   const output = await shell(folder, `quorate config check cluster.json ${flags}`);
-  const forming = "formUntil 2000-01-01T00:00Z has passed: empty nodes form no cluster.\n";
-  expect(output).toBe(`The configuration is valid for ${node}.\n${forming}`);
+  const bootstrap =
+    "bootstrapUntil 2000-01-01T00:00Z has passed: empty nodes bootstrap no cluster.\n";
+  expect(output).toBe(`The configuration is valid for ${node}.\n${bootstrap}`);
 });
 
 test("the configuration without volumes is valid, and warns of its risks", async () => {
@@ -156,7 +157,7 @@ describe.each(installers.filter((path) => path !== undefined))(
 
     test("Compose accepts the application's file, with the variables of its README", async () => {
       const model = await tool("docker-compose", `-f ${copy}/app/compose.yaml config`);
-      expect(model.match(/^ {6}FORM_UNTIL: "?\d{4}-/gm)).toHaveLength(3);
+      expect(model.match(/^ {6}BOOTSTRAP_UNTIL: "?\d{4}-/gm)).toHaveLength(3);
     });
 
     test("an API server of Kubernetes accepts the manifests without a warning", async () => {

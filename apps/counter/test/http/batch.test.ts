@@ -9,7 +9,7 @@ function send(service: FakeService, writes: unknown, headers: Record<string, str
   return service.request("POST", "/v1/batch", { body: { writes }, headers });
 }
 
-test("the writes run in order in one proposal, and a refused one does not undo others", async () => {
+test("the writes run in order in one proposal, and a rejected one does not undo others", async () => {
   const service = new FakeService();
   const reply = await send(service, [
     hit,
@@ -60,7 +60,7 @@ test("a batch may have 1,000 writes", async () => {
   expect((await send(new FakeService(), writes)).json["results"]).toHaveLength(1000);
 });
 
-test("a write beyond a limit of the state is refused alone", async () => {
+test("a write beyond a limit of the state is rejected alone", async () => {
   const service = new FakeService({ stateLimits: { maxStateBytes: 100_000 } });
   const reply = await send(service, [{ type: "put", key: "k", value: "x".repeat(200_000) }, hit]);
   expect(reply.json["results"]).toMatchObject([{ status: 507 }, { status: 200 }]);
@@ -80,7 +80,7 @@ test.each<[writes: unknown, detail: string]>([
   [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], '"writes[1].ifmatch" is unknown'],
   [[hit, { type: "put", key: "k", value: 1, ttlMs: 0 }], '"writes[1].ttlMs" must be'],
   [[{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }], '"writes[0]" has both'],
-])("a mistake refuses the whole batch: %#", async (writes, detail) => {
+])("a mistake rejects the whole batch: %#", async (writes, detail) => {
   const service = new FakeService();
   expect(await send(service, writes)).toMatchObject({
     status: 400,
@@ -89,6 +89,6 @@ test.each<[writes: unknown, detail: string]>([
   expect(service.proposals).toBe(0);
 });
 
-test("a condition in a header is refused, because it would be ignored", async () => {
+test("a condition in a header is rejected, because it would be ignored", async () => {
   expect((await send(new FakeService(), [hit], { "if-match": '"1"' })).status).toBe(400);
 });

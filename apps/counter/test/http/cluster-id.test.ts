@@ -24,14 +24,14 @@ test.each(requests)("%s %s has the id in its response, and accepts it", async (m
 });
 
 test.each([...requests, ["GET", "/v1/watch?counter=hits"]])(
-  "%s %s for another cluster is refused before it has an effect",
+  "%s %s for another cluster is rejected before it has an effect",
   async (method, path) => {
     const service = new FakeService();
     const reply = await service.request(method, path, { headers: { "raft-cluster-id": otherId } });
-    const facts = { clusterId: fakeClusterId, expectedClusterId: otherId };
+    const details = { clusterId: fakeClusterId, expectedClusterId: otherId };
     expect(reply).toMatchObject({
       status: 412,
-      json: { code: "QUORATE_CLUSTER_CHANGED", outcome: "none", retryable: false, ...facts },
+      json: { code: "QUORATE_CLUSTER_CHANGED", outcome: "none", retryable: false, ...details },
     });
     expect(service).toMatchObject({ proposals: 0, changes: [], transfers: [] });
   },

@@ -142,9 +142,9 @@ test("watches leave connections for health checks, and other requests are 503", 
 test("one watch more than allowed is 503 and says what to do", async () => {
   await listen({ maxWatches: 1 });
   await new TestClient().send(watch).answered(200);
-  const refused = new TestClient().send(watch);
-  await refused.answered(503);
-  expect(refused.text).toContain("raise http.maxWatches");
+  const rejected = new TestClient().send(watch);
+  await rejected.answered(503);
+  expect(rejected.text).toContain("raise http.maxWatches");
 });
 
 test("a write that arrives slowly makes room for other requests", async () => {

@@ -99,7 +99,7 @@ test("an unknown member is 400: a typing mistake must not add 1", async () => {
   expect(service.proposals).toBe(0);
 });
 
-test("conditions are refused, because a counter cannot check them", async () => {
+test("conditions are rejected, because a counter cannot check them", async () => {
   const reply = await service.request("POST", increments, { headers: { "if-match": '"1"' } });
   expect(reply).toMatchObject({
     status: 400,
@@ -107,10 +107,10 @@ test("conditions are refused, because a counter cannot check them", async () => 
   });
 });
 
-test("an empty request that a browser sends for another site is refused", async () => {
+test("an empty request that a browser sends for another site is rejected", async () => {
   const reply = await service.request("POST", increments, {
     headers: { origin: "http://evil.test" },
   });
-  expect(reply).toMatchObject({ status: 403, json: { code: "QUORATE_ORIGIN_REFUSED" } });
+  expect(reply).toMatchObject({ status: 403, json: { code: "QUORATE_ORIGIN_REJECTED" } });
   expect(service.proposals).toBe(0);
 });

@@ -108,7 +108,7 @@ test.each([
   ["1@", 400, "QUORATE_REQUEST_INVALID"],
   ["-1", 400, "QUORATE_REQUEST_INVALID"],
   ["yesterday", 400, "QUORATE_REQUEST_INVALID"],
-])("a watch after the event %s is refused with %i", async (id, status, code) => {
+])("a watch after the event %s is rejected with %i", async (id, status, code) => {
   const headers = { "last-event-id": id };
   const reply = await new FakeService().request("GET", "/v1/watch?counter=hits", { headers });
   expect(reply).toMatchObject({ status, json: { code } });
@@ -122,11 +122,11 @@ test("an empty node ends a continued watch, so that a browser asks again", async
   expect(reply).toMatchObject({ status: 200, text: "" });
 });
 
-test("further watches than allowed are refused until one ends", async () => {
+test("further watches than allowed are rejected until one ends", async () => {
   const service = new FakeService({ limits: { maxWatches: 1 } });
   const events = await watch(service, "counter=hits");
-  const refused = await service.request("GET", "/v1/watch?counter=hits");
-  expect(refused).toMatchObject({ status: 503, json: { code: "QUORATE_BUSY", retryable: true } });
+  const rejected = await service.request("GET", "/v1/watch?counter=hits");
+  expect(rejected).toMatchObject({ status: 503, json: { code: "QUORATE_BUSY", retryable: true } });
   await events.leave();
   await (await watch(service, "counter=hits")).leave();
 });

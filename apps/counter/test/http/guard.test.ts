@@ -8,10 +8,10 @@ async function send(options: {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly hosts?: readonly string[];
-  readonly refusesOtherHosts?: boolean;
+  readonly rejectsOtherHosts?: boolean;
 }): Promise<Response> {
-  const { url, method = "POST", headers = {}, hosts = [], refusesOtherHosts = true } = options;
-  const service = new FakeService({ hostRules: { hosts, refusesOtherHosts } });
+  const { url, method = "POST", headers = {}, hosts = [], rejectsOtherHosts = true } = options;
+  const service = new FakeService({ hostRules: { hosts, rejectsOtherHosts } });
   return service.handle(new Request(`${url}/v1/counters/hits/increments`, { method, headers }));
 }
 
@@ -24,22 +24,22 @@ test.each([
   expect((await send({ url })).status).toBe(200);
 });
 
-test("a name that is not one of the node is refused, unless it is listed", async () => {
+test("a name that is not one of the node is rejected, unless it is listed", async () => {
   const url = "http://evil.example:8101";
-  const refused = await send({ url });
-  expect(refused.status).toBe(403);
-  expect(await refused.json()).toMatchObject({
-    code: "QUORATE_HOST_REFUSED",
+  const rejected = await send({ url });
+  expect(rejected.status).toBe(403);
+  expect(await rejected.json()).toMatchObject({
+    code: "QUORATE_HOST_REJECTED",
     detail: 'n1 does not accept the host name "evil.example".',
     hint: expect.stringContaining("http.hosts"),
     outcome: "none",
   });
   expect((await send({ url, hosts: ["evil.example"] })).status).toBe(200);
-  expect((await send({ url, refusesOtherHosts: false })).status).toBe(200);
+  expect((await send({ url, rejectsOtherHosts: false })).status).toBe(200);
 });
 
 test("health checks may use any name", async () => {
-  const service = new FakeService({ hostRules: { hosts: [], refusesOtherHosts: true } });
+  const service = new FakeService({ hostRules: { hosts: [], rejectsOtherHosts: true } });
   expect((await service.handle(new Request("http://balancer.example/readyz"))).status).toBe(200);
 });
 
@@ -66,9 +66,9 @@ test.each([
     headers: { origin: "http://evil.example:8101" },
   },
 ])("a page $page may not change the state", async ({ url, headers }) => {
-  const response = await send({ url, headers, refusesOtherHosts: false });
+  const response = await send({ url, headers, rejectsOtherHosts: false });
   expect(response.status).toBe(403);
-  expect(await response.json()).toMatchObject({ code: "QUORATE_ORIGIN_REFUSED", outcome: "none" });
+  expect(await response.json()).toMatchObject({ code: "QUORATE_ORIGIN_REJECTED", outcome: "none" });
 });
 
 test.each([
@@ -97,7 +97,7 @@ test.each([
   "a page of $origin may read responses of $path: $isAllowed",
   async ({ origin, path, isAllowed }) => {
     const service = new FakeService({
-      hostRules: { hosts: ["quorate.example"], refusesOtherHosts: true },
+      hostRules: { hosts: ["quorate.example"], rejectsOtherHosts: true },
     });
     for (const method of ["OPTIONS", "POST"]) {
       const { headers } = await service.handle(

@@ -45,7 +45,7 @@ test("a repeated creation stays 201, a repeated deletion stays 204", async () =>
   expect(removedAgain.headers.get("idempotency-replayed")).toBe("true");
 });
 
-test("a refusal is repeated as well, marked", async () => {
+test("a rejection is repeated as well, marked", async () => {
   const cas = { body: { expected: 1, value: 2 }, ...withKey("k") };
   expect((await service.request("POST", `${register}/compare-and-set`, cas)).status).toBe(412);
   await service.request("PUT", register, { body: { value: 1 } });

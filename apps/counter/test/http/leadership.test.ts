@@ -1,4 +1,4 @@
-// Moving leadership over HTTP: what is passed on to the node, and how each of its refusals looks.
+// Moving leadership over HTTP: what is passed on to the node, and how each of its rejections looks.
 
 import { beforeEach, expect, test } from "vitest";
 import {
@@ -6,7 +6,7 @@ import {
   notLeader,
   timedOut,
   transferAborted,
-  transferRefused,
+  transferRejected,
 } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "./fake-node.ts";
 
@@ -83,15 +83,15 @@ test.each([
   },
   { reason: "noOtherVoter", status: 422, retryable: false, hint: /^The voters are/ },
 ])(
-  "a transfer that is refused as $reason is $status",
+  "a transfer that is rejected as $reason is $status",
   async ({ reason, status, retryable, hint }) => {
-    service.failure = transferRefused(reason);
+    service.failure = transferRejected(reason);
     const reply = await service.request("POST", path, { body: { to: "n9" } });
     expect(reply).toMatchObject({
       status,
       json: {
         status,
-        code: "QUORATE_TRANSFER_REFUSED",
+        code: "QUORATE_TRANSFER_REJECTED",
         reason,
         to: "n9",
         outcome: "none",
@@ -125,7 +125,7 @@ test("a transfer whose end nobody saw is 504 with an unknown outcome", async () 
 });
 
 test.each(["idempotency-key", "if-match", "if-none-match"])(
-  "the header %s is refused: it has no meaning here",
+  "the header %s is rejected: it has no meaning here",
   async (name) => {
     const reply = await service.request("POST", path, { headers: { [name]: "*" } });
     expect(reply).toMatchObject({

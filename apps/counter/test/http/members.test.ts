@@ -1,4 +1,4 @@
-// The routes of the membership: what they make of requests, and how refusals look to a script.
+// The routes of the membership: what they make of requests, and how rejections look to a script.
 
 import { QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
@@ -13,10 +13,10 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-function refused(reason: string, code = "QUORATE_CHANGE_REFUSED"): QuorateError {
+function rejected(reason: string, code = "QUORATE_CHANGE_REJECTED"): QuorateError {
   return new QuorateError({
     code,
-    message: `refused: ${reason}`,
+    message: `rejected: ${reason}`,
     hint: "look again",
     details: { reason },
   });
@@ -157,25 +157,25 @@ test("a member with another store is readmitted with that store, others are not"
   const reply = await service.request("POST", `${members}/n3/readmission`);
   expect(reply).toMatchObject({
     status: 409,
-    json: { code: "QUORATE_CHANGE_REFUSED", reason: "notReplaced" },
+    json: { code: "QUORATE_CHANGE_REJECTED", reason: "notReplaced" },
   });
 });
 
 test.each([
   {
-    failure: refused("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS"),
+    failure: rejected("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS"),
     status: 409,
     code: "QUORATE_CHANGE_IN_PROGRESS",
   },
   {
-    failure: refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
+    failure: rejected("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
     status: 422,
     code: "QUORATE_WOULD_LOSE_QUORUM",
   },
-  { failure: refused("configurationChanged"), status: 412, code: "QUORATE_PRECONDITION" },
-  { failure: refused("unknownServer"), status: 404, code: "QUORATE_CHANGE_REFUSED" },
-  { failure: refused("noVotersLeft"), status: 422, code: "QUORATE_CHANGE_REFUSED" },
-  { failure: refused("notCaughtUp"), status: 409, code: "QUORATE_CHANGE_REFUSED" },
+  { failure: rejected("configurationChanged"), status: 412, code: "QUORATE_PRECONDITION" },
+  { failure: rejected("unknownServer"), status: 404, code: "QUORATE_CHANGE_REJECTED" },
+  { failure: rejected("noVotersLeft"), status: 422, code: "QUORATE_CHANGE_REJECTED" },
+  { failure: rejected("notCaughtUp"), status: 409, code: "QUORATE_CHANGE_REJECTED" },
   { failure: timedOut, status: 504, code: "QUORATE_PROPOSAL_TIMEOUT" },
 ])(
   "a change that fails because of $failure.message is answered with $status $code",
@@ -218,7 +218,7 @@ test.each([
   ["PATCH", `${members}/n2`, {}, "role"],
   ["PATCH", `${members}/n2`, { http: "127.0.0.1:8103" }, "http"],
   ["DELETE", `${members}/n2?force=yes`, undefined, "force"],
-])("%s %s with %j is refused because of %s", async (method, path, body, field) => {
+])("%s %s with %j is rejected because of %s", async (method, path, body, field) => {
   const reply = await service.request(method, path, body === undefined ? {} : { body });
   expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_REQUEST_INVALID", field } });
   expect(service.changes).toEqual([]);
@@ -228,7 +228,7 @@ test("a member that does not exist cannot be changed", async () => {
   const reply = await service.request("PATCH", `${members}/n9`, { body: { role: "voter" } });
   expect(reply).toMatchObject({
     status: 404,
-    json: { code: "QUORATE_CHANGE_REFUSED", reason: "unknownServer" },
+    json: { code: "QUORATE_CHANGE_REJECTED", reason: "unknownServer" },
   });
   expect((await service.request("DELETE", `${members}/%20`)).json["code"]).toBe(
     "QUORATE_NAME_INVALID",

@@ -48,7 +48,7 @@ test.each<Moment>([
   { when: "it is closed", status: { state: "closed" }, reason: "the node is closed" },
   {
     when: "its disk is full",
-    status: { isShortOfSpace: true },
+    status: { isDiskLow: true },
     reason: "the disk has hardly any space left, so the node takes no writes; free some",
   },
   {

@@ -56,12 +56,12 @@ test("reading answers the value with its revision as ETag, and 404 if there is n
 
 test("If-Match lets only the current revision through", async () => {
   await put(1);
-  const refused = await put(2, { "if-match": '"9"' });
-  expect(refused).toMatchObject({
+  const rejected = await put(2, { "if-match": '"9"' });
+  expect(rejected).toMatchObject({
     status: 412,
     json: { code: "QUORATE_PRECONDITION", outcome: "none", exists: true, revision: 1 },
   });
-  expect(refused.headers.get("etag")).toBe('"1"');
+  expect(rejected.headers.get("etag")).toBe('"1"');
   expect(await put(2, { "if-match": '"1"' })).toMatchObject({ status: 200, json: { revision: 2 } });
   expect(await put(3, { "if-match": "*" })).toMatchObject({ status: 200 });
 });
@@ -151,7 +151,7 @@ test("a value is needed", async () => {
   });
 });
 
-test("a number that JSON.parse turns into infinity is refused", async () => {
+test("a number that JSON.parse turns into infinity is rejected", async () => {
   const reply = await service.request("PUT", path, { body: '{"value":[1e999]}' });
   expect(reply).toMatchObject({
     status: 400,
@@ -159,7 +159,7 @@ test("a number that JSON.parse turns into infinity is refused", async () => {
   });
 });
 
-test("a value may have 100 levels of nesting, and a deeper one is refused before it is parsed", async () => {
+test("a value may have 100 levels of nesting, and a deeper one is rejected before it is parsed", async () => {
   const text = "[".repeat(100) + "]".repeat(100);
   expect(await service.request("PUT", path, { body: `{"value":${text}}` })).toMatchObject({
     status: 201,
@@ -179,15 +179,15 @@ test("a value may have 100 levels of nesting, and a deeper one is refused before
   expect(await response.json()).toMatchObject({ code: "QUORATE_REQUEST_INVALID" });
 });
 
-test("an integer that would be rounded is refused with its position, and nothing is written", async () => {
-  const refused = await service.request("PUT", path, {
+test("an integer that would be rounded is rejected with its position, and nothing is written", async () => {
+  const rejected = await service.request("PUT", path, {
     body: '{"value":{"owner":1048693844750901359}}',
   });
-  expect(refused).toMatchObject({
+  expect(rejected).toMatchObject({
     status: 400,
     json: { code: "QUORATE_REQUEST_INVALID", outcome: "none", position: 18 },
   });
-  expect(refused.json["detail"]).toContain("1048693844750901359");
+  expect(rejected.json["detail"]).toContain("1048693844750901359");
   expect(await service.request("GET", path)).toMatchObject({ status: 404 });
   const body = '{"expected":9007199254740993,"value":1}';
   expect(await service.request("POST", `${path}/compare-and-set`, { body })).toMatchObject({

@@ -22,7 +22,7 @@ function becomeFollower(): void {
   };
 }
 
-function facts({ code, message, hint }: QuorateError) {
+function fields({ code, message, hint }: QuorateError) {
   return { code, message, hint };
 }
 
@@ -83,8 +83,8 @@ test("without a leader it is 503 with Retry-After, and a promise that nothing ha
   expect(reply.headers.get("retry-after")).toBe("1");
 });
 
-test("a node that refuses although it leads by now does not redirect to itself", async () => {
-  service.failure = new QuorateError({ ...facts(notLeader), details: { leaderId: "n1" } });
+test("a node that rejects although it leads by now does not redirect to itself", async () => {
+  service.failure = new QuorateError({ ...fields(notLeader), details: { leaderId: "n1" } });
   const reply = await service.request("GET", "/v1/counters/a");
   expect(reply).toMatchObject({
     status: 503,

@@ -6,7 +6,7 @@ import { FakeService } from "./fake-node.ts";
 
 const path = "/v1/cluster/snapshot";
 const configuration = { voters: ["n1"], learners: [] };
-const facts = { clusterId: "c1", index: 8, term: 2, configuration, sizeBytes: 6, checksum: 99 };
+const details = { clusterId: "c1", index: 8, term: 2, configuration, sizeBytes: 6, checksum: 99 };
 
 function withSnapshot(): FakeService {
   const service = new FakeService({ limits: { maxSnapshots: 2 } });
@@ -14,7 +14,7 @@ function withSnapshot(): FakeService {
     yield Buffer.from("sta");
     yield Buffer.from("te!");
   };
-  service.snapshot = { snapshot: facts, chunks };
+  service.snapshot = { snapshot: details, chunks };
   return service;
 }
 
@@ -35,7 +35,7 @@ test("a line of facts comes first, then the state", async () => {
     version: 1,
     cluster: "demo",
     node: "n1",
-    ...facts,
+    ...details,
   });
   expect(state).toBe("state!");
 });
@@ -66,7 +66,7 @@ test("the stored snapshot is closed also if the client has left before the first
       isClosed = true;
     }
   };
-  service.snapshot = { snapshot: facts, chunks };
+  service.snapshot = { snapshot: details, chunks };
   await (await get(service)).body?.cancel();
   expect(isClosed).toBe(true);
 });

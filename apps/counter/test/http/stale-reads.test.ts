@@ -21,7 +21,7 @@ test.each(["n1", "n2"])(
   },
 );
 
-test.each(["n1", "n2"])("%s refuses a read of limited age while it is cut off", async (id) => {
+test.each(["n1", "n2"])("%s rejects a read of limited age while it is cut off", async (id) => {
   await using cluster = await idleCluster();
   cluster.loses = () => true;
   expect(await cluster.settle(cluster.get(id, path))).toMatchObject({

@@ -144,7 +144,7 @@ test("a follower reports how far its clock is ahead of the winner's clock", asyn
   expect((await cluster.status("n2")).lastElection?.clockOffsetMs).toBeUndefined();
 });
 
-test("a follower passes on the leader's view of the members, and its refusal of writes", async () => {
+test("a follower passes on the leader's view of the members, and its rejection of writes", async () => {
   await using cluster = await VirtualCluster.start();
   for (const id of ids) cluster.fullDisks.add(id);
   await cluster.clock.run(200);
@@ -153,7 +153,7 @@ test("a follower passes on the leader's view of the members, and its refusal of 
     id: "n1",
     tolerates: 1,
     members: ids.map((id) => ({ id, state: "ok" })),
-    problems: [{ code: "QUORATE_STORAGE_FULL", refusesWrites: true }],
+    problems: [{ code: "QUORATE_STORAGE_FULL", rejectsWrites: true }],
   });
 });
 

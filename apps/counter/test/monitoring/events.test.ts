@@ -71,7 +71,7 @@ test("a recurring event is recorded once a minute with its repeats, and a flood 
   for (let i = 0; i < 1000; i += 1) {
     cluster.report("n1", dropped);
     cluster.report("n1", {
-      type: "peerRefused",
+      type: "peerRejected",
       peer: `x${i}`,
       from: `h:${i}`,
       code: "X",

@@ -65,7 +65,7 @@ test("the last errors of a peer and of the broker stay in the status after they 
   await cluster.write();
   expect(await cluster.status("n1")).toMatchObject({
     problems: [],
-    broker: { connected: true, lastError: { detail: "refused", current: false } },
+    broker: { connected: true, lastError: { detail: "rejected", current: false } },
     members: [
       {},
       { state: "ok", roundTripMs: 2, lastError: { detail: "timed out", current: false } },
@@ -124,7 +124,7 @@ test.each<Fault>([
     "disk of n1, n2 is empty",
   ],
   [
-    "a founder is missing",
+    "an initial voter is missing",
     (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2"), c.kill("n3")]),
     "Start n3.",
   ],
@@ -219,7 +219,7 @@ test.each<Fault>([
   cluster.loses = ({ type }) => type === "timeoutNow";
   await inject(cluster);
   await expect(cluster.write("more", "x".repeat(2000))).rejects.toHaveProperty("code");
-  const reasons = [expect.stringMatching(`^writes are refused: .*${cause}`)];
+  const reasons = [expect.stringMatching(`^writes are rejected: .*${cause}`)];
   expect(await cluster.get("n2", "/readyz")).toMatchObject({ status: 503, json: { reasons } });
   expect((await cluster.get("n2", "/readyz?writes=optional")).status).toBe(200);
   cluster.fullDisks.clear();
@@ -231,7 +231,7 @@ test.each<Fault>([
 test("a state that differs from the leader's is reported while no majority can decide", async () => {
   await using cluster = await VirtualCluster.start();
   cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
-  await cluster.damage("n3", "damaged");
+  await cluster.corruption("n3", "corrupted");
   await cluster.write();
   await cluster.clock.run(3000);
   expect((await cluster.status("n3")).problems).toMatchObject([{ code: "QUORATE_STATE_DIVERGED" }]);
@@ -240,7 +240,7 @@ test("a state that differs from the leader's is reported while no majority can d
     exitCode: 1,
     stdout: expect.stringMatching(/n3 differs from that of the leader.*directory aside/s),
   });
-  await cluster.write("damaged");
+  await cluster.write("corrupted");
   await cluster.clock.run(200);
   expect((await cluster.status("n3")).problems).toEqual([]);
 });
@@ -277,7 +277,7 @@ test.each([
   await using cluster = await VirtualCluster.start();
   const nodeOf = (id: string) => cluster.service(id).node;
   cluster.loses = ({ type }) => type === "callResponse";
-  await cluster.damage(scenario.wrong, "damaged");
+  await cluster.corruption(scenario.wrong, "corrupted");
   await cluster.clock.run(scenario.lostMs);
   cluster.loses = () => false;
 

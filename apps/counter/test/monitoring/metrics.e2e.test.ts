@@ -189,10 +189,10 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
     ],
     [
       "all volumes are missing",
-      ["NoLeader", "NotFormed"],
+      ["NoLeader", "NotBootstrapped"],
       async (cluster) => {
         for (const id of ids) await cluster.kill(id);
-        for (const id of ids) await cluster.startEmpty(id, { formUntil: "2000-01-01T00:00Z" });
+        for (const id of ids) await cluster.startEmpty(id, { bootstrapUntil: "2000-01-01T00:00Z" });
         await cluster.clock.run(3000);
       },
     ],
@@ -215,13 +215,13 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
       ["StateDiverged"],
       (cluster) => {
         cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
-        return cluster.damage("n3", "other");
+        return cluster.corruption("n3", "other");
       },
     ],
     ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
     [
       "the leader's disk is full",
-      ["DiskFull", "WritesRefused"],
+      ["DiskFull", "WritesRejected"],
       (cluster) => {
         cluster.loses = ({ type }) => type === "timeoutNow";
         cluster.fullDisks.add("n1");

@@ -89,7 +89,7 @@ export class VirtualCluster implements AsyncDisposable {
   }
 
   /** Changes a register on one node alone, as a defect would. The next write reveals that. */
-  async damage(id: string, key: string): Promise<void> {
+  async corruption(id: string, key: string): Promise<void> {
     const { tables, layer } = this.service(id).node.machine;
     const context = layer.queryContext();
     const body = encodeBody({ path: "registers.set", input: { key, value: "wrong" } });
@@ -150,7 +150,7 @@ export class VirtualCluster implements AsyncDisposable {
         (resolve) => void this.clock.schedule(this.clock.now() + this.syncMs, resolve),
       );
     };
-    return Object.defineProperty(storage, "isShortOfSpace", { get: () => this.fullDisks.has(id) });
+    return Object.defineProperty(storage, "isDiskLow", { get: () => this.fullDisks.has(id) });
   }
 
   /** Each message takes 1 ms. Connections report nothing by themselves. */
@@ -181,7 +181,7 @@ export const brokerDown = {
   type: "brokerUnreachable",
   broker: "nats://b",
   code: "QUORATE_BROKER_UNAVAILABLE",
-  detail: "refused",
+  detail: "rejected",
 } as const;
 export const dropped = {
   type: "messagesDropped",

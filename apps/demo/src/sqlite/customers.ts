@@ -8,7 +8,7 @@ import type { Outcome, SentOrder } from "./proof.ts";
 /** The load is light, so that the members can send their heartbeats on time on a small machine. */
 const customersAtOnce = 6;
 const pauseMs = 20;
-/** The cake sells out early, so that the shop also refuses orders. */
+/** The cake sells out early, so that the shop also rejects orders. */
 const items = ["tea", "coffee", "tea", "coffee", "cake"];
 /** Longer than the time after which the database rejects a call. */
 const respondWithinMs = 60_000;
@@ -82,7 +82,7 @@ async function send(url: string, order: object): Promise<Outcome> {
   });
   const text = await response.text();
   if (response.status === 201) return { kind: "acknowledged", id: JSON.parse(text).id };
-  if (response.status === 409) return { kind: "refused" };
+  if (response.status === 409) return { kind: "rejected" };
   if (response.status !== 503) return { kind: "failed", reason: `${response.status} ${text}` };
-  return { kind: JSON.parse(text).outcome === "none" ? "refused" : "unknown" };
+  return { kind: JSON.parse(text).outcome === "none" ? "rejected" : "unknown" };
 }

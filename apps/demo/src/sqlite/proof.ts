@@ -7,7 +7,7 @@ import { describeWrites, type Verdict } from "../proof.ts";
 /** `unknown`: the member died before it responded. `failed`: it responded with a defect. */
 export type Outcome =
   | { readonly kind: "acknowledged"; readonly id: number }
-  | { readonly kind: "refused" | "unknown" }
+  | { readonly kind: "rejected" | "unknown" }
   | { readonly kind: "failed"; readonly reason: string };
 
 type Order = { readonly customer: string; readonly item: string; readonly quantity: number };
@@ -36,7 +36,7 @@ export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
   if (unwanted.size > 0) {
-    problems.push(describeWrites("refused or never sent, but stored", unwanted));
+    problems.push(describeWrites("rejected or never sent, but stored", unwanted));
   }
   const failure = sent.map(({ outcome }) => outcome).find(({ kind }) => kind === "failed");
   if (failure?.kind === "failed") problems.push(`the shop has failed: ${failure.reason}`);
@@ -61,8 +61,8 @@ function compareOrders(sent: readonly SentOrder[], files: readonly ShopFile[]) {
   const lost = new Set<string>();
   const duplicated = new Set<string>();
   const unwanted = new Set<string>();
-  const notRefused = sent.filter(({ outcome }) => outcome.kind !== "refused");
-  const mayExist = new Set(notRefused.map(({ customer }) => customer));
+  const notRejected = sent.filter(({ outcome }) => outcome.kind !== "rejected");
+  const mayExist = new Set(notRejected.map(({ customer }) => customer));
   for (const file of files) {
     const stored = Map.groupBy(file.orders, ({ customer }) => customer);
     for (const [customer, rows] of stored) {

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { ask, others, startCluster, transports } from "./harness.ts";
 
 describe.each(transports)("three processes over %s", (transport) => {
-  test("form a cluster with one leader that all agree on", async () => {
+  test("bootstrap a cluster with one leader that all agree on", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const leader = await observer.leader();
     await observer.settled(1);
@@ -24,13 +24,13 @@ describe.each(transports)("three processes over %s", (transport) => {
     for (const id of others(cluster, leader.id)) {
       await observer.applied(1, [id]);
       const { url } = cluster.member(id);
-      const refused = await ask(url, "/v1/counters/hits/increments?via=x", {
+      const rejected = await ask(url, "/v1/counters/hits/increments?via=x", {
         method: "POST",
         body: { by: 2 },
       });
-      expect(refused.status).toBe(307);
-      expect(refused.headers.get("raft-leader")).toBe(leader.id);
-      expect(refused.headers.get("location")).toBe(
+      expect(rejected.status).toBe(307);
+      expect(rejected.headers.get("raft-leader")).toBe(leader.id);
+      expect(rejected.headers.get("location")).toBe(
         `${cluster.member(leader.id).url}/v1/counters/hits/increments?via=x`,
       );
       const followed = await fetch(`${url}/v1/counters/hits/increments`, {

@@ -24,22 +24,22 @@ async function withSpares(spares: number, transport: TransportName = "tcp"): Pro
   const prepared = await prepareCluster(3 + spares, transport);
   const { cluster, observer } = prepared;
   const all = entriesOf(cluster, "n1");
-  const founders = Object.fromEntries(Object.entries(all).slice(0, 3));
+  const initialVoters = Object.fromEntries(Object.entries(all).slice(0, 3));
   for (const { id } of cluster.members) {
-    const isSpare = founders[id] === undefined;
+    const isSpare = initialVoters[id] === undefined;
     // With these long timeouts, a machine that is busy with ten other processes causes no
     // elections.
     const raft = { electionTimeoutMs: [400, 800], heartbeatMs: 100 };
     cluster.configure(id, {
-      members: { ...founders, [id]: all[id] },
+      members: { ...initialVoters, [id]: all[id] },
       raft,
-      ...(isSpare && { formUntil: passed }),
+      ...(isSpare && { bootstrapUntil: passed }),
     });
   }
-  await Promise.all(Object.keys(founders).map((id) => cluster.start(id)));
+  await Promise.all(Object.keys(initialVoters).map((id) => cluster.start(id)));
   // Wait until every node has the first entry. Otherwise a test could kill the only node that has
   // stored the formation of the cluster.
-  await observer.settled(1, undefined, Object.keys(founders));
+  await observer.settled(1, undefined, Object.keys(initialVoters));
   return prepared;
 }
 
@@ -127,7 +127,7 @@ async function diagnosis(cluster: Cluster, id: string, text: string): Promise<st
 }
 
 test.each(transports)(
-  "over %s, a cluster grows under load and loses all its founders, but no acknowledged write",
+  "over %s, a cluster grows under load and loses all its initial voters, but no acknowledged write",
   {
     timeout,
   },
@@ -152,7 +152,7 @@ test.each(transports)(
     // The initial members are only three of six voters, which is no majority.
     for (const id of ["n1", "n2", "n3"]) {
       await cluster.kill(id, "SIGTERM");
-      cluster.configure(id, { formUntil: passed });
+      cluster.configure(id, { bootstrapUntil: passed });
       await cluster.start(id);
     }
     await add(running, "n6");
@@ -217,10 +217,12 @@ test.each(transports)(
   },
 );
 
-test("two of three founders form no cluster and name the missing node", { timeout }, async () => {
+test("two of three initial voters bootstrap no cluster and name the missing node", {
+  timeout,
+}, async () => {
   const { cluster, observer } = await prepareCluster(3);
   await Promise.all(["n1", "n2"].map((id) => cluster.start(id)));
-  await diagnosis(cluster, "n1", "forming a cluster requires all 3 voters");
+  await diagnosis(cluster, "n1", "bootstrapping a cluster requires all 3 voters");
   await diagnosis(cluster, "n2", "No answer: n3");
   await until({ what: "a line in the log", withinMs: 20_000, everyMs: 100 }, () =>
     /"msg":"noLeader"/.test(cluster.process("n1")?.output ?? "") ? true : undefined,

@@ -98,7 +98,7 @@ test("over NATS, a broker that is paused and resumed under load costs no acknowl
   expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
 });
 
-test("nodes that start before the broker form the cluster when it comes", async () => {
+test("nodes that start before the broker bootstrap the cluster when it comes", async () => {
   const { broker, cluster, observer } = await prepareNatsCluster();
   await broker.kill();
   await cluster.startAll();

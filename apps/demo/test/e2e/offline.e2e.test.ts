@@ -59,7 +59,7 @@ async function add(url: string, key: string): Promise<Readonly<Record<string, un
 }
 
 test.each(["file", "sqlite"] as const)(
-  "a survivor goes on alone in a new cluster that refuses the old members and grows again (%s)",
+  "a survivor goes on alone in a new cluster that rejects the old members and grows again (%s)",
   { timeout },
   async (type) => {
     const { cluster, observer, client } = await prepareCluster(3);
@@ -109,7 +109,7 @@ test.each(["file", "sqlite"] as const)(
     const { url } = cluster.member("n1");
     expect(await add(url, "after")).toMatchObject({ value: 21 });
     await cluster.start("n2");
-    await until({ what: "the old member to be refused", withinMs: 20_000, everyMs: 100 }, () =>
+    await until({ what: "the old member to be rejected", withinMs: 20_000, everyMs: 100 }, () =>
       cluster.process("n2")?.output.includes("QUORATE_CLUSTER_MISMATCH") ? true : undefined,
     );
     await cluster.kill("n2");
@@ -146,21 +146,21 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   for (const { id } of cluster.members) await cluster.kill(id);
 
   const data = join(directory, "restored");
-  const founder = ["--data", data, "--cluster", "second", "--id", "n1"];
+  const initialVoter = ["--data", data, "--cluster", "second", "--id", "n1"];
   const cut = join(directory, "cut.snapshot");
   writeFileSync(cut, readFileSync(file));
   truncateSync(cut, readFileSync(file).length - 1);
-  const refused = await quorate(["snapshot", "restore", cut, ...founder]);
-  expect(refused.stderr).toContain("QUORATE_SNAPSHOT_CORRUPT");
+  const rejected = await quorate(["snapshot", "restore", cut, ...initialVoter]);
+  expect(rejected.stderr).toContain("QUORATE_SNAPSHOT_CORRUPT");
   const rotten = readFileSync(file);
   rotten[rotten.length - 1] = (rotten.at(-1) ?? 0) ^ 1;
   writeFileSync(cut, rotten);
-  expect((await quorate(["snapshot", "restore", cut, ...founder])).stderr).toContain(
+  expect((await quorate(["snapshot", "restore", cut, ...initialVoter])).stderr).toContain(
     "QUORATE_SNAPSHOT_CORRUPT",
   );
   expect(existsSync(data)).toBe(false);
   expect(
-    await quorate(["snapshot", "restore", file, ...founder, "--http", "127.0.0.1:1"]),
+    await quorate(["snapshot", "restore", file, ...initialVoter, "--http", "127.0.0.1:1"]),
   ).toMatchObject({
     exitCode: 0,
   });

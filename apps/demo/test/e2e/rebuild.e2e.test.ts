@@ -1,4 +1,4 @@
-// A node must stop if its files are damaged or lack entries that it has acknowledged. On request,
+// A node must stop if its files are corrupted or lack entries that it has acknowledged. On request,
 // it is rebuilt from the other nodes, and no write is lost.
 
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -26,16 +26,16 @@ describe.each(transports)("over %s, a node with a flipped bit in its log", (tran
     const { data, configFile } = cluster.member(victim);
     flipBit(join(data, "segment-0000000001.log"));
 
-    const refused = cluster.launch(victim);
-    await expect(refused.exited).resolves.toEqual({ code: 1, signal: null });
-    expect(refused.output).toContain("QUORATE_LOG_CORRUPT");
-    expect(refused.output).toContain("segment-0000000001.log is damaged at offset");
-    expect(refused.output).toContain("--rebuild");
+    const rejected = cluster.launch(victim);
+    await expect(rejected.exited).resolves.toEqual({ code: 1, signal: null });
+    expect(rejected.output).toContain("QUORATE_LOG_CORRUPT");
+    expect(rejected.output).toContain("segment-0000000001.log is corrupted at offset");
+    expect(rejected.output).toContain("--rebuild");
 
     changeStorage(configFile, { onCorruption: "rebuild" });
     const rebuilt = await cluster.start(victim);
     expect(rebuilt.output).toContain('"msg":"rebuilding"');
-    expect(readdirSync(data).filter((name) => name.startsWith("damaged-"))).toHaveLength(1);
+    expect(readdirSync(data).filter((name) => name.startsWith("corrupted-"))).toHaveLength(1);
     await acknowledge(ledger, 50);
     await toBeVoter({ cluster, observer }, victim);
 
@@ -63,24 +63,24 @@ describe("flipped bits on two nodes of three", () => {
     await Promise.all([first, second].map((id) => cluster.kill(id)));
     const intact = files.map((file) => readFileSync(file));
     files.forEach(flipBit);
-    const damaged = files.map((file) => readFileSync(file));
+    const corrupted = files.map((file) => readFileSync(file));
 
     for (const id of [first, second]) {
       changeStorage(cluster.member(id).configFile, { onCorruption: "rebuild" });
     }
-    const refused = [first, second].map((id) => cluster.launch(id));
-    for (const { exited } of refused) {
+    const rejected = [first, second].map((id) => cluster.launch(id));
+    for (const { exited } of rejected) {
       await expect(exited).resolves.toEqual({ code: 1, signal: null });
     }
-    for (const { output } of refused) {
+    for (const { output } of rejected) {
       expect(output).toContain("QUORATE_REBUILD_IMPOSSIBLE");
       expect(output).toContain("requires 2 of 3 nodes with intact files");
-      expect(output).toContain("segment-0000000001.log is damaged at offset");
+      expect(output).toContain("segment-0000000001.log is corrupted at offset");
       expect(output).toMatch(
         /keep .* and the directories of the other nodes.*quorate snapshot restore.*quorate recover/,
       );
     }
-    expect(files.map((file) => readFileSync(file))).toEqual(damaged);
+    expect(files.map((file) => readFileSync(file))).toEqual(corrupted);
 
     // The third node alone is no quorum. It does not lead, accepts no writes, and serves only stale
     // reads.
@@ -147,7 +147,7 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
       expect(outdated.output).toContain("QUORATE_STORE_OUTDATED");
       expect(outdated.output).toContain("older copy of itself");
 
-      // The directory has stored the refusal: the next start ends before it contacts a peer.
+      // The directory has stored the rejection: the next start ends before it contacts a peer.
       const again = cluster.launch("n2");
       await expect(again.exited).resolves.toEqual({ code: 1, signal: null });
       expect(again.output).toContain("older copy of itself");

@@ -39,7 +39,7 @@ export class Driver {
     return this.raft.options.timing.electionTimeoutMs[1];
   }
 
-  /** True while the leader lease makes this follower refuse votes. */
+  /** True while the leader lease makes this follower reject votes. */
   get isBoundByLease(): boolean {
     const { leaderHeardMsAgo } = this.raft.status();
     const { protection, timing } = this.raft.options;

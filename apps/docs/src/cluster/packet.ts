@@ -14,7 +14,7 @@ export const packetKinds = [
   "pre-vote",
   "vote request",
   "vote",
-  "refusal",
+  "denial",
   "heartbeat",
   "heartbeat response",
   "append",
@@ -32,11 +32,11 @@ export function kindOf(message: Message): PacketKind {
     case "preVoteRequest":
       return "pre-vote request";
     case "preVoteResponse":
-      return message.granted ? "pre-vote" : "refusal";
+      return message.granted ? "pre-vote" : "denial";
     case "voteRequest":
       return "vote request";
     case "voteResponse":
-      return message.granted ? "vote" : "refusal";
+      return message.granted ? "vote" : "denial";
     case "heartbeatRequest":
       return "heartbeat";
     case "heartbeatResponse":

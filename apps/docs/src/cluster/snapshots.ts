@@ -20,7 +20,7 @@ export function snapshotRequest(leader: Raft, to: NodeId, snapshot: Snapshot): S
     lastIncludedTerm: snapshot.term,
     configuration: encodeConfiguration(configuration),
     sizeBytes: data.length,
-    // The core requires the field, but leaves its check to the driver. No byte is damaged here.
+    // The core requires the field, but leaves its check to the driver. No byte is corrupted here.
     checksum: 0,
     offsetBytes: 0,
     data,

@@ -39,7 +39,7 @@ function readEntries(): ErrorEntry[] {
   const occurrences = sourcesWith(/QUORATE_|\bthrow\b/).flatMap(occurrencesIn);
   const topics = libraryTopics();
   const listed = [...Object.keys(errorCatalogue), ...problemCodes, ...catalogueCodes];
-  // The refusals of the service `quorate` are in no catalogue.
+  // The rejections of the service `quorate` are in no catalogue.
   const codes = new Set([...listed, ...occurrences.map(({ code }) => code)]);
   return Array.from(codes, (code) => {
     const inLibrary = errorCatalogue[code];

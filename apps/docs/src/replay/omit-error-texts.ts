@@ -2,7 +2,8 @@
 // and messages, and a bundler does not drop the unused fields of an object.
 
 /** The arguments of each description in the catalogue: strings, joined by commas and plus signs. */
-const DESCRIPTION = /(?<=: (?:permanent|retryable|refusal\w*)\()(?:"[^"]*"|'[^']*'|[\s,+])+(?=\))/g;
+const DESCRIPTION =
+  /(?<=: (?:permanent|retryable|rejection\w*)\()(?:"[^"]*"|'[^']*'|[\s,+])+(?=\))/g;
 /** A hint that consists of plain strings. */
 const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
 

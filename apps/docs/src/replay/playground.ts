@@ -47,7 +47,7 @@ export class Playground {
       this.start(options);
     } catch (error) {
       this.#end({
-        type: "refused",
+        type: "rejected",
         message: error instanceof RangeError ? error.message : String(error),
       });
     }
@@ -63,7 +63,7 @@ export class Playground {
     );
     worker.addEventListener("error", (event) => {
       event.preventDefault();
-      this.#end({ type: "refused", message: `the worker failed: ${event.message}` });
+      this.#end({ type: "rejected", message: `the worker failed: ${event.message}` });
     });
     worker.postMessage(options, []);
   }

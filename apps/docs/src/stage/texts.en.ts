@@ -41,7 +41,7 @@ export const english = {
     "pre-vote": "would vote",
     "vote request": "vote?",
     vote: "vote",
-    refusal: "no",
+    denial: "no",
     heartbeat: "heartbeat",
     "heartbeat response": "alive",
     append: "append",
@@ -51,7 +51,7 @@ export const english = {
     "read request": "read?",
     "read index": "read index",
   },
-  refusals: {
+  rejections: {
     olderTerm: "old term",
     logBehind: "log behind",
     alreadyVoted: "voted",
@@ -95,7 +95,7 @@ export const english = {
     restarted: (id: string) => `${id} restarts from its disk.`,
     asks: (id: string) => `${id} times out and asks whether it would win.`,
     campaigns: (id: string, term: number) => `${id} campaigns for term ${term}.`,
-    refuses: (id: string, to: string, reason: string) => `${id} refuses ${to}: ${reason}.`,
+    rejects: (id: string, to: string, reason: string) => `${id} rejects ${to}: ${reason}.`,
     wins: (id: string, term: number) => `${id} wins term ${term} and leads.`,
     seesHigherTerm: (id: string) => `${id} sees a higher term and steps down.`,
     losesQuorum: (id: string) => `${id} reaches no majority and steps down.`,

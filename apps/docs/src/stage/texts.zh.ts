@@ -41,7 +41,7 @@ export const chinese: typeof english = {
     "pre-vote": "愿意投票",
     "vote request": "请求投票",
     vote: "同意",
-    refusal: "拒绝",
+    denial: "拒绝",
     heartbeat: "心跳",
     "heartbeat response": "响应",
     append: "追加",
@@ -51,7 +51,7 @@ export const chinese: typeof english = {
     "read request": "读请求",
     "read index": "读索引",
   },
-  refusals: {
+  rejections: {
     olderTerm: "任期过低",
     logBehind: "日志落后",
     alreadyVoted: "已投过票",
@@ -95,7 +95,7 @@ export const chinese: typeof english = {
     restarted: (id) => `${id} 从磁盘恢复并重启。`,
     asks: (id) => `${id} 超时，询问自己能否当选。`,
     campaigns: (id, term) => `${id} 参加任期 ${term} 的选举。`,
-    refuses: (id, to, reason) => `${id} 拒绝 ${to}：${reason}。`,
+    rejects: (id, to, reason) => `${id} 拒绝 ${to}：${reason}。`,
     wins: (id, term) => `${id} 赢得任期 ${term}，成为领导者。`,
     seesHigherTerm: (id) => `${id} 看到更高的任期，退位。`,
     losesQuorum: (id) => `${id} 联系不到多数派，退位。`,

@@ -31,7 +31,7 @@ export const facts: Grammar<Fact> = {
     return cluster.node(id).disk.entries.map(formatEntry).join("; ") === log;
   },
   "NODE sends WORDS to NODE": (from, kind, to) => isInFlight(from, kind, to),
-  "NODE refuses NODE because WORDS": (from, to, reason) => isInFlight(from, "refusal", to, reason),
+  "NODE rejects NODE because WORDS": (from, to, reason) => isInFlight(from, "denial", to, reason),
   "call NUMBER returns NUMBER": (number, x) => {
     return outcome(number, (own) => own.kind === "answered" && own.x === Number(x));
   },

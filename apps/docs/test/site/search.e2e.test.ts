@@ -26,7 +26,7 @@ browserTest("it finds guides by their topic, by a flag, and by an error", async 
     ["kubernetes", "/guides/deploy/kubernetes/"],
     ["k8s", "/guides/deploy/kubernetes/"],
     ["split brain", "/learn/an-old-leader/"],
-    ["NOT_FORMED", "/errors/QUORATE_NOT_FORMED/"],
+    ["NOT_BOOTSTRAPPED", "/errors/QUORATE_NOT_BOOTSTRAPPED/"],
     ["--data", "/reference/commands/"],
     ["memorySnapshotStore", "/reference/api/memory/"],
     ["quorate_peer_lag_entries", "/reference/metrics/"],

@@ -23,19 +23,19 @@ export function connectClient<S extends State>(cli: Cli): StateClient<S> {
  * Returns a `fetch` with which one node's problem with credentials does not end a request.
  *
  * While tokens or certificates are replaced, some nodes have the new files and others do not. So
- * the first refusal of each node counts as a refused connection, and the client tries the others.
+ * the first rejection of each node counts as a refused connection, and the client tries the others.
  */
 export function fetchFromAnyNode(cli: Cli): FetchFunction {
-  const notRefusedYet = new Set(cli.endpoints());
+  const notRejectedYet = new Set(cli.endpoints());
   const skipOnce = (url: string, reason: string): void => {
-    const endpoint = [...notRefusedYet].find((each) => url.startsWith(`${each}/`));
-    if (endpoint === undefined || notRefusedYet.size === 1) return;
-    notRefusedYet.delete(endpoint);
+    const endpoint = [...notRejectedYet].find((each) => url.startsWith(`${each}/`));
+    if (endpoint === undefined || notRejectedYet.size === 1) return;
+    notRejectedYet.delete(endpoint);
     throw Object.assign(new Error(reason), { code: "ECONNREFUSED" });
   };
   return async (url, init) => {
     const response = await cli.fetch(url, init).catch((error: unknown) => {
-      const isUntrusted = codeOf(error) === "QUORATE_CERTIFICATE_REFUSED";
+      const isUntrusted = codeOf(error) === "QUORATE_CERTIFICATE_REJECTED";
       if (isUntrusted) skipOnce(url, "its certificate is not accepted");
       if (codeOf(error) === "QUORATE_TLS_REQUIRED") skipOnce(url, "the token requires TLS");
       throw error;

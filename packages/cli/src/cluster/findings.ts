@@ -16,7 +16,7 @@ import type { NodeReport } from "./node-reports.ts";
 
 /**
  * - `data`: a node has other data than the cluster.
- * - `writes`: a node refuses writes.
+ * - `writes`: a node rejects writes.
  * - `down`: a node has stopped or does not respond.
  * - `fault`: any other problem that names its cause.
  * - `leaderless`: a node has no leader.
@@ -153,7 +153,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
  */
 function findingOf(node: string, problem: Problem): Finding {
   const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
-  const kind = kindOfCode[problem.code] ?? (problem.refusesWrites === true ? "writes" : "fault");
+  const kind = kindOfCode[problem.code] ?? (problem.rejectsWrites === true ? "writes" : "fault");
   // A node without a leader may advise a recovery, although the other nodes have a leader.
   const isRash = kind === "leaderless" && hint.includes("recover");
   return { kind, node, detail, hint: isRash ? "Check that it can reach the other voters." : hint };

@@ -66,7 +66,7 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     !problems.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
-  const facts = {
+  const details = {
     clusterId,
     dispute,
     reports,
@@ -80,13 +80,13 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   };
   if (leaderId === undefined) {
     return {
-      ...facts,
+      ...details,
       tolerates: undefined,
       exitCode: view === undefined ? exitCodes.unreachable : exitCodes.noLeader,
     };
   }
   // Only the leader can tell whether a voter without an address is well.
-  const vouched = facts.unlocated.filter(
+  const vouched = details.unlocated.filter(
     (id) => voters.includes(id) && view?.id === leaderId && stateOf(view, id) === "ok",
   );
   // The number that the leader reports also covers both majorities of a joint configuration.
@@ -94,7 +94,7 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     0,
     Math.min(connected.length + vouched.length - quorum, view?.tolerates ?? Infinity),
   );
-  return { ...facts, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
+  return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
 }
 
 /** Returns the leader that a node knows. Nodes of older releases report only `leader`. */
@@ -167,7 +167,7 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
 export function suspensionIn(statuses: readonly NodeStatus[]): string | undefined {
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
   const problems = statuses.flatMap((status) => status.problems);
-  const cause = problems.find(({ code, refusesWrites }) => refusesWrites && codes.has(code));
+  const cause = problems.find(({ code, rejectsWrites }) => rejectsWrites && codes.has(code));
   return cause && `${cause.detail}.`;
 }
 
@@ -234,13 +234,13 @@ export function jsonOf({ view, clusterId, leaderId, tolerates, reports }: Cluste
     status,
     error: error === undefined ? null : { code: error.code, message: error.message },
   }));
-  const facts = {
+  const details = {
     cluster: view?.cluster ?? null,
     clusterId: clusterId ?? null,
     leader: leaderId ?? null,
     tolerates: tolerates ?? null,
   };
-  return { schemaVersion: 1, ...facts, nodes };
+  return { schemaVersion: 1, ...details, nodes };
 }
 
 /** Returns the state of the connection to member `id`, as `observer` reports it. */

@@ -2,7 +2,7 @@
 // `requests.ts` selects the nodes and repeats requests.
 
 import { type FetchFunction, wasNotSent } from "@quorate/client/internal";
-import { type ErrorFacts, QuorateError, rootCauseOf } from "@quorate/contracts";
+import { type ErrorFields, QuorateError, rootCauseOf } from "@quorate/contracts";
 import { systemCodeOf } from "./credentials.ts";
 
 export type JsonRequest = {
@@ -69,11 +69,11 @@ export function parseBody(text: string): Body | undefined {
 }
 
 /** Returns the error in a response. A response of a proxy lacks the fields of a problem. */
-export function problemOf(body: Body, endpoint: string, status: number): ErrorFacts {
+export function problemOf(body: Body, endpoint: string, status: number): ErrorFields {
   const text = (name: string): string => (typeof body[name] === "string" ? body[name] : "");
-  // A proxy that refuses a request has not passed it on.
-  const isRefused = status >= 400 && status < 500 && status !== 408;
-  const { outcome = isRefused ? "none" : "unknown" } = body;
+  // A proxy that rejects a request has not passed it on.
+  const isRejected = status >= 400 && status < 500 && status !== 408;
+  const { outcome = isRejected ? "none" : "unknown" } = body;
   return {
     code: text("code") || "QUORATE_ANSWER_INVALID",
     message: text("detail") || `${endpoint} responded with status ${status}.`,
@@ -154,7 +154,7 @@ function checkRedirect({ from, to }: { from: string; to: string }, redirectsLeft
   }
 }
 
-function withoutJson(endpoint: string, status: number): ErrorFacts {
+function withoutJson(endpoint: string, status: number): ErrorFields {
   return {
     ...problemOf({}, endpoint, status),
     message: `${endpoint} responded with status ${status} and without JSON.`,

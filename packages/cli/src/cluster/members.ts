@@ -75,9 +75,9 @@ export async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<
     if (list["committed"] !== true) found.push("a change of the members is not committed");
     if (found.length === 0) return list;
     obstacles = found.join("; ");
-    const refusal = withheldPromotion(list, awaited);
-    if (refusal === undefined) withheldSinceMs = waitedMs;
-    else if (waitedMs - withheldSinceMs >= WITHHELD_MS) throw refusal;
+    const rejection = withheldPromotion(list, awaited);
+    if (rejection === undefined) withheldSinceMs = waitedMs;
+    else if (waitedMs - withheldSinceMs >= WITHHELD_MS) throw rejection;
     if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
       cli.io.stderr(`waiting: ${obstacles}\n`);
       printed = obstacles;
@@ -119,9 +119,9 @@ function withheldPromotion(
     code,
     message:
       `${learner.id} has caught up, but stays a learner: the configuration of ${names} lists ` +
-      "less than a majority of the voters, and would form a second cluster on empty disks.",
+      "less than a majority of the voters, and would bootstrap a second cluster on empty disks.",
     hint:
-      `Restart ${names}, one node at a time, with all nodes in "members" or with a formUntil ` +
+      `Restart ${names}, one node at a time, with all nodes in "members" or with a bootstrapUntil ` +
       `that has passed. ${learner.id} then becomes a voter by itself.`,
   });
 }

@@ -40,8 +40,8 @@ function explainAbsentVoters(
   if (!running.some(hasData)) {
     if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
     const problems = running.flatMap((status) => status.problems);
-    const notFormed = problems.find(({ code }) => code === "QUORATE_NOT_FORMED");
-    if (notFormed !== undefined) return `${notFormed.detail}.`;
+    const notBootstrapped = problems.find(({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
+    if (notBootstrapped !== undefined) return `${notBootstrapped.detail}.`;
   }
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));

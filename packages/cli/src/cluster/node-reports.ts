@@ -33,9 +33,9 @@ export async function collectReports(
   const askAll = (targets: readonly Target[]) =>
     Promise.all(targets.map((target) => ask(cli, target, confirm)));
   const ofEndpoints = await askAll(endpoints.map((endpoint) => ({ endpoint })));
-  const refused = ofEndpoints.find(({ error }) => credentialCodes.test(error?.code ?? ""));
-  if (refused !== undefined && ofEndpoints.every(({ status }) => status === undefined)) {
-    throw refused.error;
+  const rejected = ofEndpoints.find(({ error }) => credentialCodes.test(error?.code ?? ""));
+  if (rejected !== undefined && ofEndpoints.every(({ status }) => status === undefined)) {
+    throw rejected.error;
   }
   const ofOthers = await askAll(otherMembersOf(ofEndpoints));
   const reports = withoutDuplicates([...withIds(ofEndpoints), ...ofOthers]);

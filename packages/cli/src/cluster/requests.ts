@@ -23,7 +23,7 @@ export type ClusterRequest = JsonRequest & {
 type NodeRequest = { readonly endpoint: string; readonly path: string };
 
 const MAX_REDIRECTS = 4;
-/** The pause before a request that a node has refused for the moment is repeated. */
+/** The pause before a request that a node has rejected for the moment is repeated. */
 const PAUSE_MS = 150;
 /** The time that the last attempt of a change gets. If it were aborted, its outcome is unknown. */
 const LAST_ATTEMPT_MS = 1000;

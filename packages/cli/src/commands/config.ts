@@ -2,7 +2,7 @@
 
 import type { Command } from "commander";
 import { configOptions } from "../config/flags.ts";
-import { describeForming } from "../config/forming.ts";
+import { describeBootstrap } from "../config/bootstrap.ts";
 import type { Unchecked } from "../config/json.ts";
 import { fileJsonSchema } from "../config/keys.ts";
 import { loadConfigs } from "../config/load.ts";
@@ -57,9 +57,9 @@ async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<
     cli.io.stderr(`warning: ${warning}\n`);
   }
   const nodes = configs.flatMap(({ id }) => id ?? []);
-  const { mayForm, line } = describeForming(configs[0] ?? {});
+  const { mayBootstrap, line } = describeBootstrap(configs[0] ?? {});
   const verdict = `The configuration is valid for ${nodes.join(", ") || "any instance"}.\n`;
-  cli.report({ nodes, warnings, mayForm }, verdict + line);
+  cli.report({ nodes, warnings, mayBootstrap }, verdict + line);
 }
 
 function fileOf({ variables }: Cli, flags: Flags): string | undefined {

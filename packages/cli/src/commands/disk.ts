@@ -9,7 +9,7 @@ import type {
 } from "@quorate/storage-file/internal";
 import type { Command } from "commander";
 import {
-  describeDamaged,
+  describeCorrupted,
   describeDatabase,
   describeEntry,
   describeIntact,
@@ -41,13 +41,13 @@ export function addDiskCommands(cli: Cli, snapshot: Command): void {
 
   addOutputOption(log.command("verify <directory>"))
     .description(
-      "verify the log and the snapshots in a data directory; exit code 1 if they are damaged",
+      "verify the log and the snapshots in a data directory; exit code 1 if they are corrupted",
     )
     .action((directory: string) => verifyDirectory(cli, directory));
 
   addOutputOption(snapshot.command("inspect <path>"))
     .description(
-      "print and verify the snapshots in a data directory or file; exit code 1 if one is damaged",
+      "print and verify the snapshots in a data directory or file; exit code 1 if one is corrupted",
     )
     .action((path: string) => inspectSnapshots(cli, path));
 }
@@ -63,7 +63,7 @@ async function showLog(cli: Cli, directory: string, { from, to }: ShowFlags): Pr
     const line = cli.isJson ? JSON.stringify(jsonOfEntry(entry)) : describeEntry(entry);
     cli.io.stdout(`${line}\n`);
   }
-  if (report.damage !== undefined) {
+  if (report.corruption !== undefined) {
     cli.exitCode = exitCodes.failure;
   }
 }
@@ -73,10 +73,10 @@ async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
   const { snapshots, unfinished: unfinishedSnapshots } = await inspectSnapshotsIn(directory);
   const latest = snapshots.at(-1);
   const database = await inspectDatabaseIn(directory, latest);
-  const damages = [report, ...snapshots, database].flatMap((part) => part?.damage ?? []);
-  const problems = damages.length > 0 ? damages : findInconsistencies(report, latest);
+  const corruptions = [report, ...snapshots, database].flatMap((part) => part?.corruption ?? []);
+  const problems = corruptions.length > 0 ? corruptions : findInconsistencies(report, latest);
   const intact = problems.length === 0;
-  const facts = {
+  const details = {
     intact,
     problems,
     log: jsonOfLog(report),
@@ -85,9 +85,9 @@ async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
     database,
   };
   if (intact) {
-    cli.report(facts, describeIntact(report, latest?.index) + describeDatabase(database));
+    cli.report(details, describeIntact(report, latest?.index) + describeDatabase(database));
   } else {
-    cli.report(facts, describeDamaged(report, problems));
+    cli.report(details, describeCorrupted(report, problems));
     cli.exitCode = exitCodes.failure;
   }
 }
@@ -105,7 +105,7 @@ async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
   const report = await inspectSnapshotsIn(path);
   const database = await inspectDatabaseIn(path, report.snapshots.at(-1));
   cli.report({ ...report, database }, describeSnapshots(report) + describeDatabase(database));
-  if ([...report.snapshots, database].some((part) => part?.damage !== undefined)) {
+  if ([...report.snapshots, database].some((part) => part?.corruption !== undefined)) {
     cli.exitCode = exitCodes.failure;
   }
 }
@@ -114,14 +114,14 @@ async function inspectLogIn(directory: string) {
   requireDirectory(directory);
   const { inspectFileLog } = await import("../service/compose.ts");
   const inspection = await inspectFileLog(directory);
-  const { notes, ...found } = inspection.report;
-  const { segments, identity, damage } = found;
-  if (segments.length === 0 && identity === undefined && damage === undefined) {
+  const { metadata, ...found } = inspection.report;
+  const { segments, identity, corruption } = found;
+  if (segments.length === 0 && identity === undefined && corruption === undefined) {
     const hint = "Use the data directory of a node: the value of `data` in its configuration.";
     throw new UsageError(`${directory} contains no log of the file storage`, hint);
   }
-  const { clusterIdInNotes } = await import("@quorate/raft/internal");
-  const report: Log = { ...found, clusterId: clusterIdInNotes({ identity, notes }) };
+  const { clusterIdInMetadata } = await import("@quorate/raft/internal");
+  const report: Log = { ...found, clusterId: clusterIdInMetadata({ identity, metadata }) };
   return { ...inspection, report };
 }
 
@@ -143,7 +143,7 @@ async function inspectDatabaseIn(
   directory: string,
   snapshot: SnapshotReport | undefined,
 ): Promise<DatabaseReport | undefined> {
-  if (snapshot === undefined || snapshot.damage !== undefined) return undefined;
+  if (snapshot === undefined || snapshot.corruption !== undefined) return undefined;
   const { inspectDatabase, readSnapshotStart } = await import("../service/compose.ts");
   const start = await readSnapshotStart(snapshot.file);
   return inspectDatabase(directory, { index: snapshot.index, start });
@@ -161,7 +161,7 @@ function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Incons
     "Do not start from it: move it aside, and let the other nodes bring this one up to date.";
   if (last.index === 0 && latest === undefined) return [];
   if (identity === undefined || clusterId === undefined) {
-    const missing = identity === undefined ? "identity" : "notes of its own";
+    const missing = identity === undefined ? "identity" : "metadata of its own";
     const means = `The directory has data, but no ${missing}: the origin of the data is unknown.`;
     return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy }];
   }

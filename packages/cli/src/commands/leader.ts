@@ -16,10 +16,10 @@ export function addLeaderCommands(cli: Cli): void {
   const group = cli.program
     .command("leader")
     .description("show the leader, and transfer leadership");
-  const print = (facts: Leadership): void => {
-    const { id, http } = facts.leader;
+  const print = (details: Leadership): void => {
+    const { id, http } = details.leader;
     const place = http === null ? ", and has no known HTTP address" : ` at ${http}`;
-    cli.report(facts, `${id} leads in term ${facts.term}${place}\n`);
+    cli.report(details, `${id} leads in term ${details.term}${place}\n`);
   };
 
   addClusterOptions(group.command("show"))

@@ -190,10 +190,10 @@ async function replace(
   if (!members.some((member) => member.id === id && member.role === "voter")) {
     const message = `${id} is a learner; ${old} was not removed`;
     const hint = `Run quorate members promote ${id} first.`;
-    throw new QuorateError({ code: "QUORATE_CHANGE_REFUSED", message, hint });
+    throw new QuorateError({ code: "QUORATE_CHANGE_REJECTED", message, hint });
   }
   cli.io.stderr(`${id} is a voter; removing ${old}\n`);
-  // The removal is never forced. The new voter counts already, so the leader refuses only if
+  // The removal is never forced. The new voter counts already, so the leader rejects only if
   // another voter has stopped responding. The user must decide whether to give that voter up.
   print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(old) }));
 }

@@ -2,7 +2,7 @@
 // recover starts from one stopped node after the loss of a majority.
 
 import { randomBytes } from "node:crypto";
-import type { Founder } from "@quorate/raft";
+import type { InitialVoter } from "@quorate/raft";
 import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { storageTypes } from "../config/schema.ts";
@@ -19,13 +19,13 @@ type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
 export function addOfflineCommands(cli: Cli, snapshot: Command): void {
   const storageType = new Option("--storage-type <type>", "storage of the new node");
 
-  addFounderOptions(snapshot.command("restore <file>"))
+  addInitialVoterOptions(snapshot.command("restore <file>"))
     .description("create the first node of a new cluster from a saved snapshot")
     .requiredOption("--data <directory>", "directory to create; it must not exist yet")
     .addOption(storageType.choices(storageTypes).default("file"))
     .action((file: string, flags: RestoreFlags) => restore(cli, file, flags));
 
-  addFounderOptions(cli.program.command("recover"))
+  addInitialVoterOptions(cli.program.command("recover"))
     .description(
       "create a new cluster from the data of one stopped node, if a majority is lost for good",
     )
@@ -35,7 +35,7 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
     .action((flags: RecoverFlags) => recover(cli, flags));
 }
 
-function addFounderOptions(command: Command): Command {
+function addInitialVoterOptions(command: Command): Command {
   command
     .option("--id <id>", 'id of the first node in "members" (default: a random id, for "peers")')
     .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
@@ -46,28 +46,28 @@ async function restore(cli: Cli, file: string, flags: RestoreFlags): Promise<voi
   const node = await firstNodeOf(flags);
   const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
   const clusterName = flags.cluster ?? (await clusterNameIn(file));
-  const founder = { ...node, clusterName, type: flags.storageType };
-  const created = await restoreInto(flags.data, file, founder);
-  report(cli, created, { ...founder, isNamed: flags.id !== undefined });
+  const initialVoter = { ...node, clusterName, type: flags.storageType };
+  const created = await restoreInto(flags.data, file, initialVoter);
+  report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
 
 async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
   const node = await firstNodeOf(flags);
   const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
   const origin = await readOrigin(flags.data);
-  const founder = { ...node, clusterName: flags.cluster ?? origin.cluster };
-  cli.io.stderr(describeRisks(origin, founder));
+  const initialVoter = { ...node, clusterName: flags.cluster ?? origin.cluster };
+  cli.io.stderr(describeRisks(origin, initialVoter));
   if (flags.yes !== true) {
     cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
     cli.exitCode = exitCodes.usage;
     return;
   }
-  const created = await recoverInto(flags.into, flags.data, founder);
-  report(cli, created, { ...founder, isNamed: flags.id !== undefined });
+  const created = await recoverInto(flags.into, flags.data, initialVoter);
+  report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
 
 /** Checks the flags, and returns the id and the addresses of the new cluster's first node. */
-async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "address">> {
+async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "nodeId" | "address">> {
   const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
   requireName(id);
   if (cluster !== undefined) requireName(cluster);
@@ -95,7 +95,7 @@ async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "addr
   return { nodeId: id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
-function describeRisks(from: NewCluster["from"], { clusterName, nodeId }: Founder): string {
+function describeRisks(from: NewCluster["from"], { clusterName, nodeId }: InitialVoter): string {
   const lines = [
     `DANGER: this creates a new cluster ${clusterName} with ${nodeId} as its only member, ` +
       `from the data of ${from.node} of cluster ${from.cluster}.`,
@@ -114,15 +114,19 @@ function describeRisks(from: NewCluster["from"], { clusterName, nodeId }: Founde
     lines.push(
       "Use the member with the highest term, then the highest index. " +
         `Never start ${others.join(", ")} with their old directories again:`,
-      "they belong to the old cluster, and the new cluster refuses them.",
+      "they belong to the old cluster, and the new cluster rejects them.",
     );
   }
   return `${lines.join("\n  ")}\n`;
 }
 
 /** Prints the result and the next steps. A test compares the steps with the guide. */
-function report(cli: Cli, created: NewCluster, founder: Founder & { isNamed: boolean }): void {
-  const { clusterName: cluster, nodeId: id, isNamed } = founder;
+function report(
+  cli: Cli,
+  created: NewCluster,
+  initialVoter: InitialVoter & { isNamed: boolean },
+): void {
+  const { clusterName: cluster, nodeId: id, isNamed } = initialVoter;
   const { directory, from } = created;
   const renaming = [
     `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,

@@ -15,7 +15,7 @@ const SNAPSHOT_PATH = "/v1/cluster/snapshot";
 /** Long enough for a large state. */
 const DEFAULT_TIMEOUT_MS = 600_000;
 /** After these errors no further node is asked, because each would reject the same credentials. */
-const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/;
+const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REJECTED/;
 
 export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
   addClusterOptions(snapshot.command("take"))

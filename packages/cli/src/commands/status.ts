@@ -29,7 +29,7 @@ const CLEAR_SCREEN = "\u001b[H\u001b[J";
 const problemNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
-  QUORATE_NOT_FORMED: "no cluster",
+  QUORATE_NOT_BOOTSTRAPPED: "no cluster",
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STATE_FULL: "state full",
   QUORATE_STATE_DIVERGED: "state differs",

@@ -3,7 +3,7 @@
 
 import { checkAccess } from "./access.ts";
 import { checkCombinations } from "./combinations.ts";
-import { checkFormUntil } from "./forming.ts";
+import { checkBootstrapUntil } from "./bootstrap.ts";
 import { isObject, valueAt } from "./json.ts";
 import { candidateHosts, checkListen, checkMembers, checkOwnMember } from "./members.ts";
 import { parseSettings } from "./parse.ts";
@@ -35,7 +35,7 @@ export function checkConfig(
   }
 
   warnOfEvenSize(settings, problems);
-  checkFormUntil(settings.formUntil, problems);
+  checkBootstrapUntil(settings.bootstrapUntil, problems);
   checkRaft(settings.raft, problems);
   checkHttpLimits(settings.http, problems);
   const members = checkMembers(settings, machine.candidateHosts, problems);

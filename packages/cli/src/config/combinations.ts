@@ -11,7 +11,7 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
       problems.add({ path: key, message: `is missing, must be ${type}`, hint });
     }
   };
-  const refuse = (keys: string[], { beside, hint }: { beside: string; hint: string }): void => {
+  const reject = (keys: string[], { beside, hint }: { beside: string; hint: string }): void => {
     for (const key of keys.filter((each) => unchecked[each] !== undefined)) {
       problems.add({ path: key, message: `cannot be combined with ${beside}`, hint });
     }
@@ -24,7 +24,7 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
       type: "an object",
       hint: 'List every node in "members", or set "peers" instead of "id" and "members".',
     });
-    refuse(["advertise"], {
+    reject(["advertise"], {
       beside: "members",
       hint: "A node advertises its own entry in members.",
     });
@@ -33,7 +33,7 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
       type: "a number",
       hint: "Set it to the number of instances that vote, usually 3.",
     });
-    refuse(["id", "members"], {
+    reject(["id", "members"], {
       beside: "peers",
       hint: "With peers, each node has a random id. Remove id and members.",
     });
@@ -41,25 +41,25 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
 
   // A node keeps its data in a directory, or in memory.
   if (unchecked["ephemeral"] === true) {
-    refuse(["data", "storage", "formUntil"], {
+    reject(["data", "storage", "bootstrapUntil"], {
       beside: "ephemeral",
-      hint: "An ephemeral node has no files, and may always form a cluster. Remove the key.",
+      hint: "An ephemeral node has no files, and may always bootstrap a cluster. Remove the key.",
     });
   } else {
     need("data", { type: "a string", hint: "Set it to the directory for this node's files." });
   }
 
   if (valueAt(unchecked, ["transport", "type"]) === "nats") {
-    refuse(["peers", "secret", "secretFile"], {
+    reject(["peers", "secret", "secretFile"], {
       beside: 'the transport "nats"',
       hint: "NATS needs named members, and the accounts of the broker protect it.",
     });
   }
-  refuseKeysOfOtherTransport(unchecked["transport"], problems);
-  refuseReservedIds(unchecked["members"], problems);
+  rejectKeysOfOtherTransport(unchecked["transport"], problems);
+  rejectReservedIds(unchecked["members"], problems);
 }
 
-function refuseKeysOfOtherTransport(transport: unknown, problems: Problems): void {
+function rejectKeysOfOtherTransport(transport: unknown, problems: Problems): void {
   if (!isObject(transport) || problems.has("transport.type")) return;
   const otherType = transport["type"] === "nats" ? "tcp" : "nats";
   for (const key of Object.keys(transportEntries[otherType])) {
@@ -73,7 +73,7 @@ function refuseKeysOfOtherTransport(transport: unknown, problems: Problems): voi
 }
 
 /** Valibot drops these keys from a record. The member would be missing without any error. */
-function refuseReservedIds(members: unknown, problems: Problems): void {
+function rejectReservedIds(members: unknown, problems: Problems): void {
   for (const id of ["__proto__", "constructor", "prototype"]) {
     if (isObject(members) && Object.hasOwn(members, id)) {
       const message = `"${id}" is a reserved name`;

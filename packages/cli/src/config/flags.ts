@@ -27,7 +27,7 @@ export function configOptions(): readonly Option[] {
     ...configKeys.map(flagOf),
     new Option(
       "--rebuild",
-      "if this node's files are damaged, set them aside and copy all data from the other nodes",
+      "if this node's files are corrupted, set them aside and copy all data from the other nodes",
     ),
   ];
 }

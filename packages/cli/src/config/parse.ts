@@ -33,8 +33,8 @@ export function parseSettings(unchecked: unknown, problems: Problems): Settings 
   for (const problem of issues.flatMap((issue) => problemsOf(issue, []))) {
     problems.add(problem);
   }
-  const hasWrongShape = issues.some(({ kind, type }) => kind === "schema" && type !== "picklist");
-  return hasWrongShape ? undefined : (output as Settings); // at most values are wrong
+  const hasWrongSchema = issues.some(({ kind, type }) => kind === "schema" && type !== "picklist");
+  return hasWrongSchema ? undefined : (output as Settings); // at most values are wrong
 }
 
 function problemsOf(issue: Issue, parentPath: Path): readonly Problem[] {

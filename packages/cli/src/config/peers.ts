@@ -27,13 +27,13 @@ export function checkPeers(
   if (names === undefined) return undefined;
   checkNames([names].flat(), problems);
   if (Array.isArray(names) && names.length < voters) {
-    problems.warn(`peers lists fewer than ${voters} instances, so they form no cluster`);
+    problems.warn(`peers lists fewer than ${voters} instances, so they bootstrap no cluster`);
   }
   if (settings.storage.onCorruption === "rebuild") {
     problems.add({
       path: "storage.onCorruption",
       message: "cannot be rebuild with peers",
-      hint: "Move the directory of a damaged node aside. The node then joins as a new member.",
+      hint: "Move the directory of a corrupted node aside. The node then joins as a new member.",
     });
   }
   if (settings.listen.http === undefined) {

@@ -87,9 +87,9 @@ const data = v.pipe(
   v.metadata({ argument: "directory", hint: "Set it to the directory for this node's files." }),
 );
 
-const formUntil = described(
+const bootstrapUntil = described(
   text("time"),
-  "empty nodes form a cluster only in the 24 hours before this time, such as 2027-01-15T12:00Z",
+  "empty nodes bootstrap a cluster only in the 24 hours before this time, such as 2027-01-15T12:00Z",
 );
 
 const listen = section({
@@ -248,7 +248,7 @@ const storage = section({
     false,
   ),
   onCorruption: v.optional(
-    described(v.picklist(["halt", "rebuild"]), "what to do if this node's files are damaged"),
+    described(v.picklist(["halt", "rebuild"]), "what to do if this node's files are corrupted"),
     "halt",
   ),
 });
@@ -357,7 +357,7 @@ export const configSchema = section({
   ephemeral: v.optional(
     described(v.boolean(), "keep all data in memory; A LOCK CAN THEN HAVE TWO HOLDERS"),
   ),
-  formUntil: v.optional(formUntil),
+  bootstrapUntil: v.optional(bootstrapUntil),
   listen: v.optional(listen, {}),
   advertise: v.optional(advertise, {}),
   transport: v.optional(transport, {}),

@@ -2,7 +2,8 @@
 // they sort by time.
 //
 // Old backups are deleted only after a new backup with the same cluster id is verified and durable.
-// If all disks are lost and an empty cluster forms, its backups must not replace the good backups.
+// If all disks are lost and an empty cluster bootstraps, its backups must not replace the good
+// backups.
 
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// Refuses arguments and variables that are not UTF-8. Node replaces their invalid bytes by U+FFFD,
+// Rejects arguments and variables that are not UTF-8. Node replaces their invalid bytes by U+FFFD,
 // so the program of `quorate lock` would get a changed value, such as the name of another file.
 
 import { isUtf8 } from "node:buffer";

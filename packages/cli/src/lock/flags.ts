@@ -1,4 +1,4 @@
-// The options of `quorate lock`. Each option of flock(1) either works or is refused with a reason.
+// The options of `quorate lock`. Each option of flock(1) either works or is rejected with a reason.
 
 import { Command, InvalidArgumentError, Option } from "commander";
 import { UsageError } from "../program/cli.ts";
@@ -17,8 +17,8 @@ export type LockFlags = {
 // Node's timers overflow at about 2,147,000 seconds.
 const MAX_WAIT_SECONDS = 2_000_000;
 
-/** The options of flock that this command refuses, each with the hint of its error. */
-const refused: Readonly<Record<string, string>> = {
+/** The options of flock that this command rejects, each with the hint of its error. */
+const rejected: Readonly<Record<string, string>> = {
   "-s, --shared": "Every lock is exclusive. Remove the option, and readers take turns.",
   "-u, --unlock": "The lock ends with its program. quorate locks release NAME revokes a lock.",
   "-F, --no-fork": "This process must keep running, because it renews the lock.",
@@ -42,7 +42,7 @@ export function addLockOptions(command: Command): Command {
   );
   // These options of flock select behaviour that this command always has.
   for (const flags of ["-x, --exclusive", "-e", "--close"]) addHidden(flags);
-  for (const [flags, hint] of Object.entries(refused)) {
+  for (const [flags, hint] of Object.entries(rejected)) {
     addHidden(flags).on(`option:${new Option(flags).name()}`, () => {
       throw new UsageError(`the option ${flags} of flock is not supported`, hint);
     });

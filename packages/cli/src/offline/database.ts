@@ -19,7 +19,7 @@ import {
  * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the
  * old directory, or a backup, which contains the pages itself.
  *
- * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if those files are damaged: the new cluster has no peer
+ * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if those files are corrupted: the new cluster has no peer
  * that could mend them.
  */
 export async function copyDatabase(
@@ -54,11 +54,11 @@ async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
   return undefined;
 }
 
-function checkIntact({ damage }: DatabaseReport): void {
-  if (damage === undefined) return;
+function checkIntact({ corruption }: DatabaseReport): void {
+  if (corruption === undefined) return;
   throw new QuorateError({
-    code: damage.code,
-    message: `${damage.file} is damaged: expected ${damage.expected}, found ${damage.found}`,
+    code: corruption.code,
+    message: `${corruption.file} is corrupted: expected ${corruption.expected}, found ${corruption.found}`,
     hint:
       "Use the directory of another member, or restore a backup. To export the intact data, " +
       "pass a copy of sqlite/database-*.sqlite to a new cluster " +

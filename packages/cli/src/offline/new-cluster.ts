@@ -11,7 +11,7 @@ import { restoreCommand } from "@quorate/node";
 import {
   type ClusterData,
   clusterDataFromSnapshot,
-  type Founder,
+  type InitialVoter,
   readClusterData,
   writeNewCluster,
 } from "@quorate/raft";
@@ -45,12 +45,16 @@ export async function readOrigin(data: string): Promise<NewCluster["from"]> {
 }
 
 /** Creates the directory `into` from the directory of a stopped node. */
-export function recoverInto(into: string, data: string, founder: Founder): Promise<NewCluster> {
+export function recoverInto(
+  into: string,
+  data: string,
+  initialVoter: InitialVoter,
+): Promise<NewCluster> {
   return build(into, async (scratch) => {
     await using copy = await openCopy(data, scratch);
     const clusterData = await readClusterData(copy);
     await copyDatabase(clusterData, { from: data, to: join(scratch, "new") });
-    return await write(scratch, clusterData, { ...founder, type: copy.type });
+    return await write(scratch, clusterData, { ...initialVoter, type: copy.type });
   });
 }
 
@@ -64,13 +68,13 @@ export async function clusterNameIn(file: string): Promise<string> {
 export function restoreInto(
   into: string,
   file: string,
-  founder: Founder & { type: StorageType },
+  initialVoter: InitialVoter & { type: StorageType },
 ): Promise<NewCluster> {
   return build(into, async (scratch) => {
     const source = await openSnapshotFile(file);
     const clusterData = clusterDataFromSnapshot(source);
     await copyDatabase(clusterData, { from: file, to: join(scratch, "new") });
-    const built = await write(scratch, clusterData, founder);
+    const built = await write(scratch, clusterData, initialVoter);
     return {
       ...built,
       from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node },
@@ -83,7 +87,7 @@ type Built = Omit<NewCluster, "directory">;
 /** Runs `work` in a scratch directory, and then renames its subdirectory `new` to `into`. */
 async function build(into: string, work: (scratch: string) => Promise<Built>): Promise<NewCluster> {
   const directory = resolve(into);
-  await refuseUsed(directory);
+  await rejectUsed(directory);
   await mkdir(dirname(directory), { recursive: true, mode: 0o700 });
   await using scratch = await createScratch(`${directory}.partial-`);
   const built = await work(scratch.path);
@@ -94,14 +98,14 @@ async function build(into: string, work: (scratch: string) => Promise<Built>): P
 async function write(
   scratch: string,
   clusterData: ClusterData,
-  founder: Founder & { type: StorageType },
+  initialVoter: InitialVoter & { type: StorageType },
 ): Promise<Built> {
   const target = join(scratch, "new");
   await mkdir(target, { recursive: true, mode: 0o700 });
-  await using stores = storesIn(founder.type, target);
+  await using stores = storesIn(initialVoter.type, target);
   const written = await writeNewCluster(
     clusterData,
-    { ...founder, commands: [restoreCommand()] },
+    { ...initialVoter, commands: [restoreCommand()] },
     stores,
   );
   return { from: originOf(clusterData), ...written };
@@ -116,7 +120,7 @@ async function createScratch(prefix: string): Promise<AsyncDisposable & { readon
 /** Opens a copy of the stores, because opening a store may change it to repair a torn write. */
 async function openCopy(data: string, scratch: string) {
   const type = storeFiles.typeOf(await storeFilesIn(data));
-  await refuseRunning(data, type);
+  await rejectRunning(data, type);
   // List the files again: opening an SQLite database may have removed its write-ahead log.
   const names = await storeFilesIn(data);
   const copy = join(scratch, "old");
@@ -136,7 +140,7 @@ async function storeFilesIn(data: string): Promise<readonly string[]> {
 }
 
 /** Rejects if a running node has locked the directory. */
-async function refuseRunning(data: string, type: StorageType): Promise<void> {
+async function rejectRunning(data: string, type: StorageType): Promise<void> {
   if (type === "file") {
     await inspectFileLog(data);
     return;
@@ -159,7 +163,7 @@ function originOf({ clusterId, identity, configuration, last }: ClusterData): Ne
 }
 
 /** Rejects unless the directory is missing or empty. */
-async function refuseUsed(directory: string): Promise<void> {
+async function rejectUsed(directory: string): Promise<void> {
   const names = await readdir(directory).catch((error: unknown) => {
     if (codeOf(error) === "ENOENT") return [];
     // The path is a file, which counts as a used directory.

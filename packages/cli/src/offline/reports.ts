@@ -4,7 +4,7 @@
 import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import type {
-  Damage,
+  Corruption,
   DatabaseReport,
   LogReport,
   ReportedEntry,
@@ -14,10 +14,12 @@ import type {
 import { bytesText } from "../program/table.ts";
 
 /** Describes files that are intact, but do not belong together. */
-export type Inconsistency = Pick<Damage, "code" | "file" | "means" | "remedy">;
+export type Inconsistency = Pick<Corruption, "code" | "file" | "means" | "remedy">;
 
-export type Log = Omit<LogReport, "notes"> & {
-  /** The id in the notes. An empty store has an id too, although it belongs to no cluster yet. */
+export type Log = Omit<LogReport, "metadata"> & {
+  /**
+   * The id in the metadata. An empty store has an id too, although it belongs to no cluster yet.
+   */
   readonly clusterId: string | undefined;
 };
 
@@ -35,7 +37,7 @@ export function jsonOfEntry({ data, ...entry }: ReportedEntry): object {
 }
 
 export function describeLog(log: Log): string {
-  const { hardState, last, configurations, damage } = log;
+  const { hardState, last, configurations, corruption } = log;
   let text = field("directory", log.directory) + field("belongs to", describeOwner(log));
   if (last.index > 0) {
     text += field("cluster id", log.clusterId ?? "unknown");
@@ -52,7 +54,7 @@ export function describeLog(log: Log): string {
     text += field("segment", `${basename(segment.file)}  ${describeSegment(segment)}`);
   }
   text += describeTornWrite(log);
-  return damage === undefined ? text : text + describeProblem(damage);
+  return corruption === undefined ? text : text + describeProblem(corruption);
 }
 
 /** Returns one line without its end. Bytes that are not printable ASCII appear as dots. */
@@ -76,21 +78,24 @@ export function describeIntact(log: Log, snapshotIndex: number | undefined): str
   return verdict + cluster + describeTornWrite(log);
 }
 
-export function describeDamaged(log: Log, problems: readonly (Damage | Inconsistency)[]): string {
-  return `${log.directory}: damaged\n${problems.map(describeProblem).join("")}`;
+export function describeCorrupted(
+  log: Log,
+  problems: readonly (Corruption | Inconsistency)[],
+): string {
+  return `${log.directory}: corrupted\n${problems.map(describeProblem).join("")}`;
 }
 
 export function describeSnapshots({ snapshots, unfinished, directory }: SnapshotsReport): string {
   let text = snapshots.length === 0 ? `no snapshot in ${directory}\n` : "";
   for (const snapshot of snapshots) {
-    const { file, index, stored, damage } = snapshot;
+    const { file, index, stored, corruption } = snapshot;
     const isLatest = snapshot === snapshots.at(-1);
     const use = isLatest ? "the node starts from it" : "an older one, which the next start removes";
     text += field("snapshot", `${basename(file)}  ${use}`);
     if (stored !== undefined) {
       text += describeContent({ ...stored, index });
     }
-    text += damage === undefined ? verifiedLine : describeProblem(damage);
+    text += corruption === undefined ? verifiedLine : describeProblem(corruption);
   }
   for (const name of unfinished) {
     text += field("unfinished", `${name}: the next start removes it`);
@@ -100,8 +105,11 @@ export function describeSnapshots({ snapshots, unfinished, directory }: Snapshot
 
 export function describeDatabase(database: DatabaseReport | undefined): string {
   if (database === undefined) return "";
-  const { damage } = database;
-  return describePages(database) + (damage === undefined ? verifiedLine : describeProblem(damage));
+  const { corruption } = database;
+  return (
+    describePages(database) +
+    (corruption === undefined ? verifiedLine : describeProblem(corruption))
+  );
 }
 
 function describePages({ sizeBytes, files }: DatabaseReport): string {
@@ -127,19 +135,20 @@ function describeOwner({ identity }: Log): string {
   return `node ${nodeId} of cluster ${clusterName}, incarnation ${incarnation}`;
 }
 
-function describeRange({ base, last, damage }: Log): string {
+function describeRange({ base, last, corruption }: Log): string {
   const isEmpty = last.index === base.index;
   const range = isEmpty
     ? "none"
     : `${base.index + 1} to ${last.index}, the last of term ${last.term}`;
-  if (damage !== undefined) return field("readable", range);
+  if (corruption !== undefined) return field("readable", range);
   if (base.index === 0) return field("entries", range);
   const compacted = `entry ${base.index} of term ${base.term} and all before were compacted`;
   return field("entries", `${range}; ${compacted}`);
 }
 
 function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport): string {
-  if (state === "unread") return "not read: it is damaged, or follows something that is damaged";
+  if (state === "unread")
+    return "not read: it is corrupted, or follows something that is corrupted";
   if (state === "spare") return "made ahead, not used yet";
   const content =
     entries === undefined
@@ -172,7 +181,7 @@ function describeContent(snapshot: ChecksummedSnapshot): string {
   ].join("");
 }
 
-function describeProblem(problem: Damage | Inconsistency): string {
+function describeProblem(problem: Corruption | Inconsistency): string {
   const title = `${problem.code} in ${problem.file}`;
   const advice = field("means", problem.means) + field("remedy", problem.remedy);
   if (!("offset" in problem)) return `${title}\n${advice}`;

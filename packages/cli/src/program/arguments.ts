@@ -2,7 +2,7 @@
 // of a read.
 
 import type { ClientReadOptions } from "@quorate/client";
-import { checkArgument, consistencies, needsLeader, shape } from "@quorate/contracts/internal";
+import { checkArgument, consistencies, needsLeader, schema } from "@quorate/contracts/internal";
 import type { JsonValue } from "@quorate/server/http";
 import { describeInexact, findInexactInteger } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
@@ -23,7 +23,7 @@ export function parseJsonOrString(
   argument: string,
   hint = "Put the integer in quotes.",
 ): JsonValue {
-  checkArgument(shape.string, "argument", argument);
+  checkArgument(schema.string, "argument", argument);
   let value: JsonValue;
   try {
     value = JSON.parse(argument);
@@ -40,7 +40,7 @@ export function parseJsonOrString(
  * command. If the user combines options that exclude each other, the exit code is 2.
  */
 export function addReadOptions(command: Command): Command {
-  checkArgument(shape.port("command of commander", "addOption", "hook"), "command", command);
+  checkArgument(schema.port("command of commander", "addOption", "hook"), "command", command);
   const consistency = new Option(
     "--consistency <level>",
     "consistency of the read (default: linearizable)",

@@ -72,7 +72,7 @@ export class Cli {
   wrongPortHint: string | undefined;
   #fetch: FetchFunction | undefined;
   readonly #changesInFlight = new Set<Promise<unknown>>();
-  #refusesChanges = false;
+  #rejectsChanges = false;
 
   constructor(name: string, io: CliIo) {
     this.program = new Command(name);
@@ -124,7 +124,7 @@ export class Cli {
    * Rejects with `QUORATE_ABORTED` after `endChanges`.
    */
   async change<Result>(makeChange: () => Promise<Result>): Promise<Result> {
-    if (this.#refusesChanges) throw tooLate();
+    if (this.#rejectsChanges) throw tooLate();
     const changing = this.#count(makeChange);
     this.#changesInFlight.add(changing);
     try {
@@ -134,9 +134,9 @@ export class Cli {
     }
   }
 
-  /** Refuses later changes, and waits for those in flight. Then `possibleChanges` is final. */
+  /** Rejects later changes, and waits for those in flight. Then `possibleChanges` is final. */
   async endChanges(): Promise<void> {
-    this.#refusesChanges = true;
+    this.#rejectsChanges = true;
     await Promise.allSettled(this.#changesInFlight);
   }
 
@@ -157,8 +157,8 @@ export class Cli {
   }
 
   /** Prints the result of a built-in command like `print`, with the version of the JSON format. */
-  report(facts: object, text: string, stream?: Stream): void {
-    this.print({ schemaVersion: 1, ...facts }, this.programName.translate(text), stream);
+  report(details: object, text: string, stream?: Stream): void {
+    this.print({ schemaVersion: 1, ...details }, this.programName.translate(text), stream);
   }
 
   /** Sends a request with the token and the certificates. The first request reads their files. */

@@ -45,7 +45,7 @@ export type ReadingClient<S extends State> = AsyncDisposable &
 
 export function createCommandContext<S extends State>(
   cli: Cli,
-  { state, describeRefusal }: ServiceDefinition<S>,
+  { state, describeRejection }: ServiceDefinition<S>,
 ): CommandContext<S> {
   /** Undefined unless the running command has the option `--idempotency-key`. */
   let keyFlags: { readonly idempotencyKey?: string } | undefined;
@@ -64,7 +64,7 @@ export function createCommandContext<S extends State>(
     hasCalledWrite = true;
     adoptClusterOfReaders();
     const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
-    const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRefusal });
+    const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRejection });
     return result as WriteResult<Answer>; // the answer has the type of its command
   }
   const writesInFlight = new Set<Promise<unknown>>();

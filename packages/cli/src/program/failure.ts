@@ -46,9 +46,9 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
     return exitCodes.failure;
   }
   // The errors of other libraries may have a `hint` and `details` too, but of any type.
-  const facts = isOurError(error) ? error : { message: error.message };
-  const hint = cli.programName.translate(hintOf(cli, code, facts));
-  if (cli.isJson) await printJson(cli, facts, { code, hint });
+  const details = isOurError(error) ? error : { message: error.message };
+  const hint = cli.programName.translate(hintOf(cli, code, details));
+  if (cli.isJson) await printJson(cli, details, { code, hint });
   // The message of a system error begins with its code.
   const hasCode = error.message.startsWith(`${code}: `);
   printText(cli, { message: hasCode ? error.message : `${code}: ${error.message}`, hint });

@@ -1,6 +1,6 @@
 // The options that several commands share.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { nameHint, namePattern } from "../config/values.ts";
 import { UsageError } from "./cli.ts";
@@ -67,8 +67,8 @@ export function wholeNumber(
   from: number,
   options: { readonly to?: number; readonly expected?: string } = {},
 ): (text: string) => number {
-  checkArgument(shape.count, "from", from);
-  checkArgument(shape.anyObject, "options", options);
+  checkArgument(schema.count, "from", from);
+  checkArgument(schema.anyObject, "options", options);
   const { to = Infinity } = options;
   const range = to === Infinity ? `, ${from} or more` : ` from ${from} to ${to}`;
   const { expected = `a whole number${range}` } = options;

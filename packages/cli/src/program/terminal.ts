@@ -1,7 +1,7 @@
 // Makes text from nodes, clients and files safe to print, so that the text can neither control a
 // terminal nor forge lines of output.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 
 /** Escapes control characters other than line breaks and tabs. A JSON text keeps its value. */
 export function escapeControls(text: string): string {
@@ -15,6 +15,6 @@ export function escapeControls(text: string): string {
  * Returns a name for one line of output: as a JSON string if it has control characters or quotes.
  */
 export function quoteName(name: string): string {
-  checkArgument(shape.string, "name", name);
+  checkArgument(schema.string, "name", name);
   return /[\p{Cc}"]/u.test(name) ? JSON.stringify(name) : name;
 }

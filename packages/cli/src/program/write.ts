@@ -3,7 +3,7 @@
 
 import type { ClientCallOptions } from "@quorate/client";
 import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { type PlannedCalls, refusalOf, type State } from "@quorate/state";
+import { type PlannedCalls, rejectionOf, type State } from "@quorate/state";
 import { type Call, commandPlanners } from "@quorate/state/internal";
 import { connectClient } from "../cluster/client.ts";
 import type { ServiceDefinition } from "../service/start-service.ts";
@@ -20,7 +20,7 @@ export type WriteResult<Answer> = {
   readonly idempotencyKey: string;
 };
 
-type WriteOptions = Pick<ServiceDefinition<State>, "describeRefusal"> & {
+type WriteOptions = Pick<ServiceDefinition<State>, "describeRejection"> & {
   readonly idempotencyKey: string;
   /** True if the command has the option `--idempotency-key`. */
   readonly hasKeyOption: boolean;
@@ -58,7 +58,7 @@ export async function sendCall(
   { path, input }: Call,
   options: WriteOptions,
 ): Promise<WriteResult<unknown>> {
-  const { idempotencyKey, describeRefusal } = options;
+  const { idempotencyKey, describeRejection } = options;
   let position = { index: 0, term: 0, replayed: false };
   const onResult: ClientCallOptions["onResult"] = (result) => {
     position = result;
@@ -73,25 +73,29 @@ export async function sendCall(
     return { answer, ...position, idempotencyKey };
   } catch (error) {
     if (isQuorateError(error) && error.outcome === "unknown") throw withRemedy(error, options);
-    throw explainRefusal(error, describeRefusal) ?? error;
+    throw explainRejection(error, describeRejection) ?? error;
   }
 }
 
-/** Returns the error with which a node answers a refusal over HTTP. Undefined for other errors. */
-function explainRefusal(
+/**
+ * Returns the error with which a node answers a rejection over HTTP. Undefined for other errors.
+ */
+function explainRejection(
   error: unknown,
-  describeRefusal: ServiceDefinition<State>["describeRefusal"],
+  describeRejection: ServiceDefinition<State>["describeRejection"],
 ): QuorateError | undefined {
-  // Without the type of the state, `refusalOf` cannot know the codes and the facts.
-  const refusal = refusalOf(error) as { code: string; facts: unknown } | undefined;
-  if (refusal === undefined) return undefined;
-  const { code, facts } = refusal;
+  // Without the type of the state, `rejectionOf` cannot know the codes and the facts.
+  const rejection = rejectionOf(error) as { code: string; details: unknown } | undefined;
+  if (rejection === undefined) return undefined;
+  const { code, details } = rejection;
   return new QuorateError({
     code,
-    message: describeRefusal?.(code, facts) ?? messageOf(error),
+    message: describeRejection?.(code, details) ?? messageOf(error),
     // Only the codes of Quorate have a known remedy.
-    hint: isQuorateError(error) ? describeCode(code).hint : "The refused call has changed nothing.",
-    details: typeof facts === "object" ? { ...facts } : { facts },
+    hint: isQuorateError(error)
+      ? describeCode(code).hint
+      : "The rejected call has changed nothing.",
+    details: typeof details === "object" ? { ...details } : { details },
     cause: error,
     outcome: "none",
   });
@@ -103,14 +107,14 @@ function withRemedy(
   { idempotencyKey, hasKeyOption }: WriteOptions,
 ): QuorateError {
   const { code, message, retryable } = cause;
-  const facts = { code, message, retryable, outcome: "unknown", cause } as const;
+  const fields = { code, message, retryable, outcome: "unknown", cause } as const;
   // A new cluster may not have the key of a write that it contains.
   if (!hasKeyOption || code === "QUORATE_CLUSTER_CHANGED") {
     const hint = "Read back before you repeat it: the write may have taken effect.";
-    return new QuorateError({ ...facts, hint, details: cause.details });
+    return new QuorateError({ ...fields, hint, details: cause.details });
   }
   const hint =
     `Read back, or repeat it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
     "when limits.keyWindowMs has passed since the first attempt, by default after one minute.";
-  return new QuorateError({ ...facts, hint, details: { idempotencyKey } });
+  return new QuorateError({ ...fields, hint, details: { idempotencyKey } });
 }

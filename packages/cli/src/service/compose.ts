@@ -26,7 +26,7 @@ export {
 export type StorageType = Config["storage"]["type"];
 
 /**
- * The names of the files of each storage. A storage refuses a data directory that contains the
+ * The names of the files of each storage. A storage rejects a data directory that contains the
  * `identity` file of another storage.
  */
 export const filesOfStorage: Readonly<
@@ -35,7 +35,7 @@ export const filesOfStorage: Readonly<
   file: {
     identity: markerFileName("file"),
     names:
-      /^(raft-log\.file|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
+      /^(raft-log\.file|hard-state\.bin|metadata\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
   },
   sqlite: { identity: markerFileName("sqlite"), names: /^(raft-log|snapshots)\.sqlite/ },
 };

@@ -40,18 +40,18 @@ export function createLogger(
 
 /** Logs an event. Its type becomes the message, and its sentence and facts become fields. */
 export function logEvent(logger: Logger, event: RecordedEvent): void {
-  const { type, level, sequence: _sequence, timeMs: _timeMs, ...facts } = event;
-  logger[level](facts, type);
+  const { type, level, sequence: _sequence, timeMs: _timeMs, ...details } = event;
+  logger[level](details, type);
 }
 
 /** Converts a JSON line of the logger to text: local time, level, node, and sentence or fields. */
 export function prettyLine(json: string, usesColor: boolean): string {
   // `createLogger` has written this line.
   const line = JSON.parse(json) as Line;
-  const { level, time, cluster: _cluster, node = "-", msg, text, ...facts } = line;
-  const { hint, repeats, stack } = facts;
+  const { level, time, cluster: _cluster, node = "-", msg, text, ...details } = line;
+  const { hint, repeats, stack } = details;
   // A sentence contains the other facts already.
-  const shown = text === undefined ? facts : { repeats, hint, stack };
+  const shown = text === undefined ? details : { repeats, hint, stack };
   const fields = Object.entries<unknown>(shown)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${name}=${fieldText(value)}`);

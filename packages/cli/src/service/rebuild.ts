@@ -1,4 +1,4 @@
-// Handles a node with damaged files, which must not vote or acknowledge entries.
+// Handles a node with corrupted files, which must not vote or acknowledge entries.
 //
 // By default the node stops with advice. If configured, it sets the files aside and starts with an
 // empty store. The leader then readmits it as a learner, and promotes it when it has caught up.
@@ -25,9 +25,9 @@ type Context = {
 
 /**
  * Only a member that fails its own checks rebuilds. `QUORATE_STATE_DIVERGED` is absent, because the
- * damaged state may be the leader's: the intact members would then replace their data with it.
+ * corrupted state may be the leader's: the intact members would then replace their data with it.
  */
-const damageCodes: readonly string[] = [
+const corruptionCodes: readonly string[] = [
   "QUORATE_LOG_CORRUPT",
   "QUORATE_SNAPSHOT_CORRUPT",
   "QUORATE_STORE_OUTDATED",
@@ -38,7 +38,7 @@ const POLL_MS = 250;
 const PROBE_TIMEOUT_MS = 2000;
 
 /**
- * Starts a node. If its files are damaged, `storage.onCorruption` decides: this function rejects
+ * Starts a node. If its files are corrupted, `storage.onCorruption` decides: this function rejects
  * with advice, or moves the files into a folder of the data directory and starts the node again.
  *
  * Rejects with `QUORATE_REBUILD_IMPOSSIBLE` and changes nothing if the other members have no
@@ -52,42 +52,42 @@ export async function startOrRebuild<Service>(
     return await start();
   } catch (error) {
     const { config, logger } = context;
-    if (!(error instanceof Error) || !isDamage(error)) throw error;
+    if (!(error instanceof Error) || !isCorruption(error)) throw error;
     if (config.storage.onCorruption === "halt") throw withAdvice(error, config);
-    logger.error({ code: error.code, detail: error.message }, "storeDamaged");
-    logger.warn(await setDamageAside(context, error), "rebuilding");
+    logger.error({ code: error.code, detail: error.message }, "storeCorrupted");
+    logger.warn(await setCorruptionAside(context, error), "rebuilding");
     return start();
   }
 }
 
 /**
- * Moves the damaged files away, so that the node can start with an empty store. Resolves with their
- * folder. No process may have the files open.
+ * Moves the corrupted files away, so that the node can start with an empty store. Resolves with
+ * their folder. No process may have the files open.
  */
-export async function setDamageAside(
+export async function setCorruptionAside(
   context: Context,
-  damage: Damage,
+  corruption: Corruption,
 ): Promise<{ keptIn: string }> {
   const { data } = context.config;
   if (data === undefined || !(await othersHaveLeader(context))) {
-    throw impossible(damage, context.config);
+    throw impossible(corruption, context.config);
   }
   return { keptIn: await setAside(data) };
 }
 
-/** Returns whether an error reports that the stored data is damaged or an older copy. */
-export function isDamage<Failure>(
+/** Returns whether an error reports that the stored data is corrupted or an older copy. */
+export function isCorruption<Failure>(
   failure: Failure,
 ): failure is Failure & { readonly code: string } {
-  return damageCodes.includes(codeOf(failure) ?? "");
+  return corruptionCodes.includes(codeOf(failure) ?? "");
 }
 
-type Damage = { readonly code: string; readonly message: string };
+type Corruption = { readonly code: string; readonly message: string };
 
-function withAdvice(cause: Damage, { data, storage, peers }: Config): QuorateError {
+function withAdvice(cause: Corruption, { data, storage, peers }: Config): QuorateError {
   // The files of an older copy are intact.
   const canInspect = storage.type === "file" && cause.code !== "QUORATE_STORE_OUTDATED";
-  const inspection = canInspect ? `To inspect the damage: quorate log verify ${data}. ` : "";
+  const inspection = canInspect ? `To inspect the corruption: quorate log verify ${data}. ` : "";
   const remedy =
     peers === undefined
       ? 'with --rebuild, or with "storage": {"onCorruption": "rebuild"}. It moves the files to a ' +
@@ -99,17 +99,17 @@ function withAdvice(cause: Damage, { data, storage, peers }: Config): QuorateErr
   return new QuorateError({ code: cause.code, message: cause.message, hint, cause });
 }
 
-function impossible({ message }: Damage, { id, members, data }: Config): QuorateError {
+function impossible({ message }: Corruption, { id, members, data }: Config): QuorateError {
   const voters = Object.keys(members).length;
   const quorum = Math.floor(voters / 2) + 1;
   return new QuorateError({
     code: "QUORATE_REBUILD_IMPOSSIBLE",
     message:
-      `The files of ${id} are damaged, and the other nodes have no leader. ` +
+      `The files of ${id} are corrupted, and the other nodes have no leader. ` +
       `Rebuilding ${id} requires ${quorum} of ${voters} nodes with intact files. ${message}`,
     hint:
       "Nothing was changed. If other nodes are stopped, start them, then this one. " +
-      `If the files of ${voters - quorum + 1} or more nodes are damaged, acknowledged writes ` +
+      `If the files of ${voters - quorum + 1} or more nodes are corrupted, acknowledged writes ` +
       `may be lost: keep ${data} and the directories of the other nodes. ` +
       "Then create a new cluster, either from a backup (quorate snapshot restore) " +
       "or from the intact node with the newest data (quorate recover).",
@@ -158,7 +158,7 @@ async function readTls({ ca, cert, key }: CertificateSet): Promise<CertificateSe
 async function setAside(directory: string): Promise<string> {
   const folder = join(
     resolve(directory),
-    `damaged-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`,
+    `corrupted-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`,
   );
   await mkdir(folder, { mode: 0o700 });
   const names = (await readdir(directory)).filter(storeFiles.isOne);

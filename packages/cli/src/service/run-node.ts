@@ -13,7 +13,7 @@ import { escapeControls } from "../program/terminal.ts";
 import { tuneHeap } from "./heap.ts";
 import { prettyLine } from "./log.ts";
 import { LogOutput } from "./log-output.ts";
-import { isDamage, setDamageAside } from "./rebuild.ts";
+import { isCorruption, setCorruptionAside } from "./rebuild.ts";
 import { type LogDestination, type ServerDefinition, startServer } from "./server.ts";
 
 /** A node needs up to 10 s to hand over its vote. Process managers should allow 15 s. */
@@ -54,8 +54,8 @@ export async function runNode<S extends State>(
   tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
   signalHandlers.uninstall();
   await server.close();
-  if (isDamage({ code }) && checked.config.storage.onCorruption === "rebuild") {
-    const { keptIn } = await setDamageAside(checked, { code, message: detail });
+  if (isCorruption({ code }) && checked.config.storage.onCorruption === "rebuild") {
+    const { keptIn } = await setCorruptionAside(checked, { code, message: detail });
     tell(
       `  Its files are kept in ${keptIn}; the next start gets everything from the other nodes.\n`,
     );
@@ -68,8 +68,8 @@ function logToStdout({ cluster, id, log }: Config, name: ProgramName): LogDestin
   const usesColor = isatty(1) && (process.env["NO_COLOR"] ?? "") === "";
   const format = (line: string): string => (isPretty ? prettyLine(line, usesColor) : line);
   const output = new LogOutput((lines) => {
-    const facts = { level: "warn", time: new Date().toISOString(), cluster, node: id, lines };
-    return format(`${JSON.stringify({ ...facts, msg: "logLinesDropped" })}\n`);
+    const details = { level: "warn", time: new Date().toISOString(), cluster, node: id, lines };
+    return format(`${JSON.stringify({ ...details, msg: "logLinesDropped" })}\n`);
   });
   return {
     metrics: output.metrics,

@@ -72,7 +72,7 @@ export async function startServer<S extends State>(
   const start = async (): Promise<RunningService<S>> => {
     const { listen, http, client } = config;
     const newTransport = await composeTransport(config);
-    const onDisconnected = (facts: object): void => logger.warn(facts, "clientDisconnected");
+    const onDisconnected = (details: object): void => logger.warn(details, "clientDisconnected");
     return startService(definition, {
       ...nodeOptionsOf(config),
       ...placeOptionsOf(config),
@@ -117,20 +117,20 @@ export async function startServer<S extends State>(
 
 /** Also converts the data directory, if the configuration asks for that. */
 async function storeOptionsOf(
-  { data, storage, snapshots, formUntil }: Config,
+  { data, storage, snapshots, bootstrapUntil }: Config,
   logger: Logger,
   monitor: NodeMonitor,
 ) {
   // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return { ephemeral: true, snapshots } as const;
-  await convertStorage({ data, storage }, (facts) => logger.info(facts, "convertingStorage"), {
+  await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
     onWaiting: (warning) => monitor.onEvent({ type: "nodeWarning", ...warning }),
   });
   // A conversion keeps the database, and this command is the only one that converts.
   checkNoDatabaseIn(data);
-  const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
+  const stores = storesIn(storage.type, data, ({ type, ...details }) => logger.warn(details, type));
   const store = stores.snapshots;
-  return { storage: stores.storage, snapshots: { ...snapshots, store }, formUntil };
+  return { storage: stores.storage, snapshots: { ...snapshots, store }, bootstrapUntil };
 }
 
 function placeOptionsOf({ id, members, peers, listen }: Config) {

@@ -1,7 +1,7 @@
 // Starts one node of a service over given adapters, and serves it. It reads no configuration and
 // handles no signals, so an application can also embed it. `server.ts` calls it for `start`.
 
-import { check, checkArgument, shape } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/internal";
 import {
   type EphemeralNodeOptions,
   type StartNodeOptions,
@@ -24,7 +24,7 @@ export type ServiceDefinition<S extends State> = {
    * the commands that start no node do not load the routes. Default: none.
    */
   readonly routes?: ServeOptions["routes"] | (() => Promise<ServeOptions["routes"]>);
-} & Pick<ServeOptions, "beforeAuthentication" | "describeRefusal">;
+} & Pick<ServeOptions, "beforeAuthentication" | "describeRejection">;
 
 /** The options of `startNode` and of `serve`, without those in `ServiceDefinition`. */
 export type ServiceOptions<S extends State> = (
@@ -47,9 +47,9 @@ export async function startService<S extends State>(
   definition: ServiceDefinition<S>,
   options: ServiceOptions<S>,
 ): Promise<RunningService<S>> {
-  checkArgument(shape.anyObject, "definition", definition);
-  checkArgument(shape.anyObject, "options", options);
-  const { state, name, version, beforeAuthentication, describeRefusal } = definition;
+  checkArgument(schema.anyObject, "definition", definition);
+  checkArgument(schema.anyObject, "options", options);
+  const { state, name, version, beforeAuthentication, describeRejection } = definition;
   const routes = await loadRoutes(definition.routes);
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
@@ -71,7 +71,7 @@ export async function startService<S extends State>(
       name,
       version,
       routes,
-      describeRefusal,
+      describeRejection,
     });
     return { ...served, node };
   } catch (error) {
@@ -86,7 +86,7 @@ async function loadRoutes(
 ): Promise<ServeOptions["routes"]> {
   if (typeof routes !== "function") return routes;
   const app = await routes();
-  check(shape.optional(shape.port("a Hono app", "fetch", "route")), {
+  check(schema.optional(schema.port("a Hono app", "fetch", "route")), {
     name: "the result of routes()",
     value: app,
     hint: 'return the app, not its module: async () => (await import("./routes.js")).routes',

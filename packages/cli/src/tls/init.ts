@@ -56,8 +56,8 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   const { directory, cluster, validDays, hostsOf } = options;
   const nodeIds = [...new Set(options.nodes)];
   const clientNames = [...new Set(options.clients)];
-  refuseInvalidNames([cluster, ...nodeIds, ...clientNames]);
-  refuseSharedFiles(directory, ["ca", "ca-next", ...nodeIds, ...clientNames.map(clientFileName)]);
+  rejectInvalidNames([cluster, ...nodeIds, ...clientNames]);
+  rejectSharedFiles(directory, ["ca", "ca-next", ...nodeIds, ...clientNames.map(clientFileName)]);
 
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const caFiles = filesOf(directory, "ca");
@@ -97,7 +97,7 @@ function clientFileName(name: string): string {
   return `client-${name}`;
 }
 
-function refuseInvalidNames(names: readonly string[]): void {
+function rejectInvalidNames(names: readonly string[]): void {
   const invalid = names.find((name) => !namePattern.test(name));
   if (invalid === undefined) return;
   const message = `"${invalid}" is not a valid name.`;
@@ -108,7 +108,7 @@ function refuseInvalidNames(names: readonly string[]): void {
  * Throws if two names lead to the same file. For example, a node named `ca` or `ca-key` would
  * overwrite the key of the authority. The comparison ignores the case, as some file systems do.
  */
-function refuseSharedFiles(directory: string, names: readonly string[]): void {
+function rejectSharedFiles(directory: string, names: readonly string[]): void {
   const seen = new Set<string>();
   for (const file of names.flatMap((name) => Object.values(filesOf(directory, name)))) {
     if (seen.has(file.toLowerCase())) {

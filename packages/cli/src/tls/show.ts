@@ -11,7 +11,7 @@ import {
 import { readTextFile } from "../files/system-errors.ts";
 
 /** What `quorate tls show` prints about a certificate. Times are in ISO 8601. */
-type CertificateFacts = {
+type CertificateDetails = {
   /** The nodes that the certificate names. For an authority or a client, its subject. */
   readonly name: string;
   readonly signedBy: string;
@@ -26,7 +26,7 @@ export function readCertificates(file: string): readonly X509Certificate[] {
   return certificatesIn(readTextFile(file), file).map((pem) => new X509Certificate(pem));
 }
 
-export function inspectCertificates(file: string): readonly CertificateFacts[] {
+export function inspectCertificates(file: string): readonly CertificateDetails[] {
   const all = readCertificates(file);
   return all.map((certificate) => {
     const others = all.filter((other) => other !== certificate);
@@ -41,7 +41,7 @@ export function inspectCertificates(file: string): readonly CertificateFacts[] {
   });
 }
 
-export function describeCertificate({ name, validUntil, usableUntil }: CertificateFacts): string {
+export function describeCertificate({ name, validUntil, usableUntil }: CertificateDetails): string {
   const line = `${name}  until ${validUntil}`;
   if (usableUntil === validUntil) return `${line}\n`;
   return `${line}, usable until ${usableUntil}: a certificate that signed it expires\n`;

@@ -3,21 +3,21 @@
 import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
-const refusing = {
+const rejecting = {
   handle: () => Response.json({ code: "QUORATE_UNAUTHENTICATED" }, { status: 401 }),
 };
 const accepting = { handle: () => Response.json({ term: 1, members: [] }) };
 
 test.each(["members list", "members remove n3"])(
-  "%s continues at the next node if the first refuses the token",
+  "%s continues at the next node if the first rejects the token",
   async (line) => {
-    const ended = await run(line.split(" "), { "n1:1": refusing, "n2:1": accepting });
+    const ended = await run(line.split(" "), { "n1:1": rejecting, "n2:1": accepting });
     expect(ended).toMatchObject({ exitCode: 0, stderr: "" });
   },
 );
 
-test("a token that all nodes refuse ends the command at once", async () => {
+test("a token that all nodes reject ends the command at once", async () => {
   const argv = ["members", "list", "--timeout-ms", "600000"];
-  const { stderr } = await run(argv, { "n1:1": refusing, "n2:1": refusing });
+  const { stderr } = await run(argv, { "n1:1": rejecting, "n2:1": rejecting });
   expect(stderr).toContain("QUORATE_UNAUTHENTICATED");
 });

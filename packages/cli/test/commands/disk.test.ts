@@ -22,7 +22,7 @@ beforeEach(async () => {
     nodeId: "n1",
     incarnation: "0a1b",
   });
-  await storage.writeNotes(JSON.stringify({ clusterId: "c1", incarnation: "0a1b" }));
+  await storage.writeMetadata(JSON.stringify({ clusterId: "c1", incarnation: "0a1b" }));
   for (let index = 1; index <= 20; index += 1) await append(storage, index);
   await snapshots.load();
   const writer = await snapshots.create({
@@ -54,7 +54,7 @@ async function append(storage: LogStorage, index: number): Promise<void> {
 }
 
 /** Overwrites three bytes of entry 12, in the middle of the log. */
-function damage(): { readonly file: string } {
+function corruption(): { readonly file: string } {
   const file = join(directory, "segment-0000000001.log");
   const bytes = readFileSync(file);
   bytes.write("rot", bytes.indexOf("entry 12"));
@@ -105,8 +105,8 @@ describe("log show", () => {
     ]);
   });
 
-  test("prints the entries before the damage, and exits with 1", async () => {
-    damage();
+  test("prints the entries before the corruption, and exits with 1", async () => {
+    corruption();
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(1);
     expect(stdout).toContain("QUORATE_LOG_CORRUPT in");
@@ -125,8 +125,8 @@ describe("log verify", () => {
     expect(readdirSync(directory)).toEqual(before);
   });
 
-  test("names file, offset, meaning and remedy of damage, and exits with 1", async () => {
-    const { file } = damage();
+  test("names file, offset, meaning and remedy of corruption, and exits with 1", async () => {
+    const { file } = corruption();
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
     expect(stdout).toContain(`QUORATE_LOG_CORRUPT in ${file}, offset `);
@@ -150,7 +150,7 @@ describe("log verify", () => {
   test("reports a snapshot and a log of different clusters", async () => {
     const { storage } = storesOn(directory);
     await storage.load();
-    await storage.writeNotes(JSON.stringify({ clusterId: "c2", incarnation: "0a1b" }));
+    await storage.writeMetadata(JSON.stringify({ clusterId: "c2", incarnation: "0a1b" }));
     await storage.close();
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
@@ -158,8 +158,8 @@ describe("log verify", () => {
   });
 
   test.each([
-    ["notes.bin", "is missing", (file: string) => rmSync(file)],
-    ["notes.bin", "is damaged", (file: string) => writeFileSync(file, "rot")],
+    ["metadata.bin", "is missing", (file: string) => rmSync(file)],
+    ["metadata.bin", "is corrupted", (file: string) => writeFileSync(file, "rot")],
     ["raft-log.file", "is missing", (file: string) => rmSync(file)],
   ])("reports that %s %s, which prevents a start", async (name, _, spoil) => {
     spoil(join(directory, name));
@@ -168,7 +168,7 @@ describe("log verify", () => {
     expect(stdout).toContain("QUORATE_LOG_CORRUPT");
   });
 
-  test("refuses a directory that a node has open", async () => {
+  test("rejects a directory that a node has open", async () => {
     const { storage } = storesOn(directory);
     await storage.load();
     const { exitCode, stderr } = await run(["log", "verify", directory], {});
@@ -197,19 +197,19 @@ describe("snapshot inspect", () => {
     expect(stdout).toContain("every byte is intact");
   });
 
-  test("verifies a saved snapshot, and reports its damage", async () => {
+  test("verifies a saved snapshot, and reports its corruption", async () => {
     const service = new FakeService();
     const chunks = async function* (): AsyncIterable<Uint8Array> {
       yield Buffer.from("state!");
     };
-    const facts = {
+    const details = {
       clusterId: "c1",
       index: 8,
       term: 2,
       configuration: { voters: ["n1"], learners: ["n4"] },
       sizeBytes: 6,
     };
-    service.snapshot = { snapshot: { ...facts, checksum: crc32("state!") }, chunks };
+    service.snapshot = { snapshot: { ...details, checksum: crc32("state!") }, chunks };
     const file = join(directory, "backup.quorate");
     const saved = await run(["snapshot", "save", file], { "127.0.0.1:8101": service });
     expect(saved.stdout).toContain("after entry 8 of cluster 5f0c2a9e41d7b386");
@@ -229,7 +229,7 @@ describe("snapshot inspect", () => {
     );
   });
 
-  test("refuses a directory of SQLite, instead of reporting no snapshots", async () => {
+  test("rejects a directory of SQLite, instead of reporting no snapshots", async () => {
     const other = mkdtempSync(join(tmpdir(), "quorate-disk-"));
     onTestFinished(() => rmSync(other, { recursive: true, force: true }));
     writeFileSync(join(other, "raft-log.sqlite"), "");
@@ -238,7 +238,7 @@ describe("snapshot inspect", () => {
     expect(stderr).toContain("contains SQLite databases");
   });
 
-  test("names the damage, and exits with 1", async () => {
+  test("names the corruption, and exits with 1", async () => {
     const file = join(directory, "snapshot-0000000000000005.bin");
     const bytes = readFileSync(file);
     bytes.write("THE", bytes.indexOf("the state"));

@@ -6,7 +6,7 @@ import {
   notLeader,
   timedOut,
   transferAborted,
-  transferRefused,
+  transferRejected,
 } from "../support/errors.ts";
 import { FakeService, oneNode } from "../support/fake-node.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
@@ -114,12 +114,12 @@ test("transfer finds the leader through a follower", async () => {
 
 test.each([
   {
-    failure: transferRefused("notAVoter"),
+    failure: transferRejected("notAVoter"),
     exitCode: 1,
     says: "The voters are n1, n2, n3: choose one",
   },
   {
-    failure: transferRefused("inProgress"),
+    failure: transferRejected("inProgress"),
     exitCode: 1,
     says: "Wait until the other transfer has ended",
   },
@@ -175,10 +175,10 @@ test("with real nodes, show prints the leader that transfer has selected", async
     new RegExp(`^${target} leads in term \\d+ at http://${target}\\.test\n$`),
   );
   expect(await run(["leader", "show"], {}, real)).toEqual(moved);
-  const refused = await run(["leader", "transfer", "n9"], {}, real);
-  expect(refused).toMatchObject({ exitCode: 1, stdout: "" });
-  expect(refused.stderr).toBe(
-    "error: QUORATE_TRANSFER_REFUSED: leadership cannot be handed to n9: " +
+  const rejected = await run(["leader", "transfer", "n9"], {}, real);
+  expect(rejected).toMatchObject({ exitCode: 1, stdout: "" });
+  expect(rejected.stderr).toBe(
+    "error: QUORATE_TRANSFER_REJECTED: leadership cannot be handed to n9: " +
       "it is not a voter of the configuration\n" +
       "  The voters are n1, n2, n3: choose one that does not lead.\n",
   );

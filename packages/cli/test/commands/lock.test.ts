@@ -117,7 +117,7 @@ test.each([
   ["lock x -c echo word", "-c takes exactly one argument"],
   ["lock -w soon x true", "It must be seconds"],
   ["lock -E 256 x true", "an exit code from 0 to 255"],
-])("quorate %s is refused", async (line, message) => {
+])("quorate %s is rejected", async (line, message) => {
   const stderr = expect.stringContaining(message);
   expect(await quorate(line)).toMatchObject({ exitCode: 2, stderr });
 });

@@ -142,13 +142,13 @@ test("change asks for several changes in one step, and for at least one", async 
 
 test.each([
   {
-    failure: refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
+    failure: rejected("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
     exitCode: 1,
     says: "look again",
   },
-  { failure: refused("configurationChanged"), exitCode: 5, says: "List the members again" },
+  { failure: rejected("configurationChanged"), exitCode: 5, says: "List the members again" },
   {
-    failure: refused("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS", true),
+    failure: rejected("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS", true),
     exitCode: 1,
     says: "CHANGE_IN_PROGRESS",
   },
@@ -167,10 +167,14 @@ test.each([
   },
 );
 
-function refused(reason: string, code = "QUORATE_CHANGE_REFUSED", retryable = false): QuorateError {
+function rejected(
+  reason: string,
+  code = "QUORATE_CHANGE_REJECTED",
+  retryable = false,
+): QuorateError {
   return new QuorateError({
     code,
-    message: `refused: ${reason}`,
+    message: `rejected: ${reason}`,
     hint: "look again",
     retryable,
     details: { reason },
@@ -240,7 +244,7 @@ test("replace needs no force to replace one of two nodes that are left of three"
   expect(await run(argv, {}, overrides(cluster))).toMatchObject({ exitCode: 0 });
 });
 
-test("replace reports its progress if the removal is refused, and a second run completes it", async () => {
+test("replace reports its progress if the removal is rejected, and a second run completes it", async () => {
   const { service, nodes } = oneNode();
   const peers = service
     .leaderStatus()
@@ -251,7 +255,7 @@ test("replace reports its progress if the removal is refused, and a second run c
   const fetch = (url: string, init: RequestInit): Promise<Response> => {
     service.failure =
       init.method === "DELETE"
-        ? refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM")
+        ? rejected("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM")
         : undefined;
     return Promise.resolve(service.handle(new Request(url, init)));
   };

@@ -96,7 +96,11 @@ test("an endpoint that redirects to no address is reported, and the others are s
 
 test("a problem that the diagnosis repeats is printed once", async () => {
   const { service, nodes } = oneNode();
-  const warning = { code: "QUORATE_NOT_FORMED", detail: "n1 has no data", hint: "wait" } as const;
+  const warning = {
+    code: "QUORATE_NOT_BOOTSTRAPPED",
+    detail: "n1 has no data",
+    hint: "wait",
+  } as const;
   service.status = { role: "follower", leaderId: undefined, peers: [], warnings: [warning] };
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     const response = await service.handle(new Request(url, init));
@@ -106,5 +110,5 @@ test("a problem that the diagnosis repeats is printed once", async () => {
     return Response.json({ ...((await response.json()) as object), diagnosis, problems });
   };
   const { stderr } = await run(["status"], nodes, { fetch });
-  expect(stderr).toBe("n1: QUORATE_NOT_FORMED: n1 has no data. To do: wait\n");
+  expect(stderr).toBe("n1: QUORATE_NOT_BOOTSTRAPPED: n1 has no data. To do: wait\n");
 });

@@ -128,7 +128,7 @@ describe("quorate tls init", () => {
     ["--nodes", "ca-next"],
     ["--nodes", "n1,n1-key"],
     ["--nodes", "client-a", "--clients", "a"],
-  ])("refuses names whose files would replace others: %s %s", async (...names) => {
+  ])("rejects names whose files would replace others: %s %s", async (...names) => {
     await forDemo();
     const key = () => readFileSync(join(directory, "ca-key.pem"), "utf8");
     const before = key();
@@ -136,7 +136,7 @@ describe("quorate tls init", () => {
     expect({ exitCode, isKept: key() === before }).toEqual({ exitCode: 2, isKept: true });
   });
 
-  test("refuses an authority without its key", async () => {
+  test("rejects an authority without its key", async () => {
     await forDemo();
     rmSync(join(directory, "ca-key.pem"));
     const { exitCode, stderr } = await forDemo();
@@ -198,7 +198,7 @@ describe("quorate tls show", () => {
     });
   });
 
-  test("refuses a file without a certificate", async () => {
+  test("rejects a file without a certificate", async () => {
     await forDemo();
     const { exitCode, stderr } = await run(["tls", "show", join(directory, "n1-key.pem")], {});
     expect(exitCode).toBe(2);

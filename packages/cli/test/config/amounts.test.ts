@@ -57,7 +57,7 @@ test.each([
     settings: { limits: { maxCommandByte: 9 } },
     text: 'limits: unknown key "maxCommandByte"; did you mean "maxCommandBytes"?',
   },
-])("$settings is refused: $text", ({ settings, text }) => {
+])("$settings is rejected: $text", ({ settings, text }) => {
   const hint: unknown = expect.stringMatching(/\.$/);
   expect(() => check(settings)).toThrow(
     expect.objectContaining({ code: "QUORATE_CONFIG_INVALID", message: `n1.json: ${text}`, hint }),

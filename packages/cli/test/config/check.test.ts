@@ -123,7 +123,7 @@ test("the complete form is accepted", () => {
 });
 
 test.each([["--rebuild"], ["--storage-on-corruption", "rebuild"]])(
-  "%s makes a node rebuild damaged files",
+  "%s makes a node rebuild corrupted files",
   (...flags) => {
     const command = new Command();
     for (const option of configOptions()) command.addOption(option);
@@ -184,7 +184,7 @@ const bad: readonly {
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
     hint:
       "Keys of a configuration: " +
-      "cluster, id, data, members, peers, voters, secret, secretFile, ephemeral, formUntil, " +
+      "cluster, id, data, members, peers, voters, secret, secretFile, ephemeral, bootstrapUntil, " +
       "listen, advertise, transport, access, client, http, storage, raft, snapshots, limits, " +
       "log.",
   },
@@ -544,10 +544,10 @@ test("NATS without TLS is accepted beyond loopback, with a warning", () => {
 });
 
 test.each(["tomorrow", "2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z"])(
-  "formUntil %j is refused with an example",
-  (formUntil) => {
-    expect(() => checkConfig({ ...valid(), formUntil }, "n1.json")).toThrow(
-      `n1.json: formUntil: "${formUntil}" is not a valid time`,
+  "bootstrapUntil %j is rejected with an example",
+  (bootstrapUntil) => {
+    expect(() => checkConfig({ ...valid(), bootstrapUntil }, "n1.json")).toThrow(
+      `n1.json: bootstrapUntil: "${bootstrapUntil}" is not a valid time`,
     );
   },
 );

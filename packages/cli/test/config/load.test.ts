@@ -59,7 +59,7 @@ const everyFlag = [
     "--limits-max-promotion-lag 11 --limits-max-state-bytes 12",
   "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 " +
     "--client-max-watches 14",
-  "--form-until 2027-01-15T12:00Z --access open --http-tls-cert h.pem --http-tls-key k.pem",
+  "--bootstrap-until 2027-01-15T12:00Z --access open --http-tls-cert h.pem --http-tls-key k.pem",
 ].join(" ");
 
 test("every key can be a flag, and no file is needed", () => {
@@ -120,7 +120,7 @@ test("every key can be a flag, and no file is needed", () => {
       maxPromotionLag: 11,
       maxStateBytes: 12,
     },
-    formUntil: "2027-01-15T12:00Z",
+    bootstrapUntil: "2027-01-15T12:00Z",
   });
 });
 
@@ -188,7 +188,7 @@ test("a missing file is named", () => {
   expect(() => loadConfig(file, {})).toThrow(`${file}: there is no such file`);
 });
 
-test("a file that holds something other than an object is refused", () => {
+test("a file that holds something other than an object is rejected", () => {
   const file = fileWith("list.json", "[]");
   expect(() => loadConfig(file, {})).toThrow(`${file}: must be a JSON object`);
 });

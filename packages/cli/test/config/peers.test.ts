@@ -62,14 +62,18 @@ test("a file has one secret on each line", () => {
   expect(config.transport).toMatchObject({ secrets: [NEW, OLD] });
 });
 
-test("a DNS name without formUntil forms no cluster", async () => {
-  expect(await check({})).toContain('"mayForm":false');
-  expect(await check({ ephemeral: true, data: undefined })).toContain('"mayForm":true');
+test("a DNS name without bootstrapUntil bootstraps no cluster", async () => {
+  expect(await check({})).toContain('"mayBootstrap":false');
+  expect(await check({ ephemeral: true, data: undefined })).toContain('"mayBootstrap":true');
 });
 
-test("a list without formUntil forms a cluster only on loopback", async () => {
-  expect(await check({ peers: ["10.0.0.1:7101", "10.0.0.2:7101"] })).toContain('"mayForm":false');
-  expect(await check({ peers: ["127.0.0.1:7101", "127.0.0.2:7101"] })).toContain('"mayForm":true');
+test("a list without bootstrapUntil bootstraps a cluster only on loopback", async () => {
+  expect(await check({ peers: ["10.0.0.1:7101", "10.0.0.2:7101"] })).toContain(
+    '"mayBootstrap":false',
+  );
+  expect(await check({ peers: ["127.0.0.1:7101", "127.0.0.2:7101"] })).toContain(
+    '"mayBootstrap":true',
+  );
 });
 
 test.each([
@@ -95,7 +99,7 @@ test.each([
   [{ secret: { first: OLD } }, "secret: must be a string or an array of strings"],
   [{ secret: undefined, secretFile: OLD }, "secretFile: cannot be read"],
   [{ transport: { type: "tcp", secret: OLD } }, "unknown key"],
-])("%j is refused, and the secret is not printed", async (changes, message) => {
+])("%j is rejected, and the secret is not printed", async (changes, message) => {
   const output = await check(changes);
   expect(output).toContain(message);
   expect(output).not.toMatch(/a1a1|password"/);

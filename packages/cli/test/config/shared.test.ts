@@ -137,7 +137,7 @@ test("config check with an id reads the certificates of that node", async () => 
 
 const ajv = new Ajv();
 
-test("the schema accepts a shared file, and refuses unknown keys and incomplete members", async () => {
+test("the schema accepts a shared file, and rejects unknown keys and incomplete members", async () => {
   const accepts = ajv.compile(JSON.parse((await run(["config", "schema"], {})).stdout));
   const files = [shared, { raft: { heartbeat: 1 } }, { members: { n1: {} } }];
   expect(files.map((one) => accepts(one))).toEqual([true, false, false]);

@@ -1,7 +1,7 @@
-// What an application adds to the command line: commands, refusals, routes and middleware.
+// What an application adds to the command line: commands, rejections, routes and middleware.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { defineState, refusal } from "@quorate/state";
+import { defineState, rejection } from "@quorate/state";
 import { expect, test } from "vitest";
 import { checkCliOptions, type CliOptions } from "../../src/cli-options.ts";
 import { startService } from "../../src/service/start-service.ts";
@@ -9,7 +9,7 @@ import { reaching, runProgram } from "../support/run.ts";
 
 const seats = defineState({
   tables: {},
-  commands: { book: (_tables, seat: string) => refusal("EXPIRED", { seat }) },
+  commands: { book: (_tables, seat: string) => rejection("EXPIRED", { seat }) },
   queries: {},
 });
 
@@ -19,7 +19,7 @@ const cinema: Cinema = {
   name: "cinema",
   version: "1.0.0",
   state: { seats },
-  describeRefusal: (code) => `The offer has ${code.toLowerCase()}.`,
+  describeRejection: (code) => `The offer has ${code.toLowerCase()}.`,
   commands(cli) {
     cli.program.command("book").action(async () => {
       await cli.write((call) => call.seats.book("7a"));
@@ -38,7 +38,7 @@ function start(definition: Cinema) {
   });
 }
 
-test("describeRefusal explains a refusal with a code of the application", async () => {
+test("describeRejection explains a rejection with a code of the application", async () => {
   await using service = await start(cinema);
   await service.node.ready();
   const argv = ["book", "--endpoints", "n1.test", "-o", "json"];
@@ -48,7 +48,7 @@ test("describeRefusal explains a refusal with a code of the application", async 
     reaching({ "n1.test": service }),
   );
   expect(stderr).toBe(
-    "error: EXPIRED: The offer has expired.\n  The refused call has changed nothing.\n",
+    "error: EXPIRED: The offer has expired.\n  The rejected call has changed nothing.\n",
   );
   expect(JSON.parse(stdout)).toMatchObject({ error: { details: { seat: "7a" } } });
   expect(exitCode).toBe(1);

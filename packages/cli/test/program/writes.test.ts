@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, rejection, table } from "@quorate/state";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { type CommandContext, UsageError } from "../../src/index.ts";
 import { startService } from "../../src/service/start-service.ts";
@@ -22,7 +22,7 @@ const sales = defineState({
       sold.set(item, count);
       return count;
     },
-    refuse: (_tables, item: string) => refusal("SOLD_OUT", { item }),
+    reject: (_tables, item: string) => rejection("SOLD_OUT", { item }),
   },
   queries: { get: ({ sold }, item: string) => sold.get(item) ?? 0 },
 });
@@ -49,7 +49,7 @@ async function startShop() {
 const WARNING = "An earlier step of this command may have taken effect.";
 
 const add = (cli: Context, item: string) => cli.write((call) => call.sales.add(item));
-const refuse = (cli: Context) => cli.write((call) => call.sales.refuse("tea"));
+const reject = (cli: Context) => cli.write((call) => call.sales.reject("tea"));
 const errorOf = ({ stdout }: Run) => JSON.parse(stdout).error;
 
 type RunOptions = {
@@ -125,8 +125,8 @@ test.each<[string, Parameters<Context["write"]>[0]]>([
   expect(await service.node.read.sales.get("misused")).toBe(0);
 });
 
-test("refusals alone have the outcome none, and name the node, the leader and the term", async () => {
-  const ended = await runAction((cli) => refuse(cli).catch(() => refuse(cli)));
+test("rejections alone have the outcome none, and name the node, the leader and the term", async () => {
+  const ended = await runAction((cli) => reject(cli).catch(() => reject(cli)));
   expect(ended.exitCode).toBe(1);
   expect(errorOf(ended)).toMatchObject({
     outcome: "none",
@@ -144,10 +144,10 @@ test("a missing leader is reported with the node and its term", async () => {
 });
 
 test.each<[string, (cli: Context) => Promise<unknown>]>([
-  ["a write", (cli) => add(cli, "tea").then(() => refuse(cli))],
-  ["a caught unknown outcome", (cli) => add(cli, "lost item").catch(() => refuse(cli))],
-  ["the start of a concurrent write", (cli) => Promise.all([refuse(cli), add(cli, "tea")])],
-])("a refusal after %s ends with 4", async (_step, action) => {
+  ["a write", (cli) => add(cli, "tea").then(() => reject(cli))],
+  ["a caught unknown outcome", (cli) => add(cli, "lost item").catch(() => reject(cli))],
+  ["the start of a concurrent write", (cli) => Promise.all([reject(cli), add(cli, "tea")])],
+])("a rejection after %s ends with 4", async (_step, action) => {
   const ended = await runAction(action, { lostItem: "lost item" });
   expect(ended.exitCode).toBe(4);
   expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "unknown" });
@@ -196,12 +196,12 @@ test("token create ends with 4 if it has added the hash, but cannot save the tok
   expect(ended).toMatchObject({ exitCode: 4, stderr: expect.stringContaining(WARNING) });
 });
 
-test("a write that would begin after the command has failed is refused", async () => {
+test("a write that would begin after the command has failed is rejected", async () => {
   const reported = Promise.withResolvers<void>();
   let late: Promise<unknown> | undefined;
   const ended = await runAction((cli) => {
     late = reported.promise.then(() => add(cli, "late"));
-    return Promise.all([late, refuse(cli)]);
+    return Promise.all([late, reject(cli)]);
   });
   expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "none" });
   reported.resolve();
@@ -216,7 +216,7 @@ test("a command waits for a write that its action has not awaited", async () => 
 });
 
 test.each([
-  ["is refused", refuse, 1, { code: "SOLD_OUT", outcome: "none" }],
+  ["is rejected", reject, 1, { code: "SOLD_OUT", outcome: "none" }],
   ["gets no response", (cli: Context) => add(cli, "lost item"), 4, { outcome: "unknown" }],
 ])("a command fails if a write that was not awaited %s", async (_kind, write, exitCode, error) => {
   const ended = await runAction(async (cli) => void write(cli), { lostItem: "lost item" });
@@ -225,13 +225,13 @@ test.each([
 });
 
 test("a command succeeds if its action has caught the failure of a write", async () => {
-  const ended = await runAction((cli) => refuse(cli).catch(() => {}));
+  const ended = await runAction((cli) => reject(cli).catch(() => {}));
   expect(ended.exitCode).toBe(0);
 });
 
 test("concurrent writes that all fail without an effect have the outcome none", async () => {
   const ended = await runAction(
-    (cli) => Promise.all([refuse(cli), cli.write((call) => call.sales.refuse("slow item"))]),
+    (cli) => Promise.all([reject(cli), cli.write((call) => call.sales.reject("slow item"))]),
     { slowItem: "slow item" },
   );
   expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "none" });

@@ -28,7 +28,7 @@ function temporary(): string {
   return directory;
 }
 
-/** Returns a directory with a vote, notes, a snapshot at index 3, and a log from 3 to 5. */
+/** Returns a directory with a vote, metadata, a snapshot at index 3, and a log from 3 to 5. */
 async function used(type: StorageType): Promise<string> {
   const data = temporary();
   await using stores = storesIn(type, data);
@@ -48,7 +48,7 @@ async function used(type: StorageType): Promise<string> {
   await writer.write(Uint8Array.of(1, 2, 3));
   await writer.commit();
   await storage.compact({ index: 2, term: 2 });
-  await storage.writeNotes(JSON.stringify({ clusterId: "c1", incarnation: "first" }));
+  await storage.writeMetadata(JSON.stringify({ clusterId: "c1", incarnation: "first" }));
   return data;
 }
 

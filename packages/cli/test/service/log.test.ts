@@ -19,14 +19,14 @@ function logged(...events: NodeEvent[]): string[] {
 test("a warning of the node is logged with its own remedy", () => {
   const lines = logged({
     type: "nodeWarning",
-    code: "QUORATE_NOT_FORMED",
+    code: "QUORATE_NOT_BOOTSTRAPPED",
     detail: "n4",
-    hint: 'set "formUntil": "2027-01-15T12:00Z"',
+    hint: 'set "bootstrapUntil": "2027-01-15T12:00Z"',
   });
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
     {
       msg: "nodeWarning",
-      code: "QUORATE_NOT_FORMED",
+      code: "QUORATE_NOT_BOOTSTRAPPED",
       hint: expect.stringContaining("2027-01-15T12:00Z"),
     },
   ]);

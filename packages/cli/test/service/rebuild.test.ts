@@ -1,4 +1,4 @@
-// A node with damaged files: when it stops, when it sets the files aside, and what it reports.
+// A node with corrupted files: when it stops, when it sets the files aside, and what it reports.
 
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -9,12 +9,12 @@ import { pino } from "pino";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import type { Config } from "../../src/config/types.ts";
-import { isDamage, startOrRebuild } from "../../src/service/rebuild.ts";
+import { isCorruption, startOrRebuild } from "../../src/service/rebuild.ts";
 
 const logger = pino({ level: "silent" });
-const damage = new QuorateError({
+const corruption = new QuorateError({
   code: "QUORATE_LOG_CORRUPT",
-  message: "a segment is damaged",
+  message: "a segment is corrupted",
   hint: "do something",
 });
 const files = [
@@ -68,7 +68,7 @@ async function memberThatAnswers(status: number): Promise<string> {
 
 async function rebuild(
   onCorruption: "halt" | "rebuild",
-  { status, error = damage }: { readonly status: number; readonly error?: Error },
+  { status, error = corruption }: { readonly status: number; readonly error?: Error },
 ): Promise<string> {
   const config = configWith(onCorruption, await memberThatAnswers(status));
   const context = { config, logger, leaderWithinMs: 0 };
@@ -77,11 +77,11 @@ async function rebuild(
 
 const hasLeader = 200;
 
-describe("a node whose files are damaged", () => {
+describe("a node whose files are corrupted", () => {
   test("stops, changes nothing and names the remedy by default", async () => {
     await expect(rebuild("halt", { status: hasLeader })).rejects.toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: "a segment is damaged",
+      message: "a segment is corrupted",
       hint: expect.stringMatching(/did not start.*quorate log verify .*--rebuild/),
     });
     expect(readdirSync(data).toSorted()).toEqual([...files, "notes.txt"].toSorted());
@@ -90,7 +90,7 @@ describe("a node whose files are damaged", () => {
   test("sets its files aside and starts empty, if configured and if the others have a leader", async () => {
     await expect(rebuild("rebuild", { status: hasLeader })).resolves.toBe("running");
     const [folder = "", ...rest] = readdirSync(data).toSorted();
-    expect(folder).toMatch(/^damaged-\d{4}-/);
+    expect(folder).toMatch(/^corrupted-\d{4}-/);
     expect(rest).toEqual(["notes.txt"]);
     expect(readdirSync(join(data, folder)).toSorted()).toEqual(files.toSorted());
   });
@@ -104,7 +104,7 @@ describe("a node whose files are damaged", () => {
       await expect(rebuild("rebuild", { status })).rejects.toMatchObject({
         code: "QUORATE_REBUILD_IMPOSSIBLE",
         message: expect.stringMatching(
-          /requires 2 of 3 nodes with intact files.*a segment is damaged/,
+          /requires 2 of 3 nodes with intact files.*a segment is corrupted/,
         ),
         hint: expect.stringContaining("acknowledged writes may be lost: keep"),
       });
@@ -113,9 +113,9 @@ describe("a node whose files are damaged", () => {
   );
 
   test("can be rebuilt more than once: each time the files get a folder of their own", async () => {
-    mkdirSync(join(data, "damaged-2020-01-01T00-00-00-000Z"));
+    mkdirSync(join(data, "corrupted-2020-01-01T00-00-00-000Z"));
     await rebuild("rebuild", { status: hasLeader });
-    expect(readdirSync(data).filter((name) => name.startsWith("damaged-"))).toHaveLength(2);
+    expect(readdirSync(data).filter((name) => name.startsWith("corrupted-"))).toHaveLength(2);
   });
 });
 
@@ -131,7 +131,7 @@ test.each(mismatches)("%s at a start is passed on, and nothing is set aside", as
   expect(readdirSync(data)).toHaveLength(files.length + 1);
 });
 
-test("a node that fails its own checksums is damaged, one that differs from its leader is not", () => {
+test("a node that fails its own checksums is corrupted, one that differs from its leader is not", () => {
   const codes = ["QUORATE_STATE_CORRUPT", "QUORATE_SNAPSHOT_CORRUPT", "QUORATE_STATE_DIVERGED"];
-  expect(codes.map((code) => isDamage({ code }))).toEqual([true, true, false]);
+  expect(codes.map((code) => isCorruption({ code }))).toEqual([true, true, false]);
 });

@@ -29,9 +29,9 @@ export const timedOut = new QuorateError({
 });
 
 /** Leadership cannot be handed over, for one of the core's reasons. */
-export function transferRefused(reason: string): QuorateError {
+export function transferRejected(reason: string): QuorateError {
   return new QuorateError({
-    code: "QUORATE_TRANSFER_REFUSED",
+    code: "QUORATE_TRANSFER_REJECTED",
     message: "leadership cannot be handed to n9: it is not possible",
     hint: "choose another voter",
     retryable: reason === "inProgress",

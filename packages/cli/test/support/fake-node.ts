@@ -107,7 +107,7 @@ export class FakeService {
     return replyOf(response);
   }
 
-  #service({ describeRefusal = () => undefined }: ServiceDefinition<State>): Service {
+  #service({ describeRejection = () => undefined }: ServiceDefinition<State>): Service {
     const node = this.#node();
     const maxStreams = this.#limits?.maxWatches ?? 512;
     const events = new EventStreams({
@@ -124,7 +124,7 @@ export class FakeService {
       committedMsAgo: () => this.lagMs,
       events,
       changes: new ChangeStreams({ node, watches: events, clock: this.clock, maxStreams }),
-      describeRefusal,
+      describeRejection,
       isDraining: () => this.draining,
       onDefect: (error) => this.defects.push(error),
     };
@@ -151,7 +151,7 @@ export class FakeService {
         const result = await this.state.runRequest(data);
         return { index: result.index, term: result.term, result };
       },
-      writeRefusals: () => Promise.resolve([]),
+      writeRejections: () => Promise.resolve([]),
       takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
       openSnapshot: () => Promise.resolve(this.snapshot),
     };
@@ -197,7 +197,7 @@ export class FakeService {
       clusterId: fakeClusterId,
       incarnation: "0000",
       state: "running" as const,
-      isShortOfSpace: false,
+      isDiskLow: false,
       warnings: [],
       isWaitingToBeAdded: false,
       desiredVoters: undefined,
@@ -254,12 +254,12 @@ export async function replyOf(response: Response): Promise<Reply> {
 
 /** The error of a node whose wait for an index has timed out. */
 function indexNotReached(minIndex: number | undefined, lastApplied: number): QuorateError {
-  const facts = {
+  const fields = {
     code: "QUORATE_INDEX_NOT_REACHED",
     message: "not reached",
     hint: "ask another node",
   } as const;
-  return new QuorateError({ ...facts, retryable: true, details: { minIndex, lastApplied } });
+  return new QuorateError({ ...fields, retryable: true, details: { minIndex, lastApplied } });
 }
 
 function peer(id: string, lastContactMs: number): NodeStatus["peers"][number] {

@@ -17,17 +17,17 @@ import { locksService } from "./locks-service.ts";
 
 /** A cluster of the service whose nodes can be stopped and started again. */
 export class MemoryCluster implements AsyncDisposable {
-  /** The founders, and the nodes that were added later. */
+  /** The initial voters, and the nodes that were added later. */
   readonly ids: string[];
   /** The service that the nodes run. */
   readonly definition: ServiceDefinition<State> = locksService;
   readonly defects: unknown[] = [];
   readonly network = memoryNetwork();
-  /** The option `formUntil` of the nodes that start from now on. */
-  formUntil: string | undefined;
+  /** The option `bootstrapUntil` of the nodes that start from now on. */
+  bootstrapUntil: string | undefined;
   /** Whether the nodes that start from now on know the HTTP addresses of the members. */
   listsHttp = true;
-  readonly #founders: readonly string[];
+  readonly #initialVoters: readonly string[];
   readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
   readonly #notices = new Map<string, Notice[]>();
   readonly #running = new Map<string, RunningService<State>>();
@@ -38,7 +38,7 @@ export class MemoryCluster implements AsyncDisposable {
     this.#raft = raft;
     this.#transportOf = transportOf ?? ((id) => this.network.transport(id));
     this.ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
-    this.#founders = [...this.ids];
+    this.#initialVoters = [...this.ids];
     this.#disks = new Map(this.ids.map((id) => [id, memoryDisk()]));
   }
 
@@ -59,13 +59,13 @@ export class MemoryCluster implements AsyncDisposable {
   ): Promise<void> {
     const disk = this.#disks.get(id);
     if (disk === undefined) throw new Error(`${id} is not a member`);
-    const isAdded = !this.#founders.includes(id);
+    const isAdded = !this.#initialVoters.includes(id);
     const service = await startService(this.definition, {
       cluster: "test",
       id,
       members: Object.fromEntries(
         // A node that is added lists other addresses than those in the log.
-        [...this.#founders, id].map((member) => [
+        [...this.#initialVoters, id].map((member) => [
           member,
           {
             ...(this.listsHttp && {
@@ -76,7 +76,7 @@ export class MemoryCluster implements AsyncDisposable {
         ]),
       ),
       // The HTTP addresses are not on loopback, so nodes on a real transport need the option.
-      formUntil: this.formUntil ?? new Date(Date.now() + 3_600_000).toISOString(),
+      bootstrapUntil: this.bootstrapUntil ?? new Date(Date.now() + 3_600_000).toISOString(),
       onNotice: (notice) => this.#notices.set(id, [...this.noticesOf(id), notice]),
       storage: decorate(memoryLogStorage(disk)),
       snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 },

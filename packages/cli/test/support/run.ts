@@ -9,7 +9,7 @@ import { locksService } from "./locks-service.ts";
 /** How a command ended. */
 export type Run = { readonly exitCode: number; readonly stdout: string; readonly stderr: string };
 
-/** Nodes by host and port. An endpoint that is not listed refuses connections. */
+/** Nodes by host and port. An endpoint that is not listed rejects connections. */
 export type Nodes = Readonly<
   Record<string, { handle(request: Request): Response | Promise<Response> }>
 >;

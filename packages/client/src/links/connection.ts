@@ -2,7 +2,7 @@
 // loop in one frame, and queues the requests that exceed the node's `maxInFlight`.
 
 import { encodeFrame, FrameReader } from "@quorate/connection";
-import { Liveness, maxHandshakeBytes, readRefusal } from "@quorate/connection/internal";
+import { Liveness, maxHandshakeBytes, readRejection } from "@quorate/connection/internal";
 import type { FrameLimits, FrameType } from "@quorate/connection";
 import type { Overdue } from "@quorate/connection/internal";
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
@@ -62,8 +62,12 @@ const overdue: Readonly<Record<Overdue, string>> = {
   frame: `a frame was not complete after ${timeouts.frameMs} ms`,
   silence: `no sign of life for ${timeouts.idleMs} ms`,
 };
-const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, refusal: maxHandshakeBytes };
-const afterWelcome: FrameLimits = { answers: maxFrameBytes, alive: 0, refusal: maxHandshakeBytes };
+const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes };
+const afterWelcome: FrameLimits = {
+  answers: maxFrameBytes,
+  alive: 0,
+  rejection: maxHandshakeBytes,
+};
 const cancellation = encodeRequest({ type: "cancel" });
 
 export class Connection {
@@ -112,7 +116,7 @@ export class Connection {
     });
   }
 
-  /** Makes a node of another cluster refuse all requests that are not sent yet. */
+  /** Makes a node of another cluster reject all requests that are not sent yet. */
   requireCluster(clusterId: string): void {
     const { kind, content } = encodeRequest({ type: "cluster", clusterId });
     this.#frames.add(0, kind, content);
@@ -207,9 +211,9 @@ export class Connection {
   #onFrame(type: FrameType, payload: Uint8Array): void {
     if (type === "answers") this.#onAnswers(new MessageReader(payload));
     else if (type === "welcome") this.#onWelcome(readWelcome(payload));
-    else if (type === "refusal") {
-      const { code, detail } = readRefusal(payload);
-      // Only a refused hello is final. If a token is revoked later, the next connection may have a
+    else if (type === "rejection") {
+      const { code, detail } = readRejection(payload);
+      // Only a rejected hello is final. If a token is revoked later, the next connection may have a
       // new token.
       const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
       this.#destroy(

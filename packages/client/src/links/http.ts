@@ -15,7 +15,7 @@ import {
 import type { EncodedRequest } from "../protocol/requests.ts";
 import { openStreamKind } from "../protocol/watch-streams.ts";
 import { causesOf, denied, describeFailure, lost, type Receiver, type Sent } from "./link.ts";
-import { originRefusal } from "./refused-origin.ts";
+import { originRejection } from "./rejected-origin.ts";
 
 type Exchange = {
   readonly endpoint: string;
@@ -95,8 +95,8 @@ export function post(
     // Behind a load balancer, another node may have executed the request. But no command is sent
     // before the cluster id is known, so until then a request cannot have had an effect.
     const outcome = clusterId === undefined ? "none" : "unknown";
-    const refusal = await originRefusal(endpoint, { signal: ending.signal, outcome });
-    lose(refusal ?? failureOf(error, endpoint));
+    const rejection = await originRejection(endpoint, { signal: ending.signal, outcome });
+    lose(rejection ?? failureOf(error, endpoint));
   };
   expectProgress();
   fetch(endpoint + clientPath, { ...initOf(request, clusterId), signal: ending.signal })
@@ -161,7 +161,7 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
 
 /** Returns the error for a `fetch` that has rejected. Errors about credentials stay unchanged. */
 function failureOf(error: unknown, endpoint: string): QuorateError {
-  const ofCredentials = /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REFUSED|OPTIONS_INVALID)$/;
+  const ofCredentials = /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REJECTED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
   return lost(endpoint, describeFailure(error), wasNotSent(error) ? "none" : "unknown");
 }
@@ -169,7 +169,7 @@ function failureOf(error: unknown, endpoint: string): QuorateError {
 /** Returns true if an error of `fetch` proves that the server has not received the request. */
 export function wasNotSent(error: unknown): boolean {
   const causes = causesOf(error);
-  // `fetch` refuses some ports by itself, and a port without TLS fails the handshake.
+  // `fetch` rejects some ports by itself, and a port without TLS fails the handshake.
   const beforeConnection = /^bad port$|wrong.version.number/i;
   if (causes.some((cause) => beforeConnection.test(messageOf(cause)))) return true;
   const codes = causes.flatMap((cause) => codeOf(cause) ?? []);

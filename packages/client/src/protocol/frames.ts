@@ -11,7 +11,7 @@ import {
   writeHeader,
 } from "@quorate/connection/internal";
 import type { FrameType } from "@quorate/connection";
-import { BytePool, shape } from "@quorate/contracts/internal";
+import { BytePool, schema } from "@quorate/contracts/internal";
 import { notUnderstood } from "./requests.ts";
 
 /** The client's first frame. */
@@ -50,9 +50,9 @@ export function helloFrame(token?: string): Uint8Array {
 export function readHello(payload: Uint8Array): Hello {
   return readHandshake<Hello & { readonly lane?: never }>("hello", payload, {
     // Only the hello between members has a lane. This rejects a member that dials a client port.
-    lane: shape.is("absent", (lane) => lane === undefined),
-    versions: shape.listOf(shape.count),
-    token: shape.optional(shape.string),
+    lane: schema.is("absent", (lane) => lane === undefined),
+    versions: schema.listOf(schema.count),
+    token: schema.optional(schema.string),
   });
 }
 
@@ -63,10 +63,10 @@ export function welcomeFrame(welcome: Welcome): Uint8Array {
 
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readWelcome(payload: Uint8Array): Welcome {
-  const fields = { version: shape.count, clusterName: shape.string, nodeId: shape.string };
+  const fields = { version: schema.count, clusterName: schema.string, nodeId: schema.string };
   return readHandshake<Welcome>("welcome", payload, {
-    maxInFlight: shape.wholeNumber({ from: 1 }),
-    clusterId: shape.optional(shape.string),
+    maxInFlight: schema.wholeNumber({ from: 1 }),
+    clusterId: schema.optional(schema.string),
     ...fields,
   });
 }

@@ -2,7 +2,7 @@
 // stream. A browser cannot append to an open request, so the client starts and ends watches with
 // separate requests that name the stream.
 
-import { bytesOf, DataReader } from "@quorate/state/internal";
+import { bytesOf, Decoder } from "@quorate/state/internal";
 import { type EncodedRequest, notUnderstood } from "./requests.ts";
 
 /** A watch that a request starts. */
@@ -59,7 +59,7 @@ export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
  */
 export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRequest | undefined {
   if (kind !== openStreamKind && kind !== changeStreamKind) return undefined;
-  const reader = new DataReader(content);
+  const reader = new Decoder(content);
   const streamId = shortText(reader) ?? reader.fail("the id of a stream expected");
   const replacedId = shortText(reader);
   const ended = listOf(reader, () => reader.wholeNumber(0));
@@ -83,19 +83,19 @@ export function encodeWatchPiece({ id, digest, answer }: WatchPiece): Uint8Array
 
 /** Throws `QUORATE_DECODE_FAILED` or `QUORATE_BYTES_MALFORMED`. */
 export function decodeWatchPiece(bytes: Uint8Array): WatchPiece {
-  const reader = new DataReader(bytes);
+  const reader = new Decoder(bytes);
   const id = reader.wholeNumber(0);
   const digest = shortText(reader);
   return { id, digest, answer: reader.rest() };
 }
 
-function listOf<Item>(reader: DataReader, readItem: () => Item): Item[] {
+function listOf<Item>(reader: Decoder, readItem: () => Item): Item[] {
   const length = reader.wholeNumber(0);
   if (length > maxStreamWatches) throw notUnderstood(`a list of ${length} watches`);
   return Array.from({ length }, readItem);
 }
 
-function shortText(reader: DataReader): string | undefined {
+function shortText(reader: Decoder): string | undefined {
   const text = reader.value();
   if (text === undefined || (typeof text === "string" && text.length <= maxTextLength)) return text;
   throw notUnderstood(`a string of at most ${maxTextLength} characters expected`);

@@ -1,7 +1,7 @@
 // The conformance suite for clocks.
 
 import type { Clock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import {
   assertEqual,
   assertThat,
@@ -11,7 +11,7 @@ import {
   withDeadline,
 } from "../harness.ts";
 
-const { anyObject, object } = shape;
+const { anyObject, object } = schema;
 
 export type ClockConformance = {
   /** Shown in the titles of the tests. */

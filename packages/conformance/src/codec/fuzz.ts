@@ -1,13 +1,19 @@
-// Fuzzes a codec with damaged input. Each input has its own seed, so one number reproduces a
+// Fuzzes a codec with corrupted input. Each input has its own seed, so one number reproduces a
 // failure. Run the fuzzer in a separate test with a memory limit: the codec suite tries only a few
 // hundred such inputs.
 
 import { type Codec, type Envelope, messageOf, systemClock } from "@quorate/contracts";
-import { checkArgument, concatBytes, findMalformed, hex, shape } from "@quorate/contracts/internal";
+import {
+  checkArgument,
+  concatBytes,
+  findMalformed,
+  hex,
+  schema,
+} from "@quorate/contracts/internal";
 import { assertCode, assertEqual, assertThat, SeededRandom } from "../harness.ts";
 import { sampleEnvelopes } from "./sample-envelopes.ts";
 
-const { number, object, port } = shape;
+const { number, object, port } = schema;
 
 export type CodecFuzz = {
   readonly codec: Codec;
@@ -48,7 +54,7 @@ export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
   let accepted = 0;
   let slowestMs = 0;
   for (let run = seed; run < seed + runs; run += 1) {
-    const bytes = damagedInput(new SeededRandom(run), valid);
+    const bytes = corruptedInput(new SeededRandom(run), valid);
     const beganMs = systemClock.now();
     if (isAccepted(codec, bytes, run)) accepted += 1;
     slowestMs = Math.max(slowestMs, systemClock.now() - beganMs);
@@ -58,7 +64,7 @@ export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
 
 function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
   try {
-    const envelope = decodeOrRefuse(codec, bytes, "the input");
+    const envelope = decodeOrReject(codec, bytes, "the input");
     // An accepted message must survive another round trip unchanged.
     if (envelope !== undefined) assertRoundTrip(codec, envelope);
     return envelope !== undefined;
@@ -74,7 +80,7 @@ function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
  * Returns the envelope, or undefined if the codec rejects the bytes. Fails if the codec throws
  * another error or returns a malformed envelope.
  */
-export function decodeOrRefuse(
+export function decodeOrReject(
   codec: Codec,
   bytes: Uint8Array,
   what: string,
@@ -98,8 +104,8 @@ export function assertRoundTrip(codec: Codec, envelope: Envelope): void {
   assertEqual(codec.decode(codec.encode(envelope)), envelope, envelope.message.type);
 }
 
-/** Returns one of the valid inputs after a random kind of damage. */
-export function damagedInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
+/** Returns one of the valid inputs after a random kind of corruption. */
+export function corruptedInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
   const original = random.pick(valid);
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {

@@ -2,19 +2,19 @@
 // bytes of its entries.
 
 import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
-import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
 
-const { number, object, optional, text } = shape;
+const { number, object, optional, text } = schema;
 
 /**
  * Creates a codec for tests of transports. It does not validate its input, so do not use it
  * elsewhere. Set `name` or `version` to test a handshake between different codecs.
  */
 export function plainCodec(
-  facts: { readonly name?: string; readonly version?: number } = {},
+  details: { readonly name?: string; readonly version?: number } = {},
 ): Codec {
-  checkArgument(object({ name: optional(text), version: optional(number) }), "facts", facts);
-  return { name: facts.name ?? "plain", version: facts.version ?? 1, encode, decode };
+  checkArgument(object({ name: optional(text), version: optional(number) }), "details", details);
+  return { name: details.name ?? "plain", version: details.version ?? 1, encode, decode };
 }
 
 const lineFeed = 10;

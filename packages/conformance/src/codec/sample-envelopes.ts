@@ -9,7 +9,7 @@ import {
   type FieldKind,
   type Fields,
   visitFields,
-  voteRefusals,
+  voteRejections,
 } from "@quorate/core/internal";
 import { range, type SeededRandom } from "../harness.ts";
 
@@ -34,7 +34,7 @@ const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
     ],
     [],
   ],
-  "refusal?": [undefined, ...voteRefusals],
+  "rejection?": [undefined, ...voteRejections],
 };
 
 /** Returns envelopes of every message type and variant, including minimum and maximum values. */
@@ -71,7 +71,7 @@ export function randomEnvelope(random: SeededRandom): Envelope {
           term: random.integer(0, 1),
         };
       }),
-    "refusal?": () => random.pick(voteRefusals),
+    "rejection?": () => random.pick(voteRejections),
   };
   return createEnvelope(random.pick(types), (kind) => draw[kind]());
 }

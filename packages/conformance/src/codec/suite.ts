@@ -14,7 +14,7 @@ import {
   type TestFramework,
   withFlippedBit,
 } from "../harness.ts";
-import { assertRoundTrip, damagedInput, decodeOrRefuse } from "./fuzz.ts";
+import { assertRoundTrip, corruptedInput, decodeOrReject } from "./fuzz.ts";
 import { appendRequest, randomEnvelope, sampleEnvelopes } from "./sample-envelopes.ts";
 
 export type CodecConformance = {
@@ -45,7 +45,7 @@ export function codecConformance(framework: TestFramework, options: CodecConform
   declareSuite(framework, { port: "codec", options, inSession }, (suite) => {
     const seeds = { seed: options.seed ?? 1, runs: options.runs ?? 300 };
     declareRoundTrips(suite, seeds);
-    declareRefusals(suite, seeds);
+    declareRejections(suite, seeds);
   });
 }
 
@@ -127,7 +127,7 @@ function declareRoundTrips({ law }: Suite<CodecConformance, Codec>, seeds: Seeds
   });
 }
 
-function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds: Seeds): void {
+function declareRejections({ law, options }: Suite<CodecConformance, Codec>, seeds: Seeds): void {
   /** Declares a test that runs `check` on the encoding of every sample. */
   const sampleLaw = (
     title: string,
@@ -138,12 +138,12 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
     );
 
   law("rejects empty input", (codec) =>
-    assertRefused(codec, new Uint8Array(0), "decoding nothing"),
+    assertRejected(codec, new Uint8Array(0), "decoding nothing"),
   );
 
   sampleLaw("rejects a message truncated at any byte", (codec, bytes, type) => {
     for (const length of bytes.keys()) {
-      assertRefused(
+      assertRejected(
         codec,
         bytes.subarray(0, length),
         `${type} cut to ${length} of ${bytes.length} bytes`,
@@ -153,7 +153,7 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
 
   sampleLaw("rejects trailing bytes", (codec, bytes, type) => {
     for (const extra of [0x00, 0x91, 0xc0, 0xff]) {
-      assertRefused(
+      assertRejected(
         codec,
         Uint8Array.of(...bytes, extra),
         `${type} with the byte ${extra} after it`,
@@ -165,17 +165,17 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
     "rejects a message with one flipped bit, or decodes it to a well-formed message",
     (codec, bytes, type) => {
       for (const bit of range(0, bytes.length * 8 - 1)) {
-        decodeOrRefuse(codec, withFlippedBit(bytes, bit), `${type} with bit ${bit} flipped`);
+        decodeOrReject(codec, withFlippedBit(bytes, bit), `${type} with bit ${bit} flipped`);
       }
     },
   );
 
   law("rejects random bytes, or decodes them to a well-formed message", async (codec) => {
     await forEachSeed(seeds, (random) => {
-      decodeOrRefuse(codec, random.bytes(random.integer(0, 200)), "random bytes");
-      decodeOrRefuse(
+      decodeOrReject(codec, random.bytes(random.integer(0, 200)), "random bytes");
+      decodeOrReject(
         codec,
-        damagedInput(random, [codec.encode(randomEnvelope(random))]),
+        corruptedInput(random, [codec.encode(randomEnvelope(random))]),
         "a mutated message",
       );
     });
@@ -189,7 +189,7 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
         for (const byte of range(0, 255)) {
           const bytes = new Uint8Array(100_000).fill(byte);
           bytes.set(beginning.subarray(0, kept));
-          assertRefused(codec, bytes, `${kept} valid bytes, then byte ${byte} without end`);
+          assertRejected(codec, bytes, `${kept} valid bytes, then byte ${byte} without end`);
         }
       }
     },
@@ -203,11 +203,11 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
       "QUORATE_TOO_LARGE",
       "encoding over the limit",
     );
-    assertRefused(limited, codec.encode(withData(4096)), "decoding over the limit");
+    assertRejected(limited, codec.encode(withData(4096)), "decoding over the limit");
   });
 }
 
-function assertRefused(codec: Codec, bytes: Uint8Array, what: string): void {
+function assertRejected(codec: Codec, bytes: Uint8Array, what: string): void {
   assertThrows(() => codec.decode(bytes), "QUORATE_DECODE_FAILED", what);
 }
 

@@ -140,7 +140,7 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     assertEqual((await session.start(disk)).stage, LAST_STAGE, "the batches in the loaded state");
   });
 
-  law("a damaged transfer is rejected, and changes nothing", async (session) => {
+  law("a corrupted transfer is rejected, and changes nothing", async (session) => {
     const disk = session.newDisk();
     const machine = await session.machineAt(1, disk);
     await machine.persist(positionOf(1));

@@ -2,11 +2,11 @@
 // a store and on the model, and print it after a failure.
 
 import type { LogStorage, LogWrite, StoreIdentity } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Entry, EntryId, EntryKind } from "@quorate/core";
 import { range } from "../harness.ts";
 
-const { object, port, text } = shape;
+const { object, port, text } = schema;
 
 /** A call that changes the stored data. */
 export type StorageCall =

@@ -1,5 +1,5 @@
-// Tests of a log storage against external faults: crashes, damaged files, full and read-only disks,
-// a second process.
+// Tests of a log storage against external faults: crashes, corrupted files, full and read-only
+// disks, a second process.
 
 import { type LogStorage, messageOf } from "@quorate/contracts";
 import type { Entry } from "@quorate/core";
@@ -136,10 +136,10 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
     const location = await options.newLocation();
     const calls: StorageCall[] = [];
     await withLog({ open }, location, async ({ store }) => {
-      assertEqual(store.isShortOfSpace, false, "isShortOfSpace of a store that has space");
+      assertEqual(store.isDiskLow, false, "isDiskLow of a store that has space");
       await fillUp(store, calls);
       assertThat(
-        store.isShortOfSpace === true,
+        store.isDiskLow === true,
         `a small disk is short of space after ${mostWrites} writes`,
       );
       await callStorage(store, vote(2, "n2"));
@@ -174,11 +174,11 @@ function filled(index: number, term: number, sizeBytes: number): Entry {
 async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
   const reserves = store.supports.reservesSpace === true;
   for (const index of range(1, mostWrites)) {
-    if (reserves && store.isShortOfSpace === true) return;
+    if (reserves && store.isDiskLow === true) return;
     const call = append([filled(index, 1, 60_000)]);
     calls.push(call);
     const write = callStorage(store, call);
-    if (reserves) await withDeadline(write, "a write while isShortOfSpace is false");
+    if (reserves) await withDeadline(write, "a write while isDiskLow is false");
     else await write;
   }
 }

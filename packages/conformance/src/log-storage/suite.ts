@@ -41,7 +41,7 @@ import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
 
 /**
  * Declares the tests that every `LogStorage` must pass. If the setup can inject faults, the tests
- * include crashes, damaged files and full disks.
+ * include crashes, corrupted files and full disks.
  *
  * @example
  * logStorageConformance({ describe, test }, {
@@ -99,14 +99,14 @@ function declareLifetimeLaws(suite: LogSuite): void {
     );
   });
 
-  law("a second identity is refused", async ({ store }) => {
+  law("a second identity is rejected", async ({ store }) => {
     await store.initialise(someIdentity);
     const second = store.initialise({ ...someIdentity, nodeId: "n2" });
     await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "a second initialise");
   });
 
   law(
-    "a second identity is refused after a restart too, and the first one stays",
+    "a second identity is rejected after a restart too, and the first one stays",
     async (session) => {
       await run(session, initialise, restart);
       const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
@@ -120,18 +120,18 @@ function declareLifetimeLaws(suite: LogSuite): void {
   });
 
   law(
-    "only the latest notes are kept, and they leave log, term and vote unchanged",
+    "only the latest metadata is kept, and they leave log, term and vote unchanged",
     async (session) => {
       await run(session, vote(3, "n2", [entry(1, 3)]));
-      await session.store.writeNotes("an older note");
+      await session.store.writeMetadata("an older note");
       await Promise.all([
-        session.store.writeNotes("a long note".repeat(300)),
-        session.store.writeNotes("schön: 中"),
+        session.store.writeMetadata("a long note".repeat(300)),
+        session.store.writeMetadata("schön: 中"),
       ]);
       await restart(session);
-      assertEqual(session.loaded.notes, "schön: 中", "notes");
+      assertEqual(session.loaded.metadata, "schön: 中", "metadata");
       await run(session, append([entry(2, 3)]), restart);
-      assertEqual(session.loaded.notes, "schön: 中", "notes after another write");
+      assertEqual(session.loaded.metadata, "schön: 中", "metadata after another write");
     },
   );
 
@@ -152,7 +152,11 @@ function declareLifetimeLaws(suite: LogSuite): void {
       "compact after close",
     );
     await assertRejects(store.initialise(someIdentity), "QUORATE_CLOSED", "initialise after close");
-    await assertRejects(store.writeNotes("a note"), "QUORATE_CLOSED", "writeNotes after close");
+    await assertRejects(
+      store.writeMetadata("a note"),
+      "QUORATE_CLOSED",
+      "writeMetadata after close",
+    );
     await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
   });
 
@@ -168,19 +172,21 @@ function declareLifetimeLaws(suite: LogSuite): void {
     await restart(session);
   });
 
-  // A node that detects an outdated copy of its store records this in the notes, and closes the
+  // A node that detects an outdated copy of its store records this in the metadata, and closes the
   // store without waiting for them.
-  law("close waits for the notes that were written before it", async (session) => {
+  law("close waits for the metadata that were written before it", async (session) => {
     const settled = new Set<string>();
-    const written = session.store.writeNotes("the last note").then(() => settled.add("notes"));
+    const written = session.store
+      .writeMetadata("the last note")
+      .then(() => settled.add("metadata"));
     void inFlight(written);
     assertEqual(
-      await session.store.close().then(() => settled.has("notes")),
+      await session.store.close().then(() => settled.has("metadata")),
       true,
-      "whether the notes were settled when close was",
+      "whether the metadata was settled when close was",
     );
     await restart(session);
-    assertEqual(session.loaded.notes, "the last note", "notes");
+    assertEqual(session.loaded.metadata, "the last note", "metadata");
   });
 }
 

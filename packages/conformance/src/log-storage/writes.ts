@@ -125,7 +125,7 @@ export function declareWriteLaws(suite: LogSuite): void {
     await assertResolvedInOrder(session, [first, append([entry(2, 1)]), vote(2, undefined)]);
   });
 
-  const refusals: Record<string, LogWrite> = {
+  const rejections: Record<string, LogWrite> = {
     "entries that leave a gap after the log": { entries: [entry(5, 2)] },
     "entries that overlap the log": { entries: [entry(3, 2)] },
     "entries that are not consecutive among themselves": { entries: [entry(4, 2), entry(6, 2)] },
@@ -136,18 +136,18 @@ export function declareWriteLaws(suite: LogSuite): void {
     "a truncation after the end of the log": { truncateFrom: 5, entries: [] },
     "a truncation before the first entry": { truncateFrom: 0, entries: [] },
   };
-  for (const [what, write] of Object.entries(refusals)) {
+  for (const [what, write] of Object.entries(rejections)) {
     law(`rejects the whole write, and stays usable: ${what}`, async (session) => {
       await run(session, vote(2, "n1", start));
-      await assertRefused(session, { ...write, hardState: { term: 9, votedFor: "n9" } });
+      await assertRejected(session, { ...write, hardState: { term: 9, votedFor: "n9" } });
       await run(session, append([entry(4, 2, "next")]), restart);
     });
   }
 
-  law("a refusal does not disturb the writes in flight around it", async (session) => {
+  law("a rejection does not disturb the writes in flight around it", async (session) => {
     const before = begin(session, append(start));
-    const refused = assertRefused(session, { entries: [entry(9, 2)] });
-    await Promise.all([before, refused, begin(session, append([entry(4, 2, "after")]))]);
+    const rejected = assertRejected(session, { entries: [entry(9, 2)] });
+    await Promise.all([before, rejected, begin(session, append([entry(4, 2, "after")]))]);
     await compare(session);
   });
 }
@@ -251,7 +251,7 @@ export function declareCompactLaws(suite: LogSuite): void {
     });
   }
 
-  const refusals: Record<string, LogWrite> = {
+  const rejections: Record<string, LogWrite> = {
     "a truncation at the base": { truncateFrom: 6, entries: [] },
     "a truncation before the base": { truncateFrom: 2, entries: [entry(2, 9)] },
     "a truncation after the end of the compacted log": { truncateFrom: 12, entries: [] },
@@ -259,9 +259,9 @@ export function declareCompactLaws(suite: LogSuite): void {
     "entries that begin at index 1 again": { entries: [entry(1, 9)] },
     "an entry whose term is lower than the base's": { truncateFrom: 7, entries: [entry(7, 2)] },
   };
-  for (const [what, write] of Object.entries(refusals)) {
+  for (const [what, write] of Object.entries(rejections)) {
     law(`rejects the whole write, and stays usable: ${what}`, async (session) => {
-      await run(session, append(log), compact(6, 3), () => assertRefused(session, write), restart);
+      await run(session, append(log), compact(6, 3), () => assertRejected(session, write), restart);
     });
   }
 
@@ -315,10 +315,10 @@ async function assertResolvedInOrder(
 }
 
 /** Makes a write that the store must reject. The model is left unchanged. */
-function assertRefused({ store }: LogSession, write: LogWrite): Promise<unknown> {
+function assertRejected({ store }: LogSession, write: LogWrite): Promise<unknown> {
   return assertRejects(
     store.write(write),
-    "QUORATE_WRITE_REFUSED",
+    "QUORATE_WRITE_REJECTED",
     describeCall({ type: "write", write }),
   );
 }

@@ -1,4 +1,4 @@
-// Tests of a snapshot store against external faults: crashes, damaged files, full and read-only
+// Tests of a snapshot store against external faults: crashes, corrupted files, full and read-only
 // disks, and a second process.
 
 import { codeOf, type SnapshotStore } from "@quorate/contracts";

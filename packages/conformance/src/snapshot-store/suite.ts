@@ -29,7 +29,7 @@ import {
 
 /**
  * Declares the tests that every `SnapshotStore` must pass. If the setup can inject faults, the
- * tests include crashes, damaged files and full disks.
+ * tests include crashes, corrupted files and full disks.
  *
  * @example
  * snapshotStoreConformance({ describe, test }, {

@@ -189,12 +189,12 @@ export async function withNetwork(
 }
 
 /** Creates a message for the control lane. */
-export function heartbeat(facts: {
+export function heartbeat(details: {
   readonly from: string;
   readonly to: string;
   readonly round: number;
 }): Message {
-  return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...facts };
+  return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...details };
 }
 
 /** Fails if a server received any message but markers. */

@@ -132,7 +132,7 @@ export class PeerTrust {
    * Returns why the other end is not trusted, as a sentence without a full stop. Returns undefined
    * if it is trusted.
    */
-  refusalOf(socket: TLSSocket): string | undefined {
+  rejectionOf(socket: TLSSocket): string | undefined {
     const presented = this.#presentedBy(socket);
     if (presented === undefined) return "it presented no certificate";
     const nowMs = this.#wallClock();

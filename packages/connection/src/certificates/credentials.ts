@@ -72,13 +72,13 @@ const useIds: Readonly<Record<CertificateUse, string>> = {
  */
 export function createCredentials(
   texts: CertificateSet,
-  facts: {
+  details: {
     readonly sources: CertificateSet;
     readonly uses: readonly CertificateUse[];
     readonly nowMs?: number;
   },
 ): Credentials {
-  const { sources, uses, nowMs = Date.now() } = facts;
+  const { sources, uses, nowMs = Date.now() } = details;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
   const chain = readAll(texts.cert, sources.cert);
   const bundles = new CertificateBundles(texts, sources);

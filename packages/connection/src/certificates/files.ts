@@ -4,7 +4,7 @@
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import { type Clock, codeOf, messageOf, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { unusable } from "../pem.ts";
 import {
   type CertificateSet,
@@ -76,11 +76,11 @@ export class CertificateFiles {
 
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
     checkArgument(
-      shape.object({ files: shape.object({ cert: shape.string, key: shape.string }) }),
+      schema.object({ files: schema.object({ cert: schema.string, key: schema.string }) }),
       "options",
       options,
     );
-    checkArgument(shape.port("an object", "onLoaded", "onWarning"), "events", events);
+    checkArgument(schema.port("an object", "onLoaded", "onWarning"), "events", events);
     const {
       files,
       name = "tls",

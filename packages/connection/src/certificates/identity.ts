@@ -4,7 +4,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 
 const scheme = "quorate://";
 
@@ -19,7 +19,7 @@ export function certificateIdentity(server: {
   readonly nodeId: string;
 }): string {
   checkArgument(
-    shape.object({ clusterName: shape.string, nodeId: shape.string }),
+    schema.object({ clusterName: schema.string, nodeId: schema.string }),
     "server",
     server,
   );

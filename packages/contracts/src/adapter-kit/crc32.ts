@@ -2,7 +2,7 @@
 // this package also runs in browsers. In Node, `crc32` of `node:zlib` is faster and returns the
 // same values.
 
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 
 const polynomial = 0xedb88320;
 const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
@@ -20,7 +20,7 @@ const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
  *   followed by `b`.
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
-  shape.checkArgument(shape.bytes, "bytes", bytes);
+  schema.checkArgument(schema.bytes, "bytes", bytes);
   let value = ~previous;
   for (const byte of bytes) value = (value >>> 8) ^ (table[(value ^ byte) & 0xff] ?? 0);
   return ~value >>> 0;

@@ -10,9 +10,9 @@ import {
   exactObject,
   optional,
   port,
-  type Shape,
+  type Schema,
   wholeNumber,
-} from "../internal/shape.ts";
+} from "../internal/schema.ts";
 import type { Envelope } from "../message.ts";
 import { envelopeFields, findMalformed, headerFields, messageFields } from "./message-fields.ts";
 
@@ -41,7 +41,7 @@ export type CodecFormat = {
 };
 
 const defaultMaxBytes = 8 * 1024 * 1024;
-const optionsShape: Shape = exactObject<CodecOptions>({
+const optionsSchema: Schema = exactObject<CodecOptions>({
   maxBytes: optional(wholeNumber({ from: 1024 })),
 });
 
@@ -60,7 +60,7 @@ const optionsShape: Shape = exactObject<CodecOptions>({
 export function createCodec(format: CodecFormat, options: CodecOptions = {}): Codec {
   checkArgument(port("a format", "write", "read"), "format", format);
   const hint = "Omit maxBytes, or set it to the transport's maxMessageBytes.";
-  check(optionsShape, { name: "", value: options, hint });
+  check(optionsSchema, { name: "", value: options, hint });
   const { maxBytes = defaultMaxBytes } = options;
   return {
     name: format.name,
@@ -90,7 +90,7 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
   };
 }
 
-type DecodeFacts = Readonly<{
+type DecodeDetails = Readonly<{
   field?: string;
   offset?: number;
   sizeBytes?: number;
@@ -101,7 +101,10 @@ type DecodeFacts = Readonly<{
  * Creates `QUORATE_DECODE_FAILED`, for bytes that are not a well-formed envelope. `problem`
  * completes the sentence "Not a Raft message: …".
  */
-export function decodeFailed(problem: string, { cause, ...place }: DecodeFacts = {}): QuorateError {
+export function decodeFailed(
+  problem: string,
+  { cause, ...place }: DecodeDetails = {},
+): QuorateError {
   const offset = place.offset === undefined ? "" : ` (at byte ${place.offset})`;
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",

@@ -1,7 +1,7 @@
 // Builds a log storage from two functions that load the content and store changes. The whole log is
 // also kept in memory, which suits logs that snapshots keep short.
 
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 import type { LogStorage, LogStorageSupports } from "../log-storage.ts";
 import {
   changeLog,
@@ -22,7 +22,7 @@ import { StoreLifecycle } from "./store-lifecycle.ts";
 export type LogDisk = {
   /**
    * Returns the stored content, or undefined for a new store. Rejects with `QUORATE_LOG_CORRUPT` if
-   * the content is damaged.
+   * the content is corrupted.
    */
   load(): Promise<LogContent | undefined>;
   /**
@@ -44,8 +44,8 @@ export function createLogStorage(
   disk: LogDisk,
   supports: LogStorageSupports = { durable: true },
 ): LogStorage {
-  shape.checkArgument(shape.port("a disk", "load", "store"), "disk", disk);
-  shape.checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
+  schema.checkArgument(schema.port("a disk", "load", "store"), "disk", disk);
+  schema.checkArgument(schema.object({ durable: schema.flag }), "supports", supports);
   const lifecycle = new StoreLifecycle<LogContent>("the disk of the log");
   const waiting: LogChange[] = [];
   /** The scheduled call of `store` for the waiting changes. Undefined if no change is waiting. */
@@ -89,7 +89,7 @@ export function createLogStorage(
     },
     initialise: (identity) => submit({ initialise: identity }),
     write: (write) => submit({ write }),
-    writeNotes: (notes) => submit({ writeNotes: notes }),
+    writeMetadata: (metadata) => submit({ writeMetadata: metadata }),
     compact: (base) => submit({ compact: base }),
     read: async (range) => readLog(lifecycle.use(), range),
     close() {

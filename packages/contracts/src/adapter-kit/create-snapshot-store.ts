@@ -3,7 +3,7 @@
 
 import { codeOf, QuorateError } from "../errors.ts";
 import { serialQueue } from "../internal/serial-queue.ts";
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 import { isCount } from "../internal/whole-number.ts";
 import type {
   ChecksummedSnapshot,
@@ -13,7 +13,7 @@ import type {
   SnapshotWriter,
 } from "../snapshot-store.ts";
 import { crc32 } from "./crc32.ts";
-import { outOfRange, snapshotCorrupt, storeClosed, writeRefused } from "./store-errors.ts";
+import { outOfRange, snapshotCorrupt, storeClosed, writeRejected } from "./store-errors.ts";
 import { StoreLifecycle } from "./store-lifecycle.ts";
 
 /**
@@ -67,8 +67,8 @@ export function createSnapshotStore(
   path: string,
   load: () => Promise<SnapshotDisk>,
 ): SnapshotStore {
-  shape.checkArgument(shape.string, "path", path);
-  shape.checkArgument(shape.callback, "load", load);
+  schema.checkArgument(schema.string, "path", path);
+  schema.checkArgument(schema.callback, "load", load);
   return new DiskSnapshotStore(path, load);
 }
 
@@ -193,8 +193,8 @@ class DiskSnapshotStore implements SnapshotStore {
       }
       const inside = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
       if (inside <= 0) return new Uint8Array(0);
-      // Damage affects only this snapshot. The store stays usable, so that a new snapshot can
-      // replace the damaged one.
+      // Corruption affects only this snapshot. The store stays usable, so that a new snapshot can
+      // replace the corrupted one.
       const reading = this.#orFail(source.read(offsetBytes, inside), "QUORATE_SNAPSHOT_CORRUPT");
       reads.add(reading);
       return reading.finally(() => reads.delete(reading));
@@ -272,13 +272,13 @@ class Blocks {
 
 function checkPosition({ clusterId, index, term, configuration }: SnapshotPosition): void {
   if (typeof clusterId !== "string" || clusterId === "" || clusterId.length > maxIdLength) {
-    throw writeRefused(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
+    throw writeRejected(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
   }
   if (!Number.isSafeInteger(index) || !isCount(term)) {
-    throw writeRefused(`a snapshot at index ${index} of term ${term}`);
+    throw writeRejected(`a snapshot at index ${index} of term ${term}`);
   }
   if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
-    throw writeRefused(`a configuration of more than ${maxConfigurationBytes} bytes`);
+    throw writeRejected(`a configuration of more than ${maxConfigurationBytes} bytes`);
   }
 }
 

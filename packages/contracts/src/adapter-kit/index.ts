@@ -6,7 +6,7 @@ export {
   entryKinds,
   maxEntriesPerMessage,
   visitFields,
-  voteRefusals,
+  voteRejections,
 } from "@quorate/core/internal";
 export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/internal";
 export { envelopeFields, headerFields, messageFields } from "./message-fields.ts";
@@ -23,16 +23,16 @@ export {
   alreadyInitialised,
   asStorageFailure,
   creationFailed,
-  type DamageFacts,
+  type CorruptionDetails,
   dataLocked,
-  type FailureFacts,
+  type FailureDetails,
   formatUnsupported,
   logCorrupt,
   queueFull,
   snapshotCorrupt,
   storageFailed,
   storeClosed,
-  writeRefused,
+  writeRejected,
   writeTooLarge,
 } from "./store-errors.ts";
 export * from "./log-content.ts";

@@ -2,12 +2,12 @@
 // that keeps its log in memory can also leave changes and reads to `changeLog` and `readLog`.
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 import { isCount } from "../internal/whole-number.ts";
 import type { LogRange, LogWrite, StoredState, StoreIdentity } from "../log-storage.ts";
-import { alreadyInitialised, outOfRange, writeRefused } from "./store-errors.ts";
+import { alreadyInitialised, outOfRange, writeRejected } from "./store-errors.ts";
 
-const contentShape = shape.object({ base: shape.anyObject, entries: shape.anyObject });
+const contentSchema = schema.object({ base: schema.anyObject, entries: schema.anyObject });
 
 /** Everything that a log storage stores. */
 export type LogContent = {
@@ -16,14 +16,14 @@ export type LogContent = {
   /** The position before the first entry. */
   base: EntryId;
   readonly entries: Entry[];
-  notes: string | undefined;
+  metadata: string | undefined;
 };
 
 /** A call that changes the content. The key is the name of the method of `LogStorage`. */
 export type LogChange =
   | { readonly initialise: StoreIdentity }
   | { readonly write: LogWrite }
-  | { readonly writeNotes: string }
+  | { readonly writeMetadata: string }
   | { readonly compact: EntryId };
 
 /** Returns the content of a new store. */
@@ -34,22 +34,22 @@ export function emptyLog(): LogContent {
     hardState,
     base: { index: 0, term: 0 },
     entries: [],
-    notes: undefined,
+    metadata: undefined,
   };
 }
 
 /**
  * Applies a change to the content, as `LogStorage` specifies it.
  *
- * @throws QuorateError `QUORATE_WRITE_REFUSED` or `QUORATE_ALREADY_INITIALISED`, without changing
+ * @throws QuorateError `QUORATE_WRITE_REJECTED` or `QUORATE_ALREADY_INITIALISED`, without changing
  *   the content.
  */
 export function changeLog(content: LogContent, change: LogChange): void {
-  shape.checkArgument(contentShape, "content", content);
-  shape.checkArgument(shape.anyObject, "change", change);
+  schema.checkArgument(contentSchema, "content", content);
+  schema.checkArgument(schema.anyObject, "change", change);
   if ("write" in change) applyWrite(content, change.write);
   else if ("compact" in change) applyCompaction(content, change.compact);
-  else if ("writeNotes" in change) content.notes = change.writeNotes;
+  else if ("writeMetadata" in change) content.metadata = change.writeMetadata;
   else if (content.identity === undefined) content.identity = change.initialise;
   else throw alreadyInitialised(content.identity);
 }
@@ -60,8 +60,8 @@ export function changeLog(content: LogContent, change: LogChange): void {
  * @throws QuorateError `QUORATE_OUT_OF_RANGE` if the range is not inside the log.
  */
 export function readLog(content: LogContent, range: LogRange): readonly Entry[] {
-  shape.checkArgument(contentShape, "content", content);
-  shape.checkArgument(shape.anyObject, "range", range);
+  schema.checkArgument(contentSchema, "content", content);
+  schema.checkArgument(schema.anyObject, "range", range);
   const { base, entries } = content;
   const { firstIndex, lastIndex, maxBytes } = range;
   checkRange(boundsOf(content), range);
@@ -77,14 +77,14 @@ export function readLog(content: LogContent, range: LogRange): readonly Entry[] 
 
 /** Returns the result of `LogStorage.load` for this content. */
 export function storedStateOf(content: LogContent): StoredState {
-  shape.checkArgument(contentShape, "content", content);
-  const { identity, hardState, base, entries, notes } = content;
+  schema.checkArgument(contentSchema, "content", content);
+  const { identity, hardState, base, entries, metadata } = content;
   const termRuns = entries
     .filter((entry, position) => entry.term !== entries[position - 1]?.term)
     .map((entry) => ({ firstIndex: entry.index, term: entry.term }));
   const configurations = entries.filter((entry) => entry.kind === "configuration");
   const log = { base, lastIndex: base.index + entries.length, termRuns };
-  return { identity, hardState, log, configurations, notes };
+  return { identity, hardState, log, configurations, metadata };
 }
 
 /** The maximum size of `votedFor`, in bytes of UTF-8. */
@@ -98,19 +98,19 @@ export type LogBounds = {
   termAt(index: number): number | undefined;
 };
 
-const boundsShape = shape.port("the bounds of a log", "termAt");
+const boundsSchema = schema.port("the bounds of a log", "termAt");
 
-/** Throws `QUORATE_WRITE_REFUSED` unless the write continues the log. */
+/** Throws `QUORATE_WRITE_REJECTED` unless the write continues the log. */
 export function checkWrite(log: LogBounds, write: LogWrite): void {
-  shape.checkArgument(boundsShape, "log", log);
-  shape.checkArgument(shape.anyObject, "write", write);
+  schema.checkArgument(boundsSchema, "log", log);
+  schema.checkArgument(schema.anyObject, "write", write);
   const { hardState, entries, truncateFrom = log.lastIndex + 1 } = write;
   if (
     !isCount(truncateFrom) ||
     truncateFrom <= log.base.index ||
     truncateFrom > log.lastIndex + 1
   ) {
-    throw writeRefused(`a truncation from ${truncateFrom} in ${describe(log)}`);
+    throw writeRejected(`a truncation from ${truncateFrom} in ${describe(log)}`);
   }
   let last: EntryId = {
     index: truncateFrom - 1,
@@ -118,33 +118,33 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
   };
   for (const entry of entries) {
     const { index, term } = entry;
-    if (index !== last.index + 1) throw writeRefused(`entry ${index} after entry ${last.index}`);
+    if (index !== last.index + 1) throw writeRejected(`entry ${index} after entry ${last.index}`);
     if (!isCount(term) || term < last.term) {
-      throw writeRefused(`entry ${index} of term ${term} after one of term ${last.term}`);
+      throw writeRejected(`entry ${index} of term ${term} after one of term ${last.term}`);
     }
     last = entry;
   }
   if (hardState === undefined) return;
-  if (!isCount(hardState.term)) throw writeRefused(`term ${hardState.term}`);
+  if (!isCount(hardState.term)) throw writeRejected(`term ${hardState.term}`);
   const { length } = new TextEncoder().encode(hardState.votedFor ?? "");
-  if (length > maxVotedForBytes) throw writeRefused(`a vote for a name of ${length} bytes`);
+  if (length > maxVotedForBytes) throw writeRejected(`a vote for a name of ${length} bytes`);
 }
 
 /**
- * Throws `QUORATE_WRITE_REFUSED` unless the index and term of a base are whole numbers, 0 or more.
+ * Throws `QUORATE_WRITE_REJECTED` unless the index and term of a base are whole numbers, 0 or more.
  */
 export function checkBase(base: EntryId): void {
-  shape.checkArgument(shape.anyObject, "base", base);
+  schema.checkArgument(schema.anyObject, "base", base);
   const { index, term } = base;
   if (!isCount(index) || !isCount(term)) {
-    throw writeRefused(`a base of index ${index} and term ${term}`);
+    throw writeRejected(`a base of index ${index} and term ${term}`);
   }
 }
 
 /** Throws `QUORATE_OUT_OF_RANGE` unless the log has all entries of the range. */
 export function checkRange(log: LogBounds, range: LogRange): void {
-  shape.checkArgument(boundsShape, "log", log);
-  shape.checkArgument(shape.anyObject, "range", range);
+  schema.checkArgument(boundsSchema, "log", log);
+  schema.checkArgument(schema.anyObject, "range", range);
   const { firstIndex, lastIndex } = range;
   const isInside =
     firstIndex > log.base.index && firstIndex <= lastIndex && lastIndex <= log.lastIndex;

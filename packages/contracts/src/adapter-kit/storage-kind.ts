@@ -7,7 +7,7 @@
 // marker is a file that the storage needs anyway, so no crash can separate it from the data.
 
 import { QuorateError } from "../errors.ts";
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 
 /** A directory that a log storage is about to open. */
 export type StorageDirectory = {
@@ -21,14 +21,14 @@ export type StorageDirectory = {
 
 const markerPattern = /^raft-log\.([a-z\d]+)$/;
 
-const kindShape = shape.is(
+const kindSchema = schema.is(
   "a string of lowercase letters and digits",
   (value) => typeof value === "string" && markerPattern.test(`raft-log.${value}`),
 );
-const directoryShape = shape.object<StorageDirectory>({
-  directory: shape.text,
-  names: shape.listOf(shape.text),
-  kind: kindShape,
+const directorySchema = schema.object<StorageDirectory>({
+  directory: schema.text,
+  names: schema.listOf(schema.text),
+  kind: kindSchema,
 });
 
 /**
@@ -39,7 +39,7 @@ const directoryShape = shape.object<StorageDirectory>({
  * @param kind Lowercase letters and digits that no other storage uses.
  */
 export function markerFileName(kind: string): string {
-  shape.checkArgument(kindShape, "kind", kind);
+  schema.checkArgument(kindSchema, "kind", kind);
   return `raft-log.${kind}`;
 }
 
@@ -48,7 +48,7 @@ export function markerFileName(kind: string): string {
  * storage. Call it in `load`, before the storage creates or changes any data.
  */
 export function checkStorageKind(options: StorageDirectory): void {
-  shape.checkArgument(directoryShape, "options", options);
+  schema.checkArgument(directorySchema, "options", options);
   const { directory, names, kind } = options;
   for (const file of names) {
     const storage = markerPattern.exec(file)?.[1];

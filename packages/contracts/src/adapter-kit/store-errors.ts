@@ -1,11 +1,11 @@
 // The errors of log storages and snapshot stores. With these functions, every adapter reports the
-// same failure with the same code, facts and remedy.
+// same failure with the same code, details and remedy.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { StoreIdentity } from "../log-storage.ts";
 
 /** A failed operation. The message is "Could not `action` `path`: `reason`". */
-export type FailureFacts = {
+export type FailureDetails = {
   /** A verb, such as "open". */
   readonly action: string;
   readonly path: string;
@@ -16,8 +16,8 @@ export type FailureFacts = {
   readonly remedy?: string | undefined;
 };
 
-/** The location of damaged data, with descriptions of the expected and the found content. */
-export type DamageFacts = {
+/** The location of corrupted data, with descriptions of the expected and the found content. */
+export type CorruptionDetails = {
   readonly file: string;
   /** In bytes from the beginning of the file. */
   readonly offset?: number;
@@ -51,10 +51,10 @@ const remedies: Readonly<Record<string, string>> = {
 };
 
 /** Creates `QUORATE_STORAGE_FAILED`: the store rejects all calls until it is opened again. */
-export function storageFailed(facts: FailureFacts): QuorateError {
-  const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = facts;
+export function storageFailed(details: FailureDetails): QuorateError {
+  const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = details;
   const remedy =
-    facts.remedy ??
+    details.remedy ??
     remedies[reason] ??
     "Repair the disk or the directory according to the cause, then restart the server.";
   // An unfamiliar code, such as the code of a database, does not explain the failure by itself.
@@ -75,8 +75,8 @@ export function storageFailed(facts: FailureFacts): QuorateError {
  * A lack of space gives `QUORATE_STORAGE_FULL`, because the existing data is intact and the store
  * stays usable. Any other cause gives `QUORATE_STORAGE_FAILED`.
  */
-export function creationFailed(facts: FailureFacts): QuorateError {
-  const failure = storageFailed(facts);
+export function creationFailed(creation: FailureDetails): QuorateError {
+  const failure = storageFailed(creation);
   const { message, details, cause } = failure;
   if (details["reason"] !== "ENOSPC" && details["reason"] !== "EDQUOT") return failure;
   const hint =
@@ -86,7 +86,7 @@ export function creationFailed(facts: FailureFacts): QuorateError {
 }
 
 /** Returns a `QuorateError` unchanged, and wraps any other error in `QUORATE_STORAGE_FAILED`. */
-export function asStorageFailure(error: unknown, context: FailureFacts): QuorateError {
+export function asStorageFailure(error: unknown, context: FailureDetails): QuorateError {
   return isQuorateError(error) ? error : storageFailed({ ...context, cause: error });
 }
 
@@ -94,14 +94,16 @@ export function asStorageFailure(error: unknown, context: FailureFacts): Quorate
  * Creates `QUORATE_LOG_CORRUPT`: durable data of the log was lost. The server must not vote or
  * acknowledge entries with the remaining data.
  */
-export function logCorrupt(details: DamageFacts): QuorateError {
-  const message = describeDamage(details);
+export function logCorrupt(details: CorruptionDetails): QuorateError {
+  const message = describeCorruption(details);
   return new QuorateError({ code: "QUORATE_LOG_CORRUPT", message, details });
 }
 
-/** Creates `QUORATE_SNAPSHOT_CORRUPT`: a snapshot is damaged, or has the wrong size or checksum. */
-export function snapshotCorrupt(details: DamageFacts): QuorateError {
-  const message = describeDamage(details);
+/**
+ * Creates `QUORATE_SNAPSHOT_CORRUPT`: a snapshot is corrupted, or has the wrong size or checksum.
+ */
+export function snapshotCorrupt(details: CorruptionDetails): QuorateError {
+  const message = describeCorruption(details);
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message, details });
 }
 
@@ -149,10 +151,10 @@ export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   return new QuorateError({ code: "QUORATE_ALREADY_INITIALISED", message, details });
 }
 
-/** Creates `QUORATE_WRITE_REFUSED`: a write is invalid and had no effect. */
-export function writeRefused(reason: string): QuorateError {
+/** Creates `QUORATE_WRITE_REJECTED`: a write is invalid and had no effect. */
+export function writeRejected(reason: string): QuorateError {
   const message = `The write does not match the log: ${reason}.`;
-  return new QuorateError({ code: "QUORATE_WRITE_REFUSED", message });
+  return new QuorateError({ code: "QUORATE_WRITE_REJECTED", message });
 }
 
 /** Creates `QUORATE_TOO_LARGE`: a single write exceeds a limit of the format. */
@@ -190,7 +192,7 @@ export function storeClosed(path: string): QuorateError {
   return new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
 }
 
-function describeDamage({ file, offset, expected, found }: DamageFacts): string {
+function describeCorruption({ file, offset, expected, found }: CorruptionDetails): string {
   const place = offset === undefined ? "" : ` at offset ${offset}`;
-  return `${file} is damaged${place}: expected ${expected}, found ${found}.`;
+  return `${file} is corrupted${place}: expected ${expected}, found ${found}.`;
 }

@@ -4,7 +4,7 @@
 // all calls until it is opened again.
 
 import { codeOf, isQuorateError, QuorateError } from "../errors.ts";
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
 /** Tracks whether a store may be used. `Loaded` is the value that loading the store produces. */
@@ -17,7 +17,7 @@ export class StoreLifecycle<Loaded> {
 
   /** @param path Names the store in errors. */
   constructor(path: string) {
-    shape.checkArgument(shape.string, "path", path);
+    schema.checkArgument(schema.string, "path", path);
     this.#path = path;
   }
 

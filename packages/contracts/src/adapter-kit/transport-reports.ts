@@ -3,7 +3,7 @@
 
 import type { Clock } from "../clock.ts";
 import { QuorateError } from "../errors.ts";
-import * as shape from "../internal/shape.ts";
+import * as schema from "../internal/schema.ts";
 
 const intervalMs = 1000;
 /**
@@ -24,7 +24,7 @@ export class ReportThrottle {
   #cancel: (() => void) | undefined;
 
   constructor(clock: Clock) {
-    shape.checkArgument(shape.port("a clock", "now", "schedule"), "clock", clock);
+    schema.checkArgument(schema.port("a clock", "now", "schedule"), "clock", clock);
     this.#clock = clock;
   }
 
@@ -61,7 +61,7 @@ export class ReportThrottle {
  * and truncates the string after 200 characters.
  */
 export function printable(text: string): string {
-  shape.checkArgument(shape.string, "text", text);
+  schema.checkArgument(schema.string, "text", text);
   const clean = text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, "?");
   return clean.length > 200 ? `${clean.slice(0, 200)}…` : clean;
 }

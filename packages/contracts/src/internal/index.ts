@@ -1,9 +1,9 @@
 // Code that only Quorate's own packages share. It trusts its types and may change in any release.
 
 // Validation of options and arguments
-export { check, checkArgument } from "./shape.ts";
-export * as shape from "./shape.ts";
-export { idShape } from "./id-shape.ts";
+export { check, checkArgument } from "./schema.ts";
+export * as schema from "./schema.ts";
+export { idSchema } from "./id-schema.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { findMalformed } from "../adapter-kit/message-fields.ts";
 export { isRemoteAddress } from "./remote-address.ts";

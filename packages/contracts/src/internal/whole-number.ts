@@ -1,6 +1,6 @@
 // Reads and checks whole numbers, the most common kind of option.
 
-import { check, wholeNumber } from "./shape.ts";
+import { check, wholeNumber } from "./schema.ts";
 
 /**
  * Returns a function that reads the whole-number options of a group one at a time, so that the

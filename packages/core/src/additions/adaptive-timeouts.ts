@@ -122,7 +122,7 @@ export class AdaptiveTimeouts {
   }
 
   /**
-   * Drops the extension after this server has refused a candidate whose log is behind.
+   * Drops the extension after this server has rejected a candidate whose log is behind.
    *
    * That candidate receives nothing from the leader either, so the silence is not a delay of this
    * server. Without this rule, the only server that can win might wait for seconds.

@@ -75,9 +75,9 @@ export class ElectionBackoff {
     this.#measure(server, server.term);
   }
 
-  /** Measures a vote or a refusal, even if its election has ended. */
+  /** Measures a vote or a rejection, even if its election has ended. */
   onVoteResponse(server: ServerView, { term, reason }: VoteResponse): void {
-    // A voter that refuses because of the leader lease does not respond in the term of the request.
+    // A voter that rejects because of the leader lease does not respond in the term of the request.
     if (reason !== "hearsLeader") this.#measure(server, term);
   }
 

@@ -105,11 +105,11 @@ export function priorityOf(configuration: Configuration, id: NodeId): number {
 }
 
 /** True once the configuration contains incarnations. The first leader records them. */
-export function isFormed({ records = [] }: Configuration): boolean {
+export function isBootstrapped({ records = [] }: Configuration): boolean {
   return records.some(({ incarnation }) => incarnation !== undefined);
 }
 
-type Facts = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undefined } & {
+type Details = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undefined } & {
   readonly id: NodeId;
 };
 
@@ -117,14 +117,17 @@ type Facts = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undef
  * Returns the configuration with these fields of one member's record replaced. An undefined value
  * removes a field.
  */
-export function withRecord(configuration: Configuration, { id, ...facts }: Facts): Configuration {
-  const merged = { ...recordOf(configuration, id), ...facts };
+export function withRecord(
+  configuration: Configuration,
+  { id, ...details }: Details,
+): Configuration {
+  const merged = { ...recordOf(configuration, id), ...details };
   const known = Object.fromEntries(
     Object.entries(merged).filter(([, value]) => value !== undefined),
   );
   const others = (configuration.records ?? []).filter((record) => record.id !== id);
-  const hasFacts = Object.keys(known).some((fact) => fact !== "id");
-  const records = hasFacts ? [...others, { ...known, id }] : others;
+  const hasDetails = Object.keys(known).some((fact) => fact !== "id");
+  const records = hasDetails ? [...others, { ...known, id }] : others;
   const { records: _replaced, ...rest } = configuration;
   return records.length === 0 ? rest : { ...rest, records };
 }

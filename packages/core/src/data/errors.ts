@@ -33,9 +33,9 @@ export class InvariantViolation extends Error {
   }
 }
 
-/** Throws an {@link InvariantViolation} with the message `facts()` unless `condition` holds. */
-export function assert(condition: boolean, facts: () => string): asserts condition {
-  if (!condition) throw new InvariantViolation(facts());
+/** Throws an {@link InvariantViolation} with the message `details()` unless `condition` holds. */
+export function assert(condition: boolean, details: () => string): asserts condition {
+  if (!condition) throw new InvariantViolation(details());
 }
 
 /** Returns the value, or throws an {@link InvariantViolation} that names `what` as missing. */

@@ -3,7 +3,7 @@
 
 import {
   incarnationOf,
-  isFormed,
+  isBootstrapped,
   isPriority,
   isRecord,
   MAX_ADDRESS_LENGTH,
@@ -47,7 +47,7 @@ export type MembershipChange =
 export type ChangeRequest = {
   /** Applied together as one step; their order does not matter. */
   readonly changes: readonly MembershipChange[];
-  /** Refuse the change unless this is the log index of the configuration in use. */
+  /** Reject the change unless this is the log index of the configuration in use. */
   readonly expectedIndex?: number;
   /**
    * Apply the change even if the responding voters would not be a majority afterwards, or a
@@ -63,7 +63,7 @@ type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeI
  * fact. Changes are applied in the order of this table, so that the order in which they are listed
  * does not matter.
  */
-const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
+const detailsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
   addLearner: ["presence", "address"],
   readmit: ["vote", "incarnation"],
   promote: ["vote"],
@@ -73,7 +73,7 @@ const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
   remove: ["presence", "vote", "incarnation", "address", "priority"],
 };
 
-const steps = Object.keys(factsOf);
+const steps = Object.keys(detailsOf);
 
 /**
  * Returns the configuration after all of these changes, or the first invalid change and the reason.
@@ -109,7 +109,7 @@ export function applyChanges(
 
 function contradicts(one: MembershipChange, other: MembershipChange): boolean {
   return (
-    one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact))
+    one.id === other.id && detailsOf[one.type].some((fact) => detailsOf[other.type].includes(fact))
   );
 }
 
@@ -150,7 +150,7 @@ function applyChange(
       if (!isLearner) return "notALearner";
       // Without a known incarnation, votes from any incarnation would count for this voter, even
       // after it lost its disk.
-      if (isFormed(configuration) && incarnation === undefined) return "noContactYet";
+      if (isBootstrapped(configuration) && incarnation === undefined) return "noContactYet";
       return withRecord(moved(configuration, id, "voters"), {
         id,
         incarnation,

@@ -2,7 +2,7 @@
 // read, validate and create messages. The order of types, fields and values is part of the binary
 // formats, so add new items at the end.
 
-import type { AppendRequest, Message, VoteRefusal } from "./message.ts";
+import type { AppendRequest, Message, VoteRejection } from "./message.ts";
 import type { Entry, EntryKind } from "./types.ts";
 
 /** The values of each kind of field. Fields whose kind ends with a question mark may be absent. */
@@ -17,7 +17,7 @@ type Values = {
   bytes: Uint8Array;
   /** Consecutive entries after the position (`prevLogIndex`, `prevLogTerm`) of the same message. */
   entries: readonly Entry[];
-  "refusal?": VoteRefusal | undefined;
+  "rejection?": VoteRejection | undefined;
 };
 
 export type FieldKind = keyof Values;
@@ -62,14 +62,14 @@ export const headerFields = { from: "name", to: "name", term: "count" } as const
 /** The fields of every message of Raft. Binary formats number the types in this order. */
 export const raftMessageFields: FieldsByType<Message> = {
   preVoteRequest: { campaignTerm: "count", lastLogIndex: "count", lastLogTerm: "count" },
-  preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "refusal?" },
+  preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "rejection?" },
   voteRequest: {
     lastLogIndex: "count",
     lastLogTerm: "count",
     isTransfer: "flag",
     backoffMs: "count?",
   },
-  voteResponse: { granted: "flag", reason: "refusal?", candidateIncarnation: "name?" },
+  voteResponse: { granted: "flag", reason: "rejection?", candidateIncarnation: "name?" },
   appendRequest: {
     prevLogIndex: "count",
     prevLogTerm: "count",
@@ -105,8 +105,8 @@ export const raftMessageFields: FieldsByType<Message> = {
   readIndexResponse: { requestId: "count", index: "count?" },
 };
 
-/** All refusals. Binary formats write their positions. */
-export const voteRefusals: readonly VoteRefusal[] = [
+/** All rejections. Binary formats write their positions. */
+export const voteRejections: readonly VoteRejection[] = [
   "olderTerm",
   "logBehind",
   "alreadyVoted",
@@ -148,7 +148,7 @@ const expectations: Readonly<Record<FieldKind, string>> = {
   flag: "true or false",
   bytes: "bytes",
   entries: "an array",
-  "refusal?": `one of ${voteRefusals.join(", ")}`,
+  "rejection?": `one of ${voteRejections.join(", ")}`,
 };
 
 /**
@@ -214,8 +214,8 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
       return value instanceof Uint8Array;
     case "entries":
       return Array.isArray(value);
-    case "refusal?":
-      return value === undefined || voteRefusals.some((refusal) => refusal === value);
+    case "rejection?":
+      return value === undefined || voteRejections.some((rejection) => rejection === value);
   }
 }
 

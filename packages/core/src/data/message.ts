@@ -35,8 +35,8 @@ export type PreVoteResponse = Header & {
   readonly type: "preVoteResponse";
   readonly campaignTerm: number;
   readonly granted: boolean;
-  /** The reason of a refusal. Absent if the pre-vote is granted. */
-  readonly reason?: VoteRefusal;
+  /** The reason of a rejection. Absent if the pre-vote is granted. */
+  readonly reason?: VoteRejection;
 };
 
 /** Requests the receiver's vote in `term`. Thesis 3.4. */
@@ -57,20 +57,20 @@ export type VoteRequest = Header & {
 export type VoteResponse = Header & {
   readonly type: "voteResponse";
   readonly granted: boolean;
-  /** The reason of a refusal. Absent if the vote is granted. */
-  readonly reason?: VoteRefusal;
+  /** The reason of a rejection. Absent if the vote is granted. */
+  readonly reason?: VoteRejection;
   /** The `incarnation` of the request. Another store of the candidate does not count the vote. */
   readonly candidateIncarnation?: string;
 };
 
-/** Why a vote or pre-vote was refused. */
-export type VoteRefusal =
+/** Why a vote or pre-vote was rejected. */
+export type VoteRejection =
   /** The candidate's term is older than the voter's. Thesis 3.3. */
   | "olderTerm"
   /** The candidate's log is less up-to-date than the voter's. Thesis 3.6.1. */
   | "logBehind"
   /**
-   * The voter has voted for another candidate in this term. Thesis 3.4. A pre-vote is also refused
+   * The voter has voted for another candidate in this term. Thesis 3.4. A pre-vote is also rejected
    * with this reason while the voter has no leader and is still storing a vote.
    */
   | "alreadyVoted"
@@ -105,7 +105,7 @@ export type AppendRejected = Header & {
   readonly prevLogIndex: number;
   /**
    * The last position that may match: the largest index ≤ `prevLogIndex` whose term is ≤ the
-   * refused `prevLogTerm`.
+   * rejected `prevLogTerm`.
    */
   readonly hintIndex: number;
   readonly hintTerm: number;

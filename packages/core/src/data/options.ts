@@ -76,7 +76,7 @@ export type ProtectionOptions = {
    */
   readonly preVote: boolean;
   /**
-   * After a message from a leader, a server refuses votes for the minimum election timeout, even if
+   * After a message from a leader, a server rejects votes for the minimum election timeout, even if
    * its role or term changes. The target of a leadership transfer is exempt. Default true. Thesis
    * 4.2.3. Without `checkQuorum`, a leader that can send to its followers but cannot commit is
    * never replaced.
@@ -118,11 +118,11 @@ const readRules: Rules<ReadOptions> = {
 
 /** Limits of messages, queues and memory. */
 export type LimitOptions = {
-  /** The largest command in bytes. Larger commands are refused. Default 1 MiB + 64 KiB. */
+  /** The largest command in bytes. Larger commands are rejected. Default 1 MiB + 64 KiB. */
   readonly maxCommandBytes: number;
   /** Bytes of uncommitted proposals, beyond which a leader is `busy`. Default 64 MiB. */
   readonly maxUncommittedBytes: number;
-  /** Reads that wait for confirmation. Further reads are refused as `busy`. Default 10,000. */
+  /** Reads that wait for confirmation. Further reads are rejected as `busy`. Default 10,000. */
   readonly maxPendingReads: number;
   /** A learner that lacks more entries than this is not promoted. Default 1000. Thesis 4.2.1. */
   readonly maxPromotionLag: number;
@@ -310,7 +310,10 @@ export function checkConfiguration(configuration: Configuration): void {
     );
   }
   if (outgoing !== undefined) {
-    throw invalid("the configuration is a joint one", "form a cluster with voters and learners");
+    throw invalid(
+      "the configuration is a joint one",
+      "bootstrap a cluster with voters and learners",
+    );
   }
   if (voters.length === 0) {
     throw invalid("the configuration has no voters", "name at least one voter");

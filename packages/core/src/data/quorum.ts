@@ -50,7 +50,7 @@ export function tallyOfMajority(
   return other === "won" ? verdict : other;
 }
 
-/** Counts the votes for forming a cluster, which requires all voters. */
+/** Counts the votes for bootstrapping a cluster, which requires all voters. */
 export function tallyOfAll({ voters }: Configuration, votes: ReadonlyMap<NodeId, boolean>): Tally {
   return tallyOf(voters, votes, voters.length);
 }
@@ -61,7 +61,7 @@ function tallyOf(
   needed = majorityOf(voters),
 ): Tally {
   const granted = voters.filter((voter) => votes.get(voter) === true).length;
-  const refused = voters.filter((voter) => votes.get(voter) === false).length;
+  const rejected = voters.filter((voter) => votes.get(voter) === false).length;
   if (granted >= needed) return "won";
-  return voters.length - refused >= needed ? "open" : "lost";
+  return voters.length - rejected >= needed ? "open" : "lost";
 }

@@ -6,7 +6,7 @@ import type {
   MessageType,
   SnapshotRequest,
   SnapshotResponse,
-  VoteRefusal,
+  VoteRejection,
 } from "./message.ts";
 import type { Configuration, Entry, EntryId, HardState, NodeId, Role } from "./types.ts";
 
@@ -80,7 +80,7 @@ export type Ready = {
 };
 
 /** A request that had no effect. `leaderId` is the leader, if it is known. */
-type Refused<Reason> = {
+type Rejected<Reason> = {
   readonly accepted: false;
   readonly reason: Reason;
   readonly leaderId: NodeId | undefined;
@@ -96,12 +96,12 @@ export type ProposeResult =
    * `busy`: too many uncommitted bytes. `transferring`: leadership is being transferred to
    * `leaderId`.
    */
-  | Refused<"notLeader" | "tooLarge" | "busy" | "transferring">;
+  | Rejected<"notLeader" | "tooLarge" | "busy" | "transferring">;
 
 /** The result of a read request. A later {@link Ready} confirms or rejects an accepted read. */
 export type ReadIndexResult =
   | { readonly accepted: true; readonly readId: number }
-  | Refused<"notLeader" | "busy">;
+  | Rejected<"notLeader" | "busy">;
 
 /**
  * The result of a membership change. An accepted change is complete when the configuration in use
@@ -110,9 +110,9 @@ export type ReadIndexResult =
 export type ChangeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
   /** `id` is the server that the reason refers to. */
-  | (Refused<ChangeRefusal> & { readonly id?: NodeId; readonly ids?: readonly NodeId[] });
+  | (Rejected<ChangeRejection> & { readonly id?: NodeId; readonly ids?: readonly NodeId[] });
 
-type ChangeRefusal =
+type ChangeRejection =
   | "notLeader"
   | "transferring"
   /** The leader has not committed an entry of its own term yet; retry soon. */
@@ -128,7 +128,10 @@ type ChangeRefusal =
   | "wouldLoseQuorum"
   /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
   | "readmitAlone"
-  /** The members `ids` could form a second cluster after the change; see `Raft.reportFounders`. */
+  /**
+   * The members `ids` could bootstrap a second cluster after the change; see
+   * `Raft.reportInitialVoters`.
+   */
   | "listsTooFew"
   | InvalidChangeReason;
 
@@ -138,7 +141,7 @@ type ChangeRefusal =
  */
 export type TransferResult =
   | { readonly accepted: true; readonly to: NodeId }
-  | Refused<"notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter">;
+  | Rejected<"notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter">;
 
 /** The result of a message: handled, or ignored with a reason. */
 export type StepResult =
@@ -198,7 +201,7 @@ export type IgnoredReason =
   | "incarnationMismatch"
   /** This server has lost entries that it had acknowledged to the leader. */
   | "lostEntries"
-  /** This server has a leader, so it refused a vote and kept its term. Thesis 4.2.3. */
+  /** This server has a leader, so it rejected a vote and kept its term. Thesis 4.2.3. */
   | "hearsLeader";
 
 /** A change of state with its reason, for logs and metrics. Events require no action. */
@@ -227,11 +230,11 @@ export type RaftEvent =
       readonly preVote: boolean;
     }
   | {
-      readonly type: "voteRefused";
+      readonly type: "voteRejected";
       readonly to: NodeId;
       readonly term: number;
       readonly preVote: boolean;
-      readonly reason: VoteRefusal;
+      readonly reason: VoteRejection;
       /** For `hearsLeader`: the leader, and the time since its last message. */
       readonly leaderId?: NodeId | undefined;
       readonly heardMsAgo?: number | undefined;
@@ -242,7 +245,7 @@ export type RaftEvent =
       readonly term: number;
       readonly preVote: boolean;
       readonly granted: boolean;
-      readonly reason?: VoteRefusal | undefined;
+      readonly reason?: VoteRejection | undefined;
     }
   | { readonly type: "electionWon"; readonly term: number; readonly votes: readonly NodeId[] }
   | {
@@ -288,7 +291,7 @@ export type RaftEvent =
       readonly leaderId: NodeId;
     }
   | {
-      readonly type: "appendRefused";
+      readonly type: "appendRejected";
       readonly leaderId: NodeId;
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;

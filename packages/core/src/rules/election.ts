@@ -14,7 +14,7 @@ import { votersOf } from "../data/configuration.ts";
 import type {
   PreVoteRequest,
   PreVoteResponse,
-  VoteRefusal,
+  VoteRejection,
   VoteRequest,
   VoteResponse,
 } from "../data/message.ts";
@@ -63,7 +63,7 @@ export function startElection(
   }
 }
 
-/** Grants or refuses a vote. Thesis figure 3.1 (RequestVote RPC). */
+/** Grants or rejects a vote. Thesis figure 3.1 (RequestVote RPC). */
 export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReason | undefined {
   // This precedes the comparison of terms, so that a disruptive candidate cannot raise the term.
   if (isBoundByLeaderLease(server, message)) {
@@ -72,7 +72,7 @@ export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReas
   }
   if (message.term > server.term) server.adoptTerm(message.term);
   if (message.term === server.term) server.backoff.adopt(message.backoffMs);
-  const reason = voteRefusal(server, message);
+  const reason = voteRejection(server, message);
   if (reason === undefined) grantVote(server, message);
   if (reason === "logBehind") server.adaptive.onCandidateBehind(server);
   if (reason === "alreadyVoted") server.backoff.yieldToRival(server, message);
@@ -80,11 +80,11 @@ export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReas
   return reason === "olderTerm" ? reason : undefined;
 }
 
-function voteRefusal(server: Server, message: VoteRequest): VoteRefusal | undefined {
+function voteRejection(server: Server, message: VoteRequest): VoteRejection | undefined {
   if (message.term < server.term) return "olderTerm";
   if (hasVotedForOther(server, message.from)) return "alreadyVoted";
-  if (server.forming.hasVotedForOtherStore(server, message)) return "alreadyVoted";
-  return logRefusal(server, message);
+  if (server.bootstrap.hasVotedForOtherStore(server, message)) return "alreadyVoted";
+  return logRejection(server, message);
 }
 
 function hasVotedForOther({ votedFor }: Server, candidate: NodeId): boolean {
@@ -92,16 +92,16 @@ function hasVotedForOther({ votedFor }: Server, candidate: NodeId): boolean {
 }
 
 /**
- * The election restriction: refuses a candidate whose log is less up to date. Thesis 3.6.1.
+ * The election restriction: rejects a candidate whose log is less up to date. Thesis 3.6.1.
  *
  * Example: S1 commits an entry on S1 and S2, then crashes. If S3 won without that entry, it would
- * overwrite the entry on S2. But S3 needs the vote of S2, and S2 refuses. Every majority contains
+ * overwrite the entry on S2. But S3 needs the vote of S2, and S2 rejects. Every majority contains
  * such a server, so every leader has all committed entries.
  */
-function logRefusal(
+function logRejection(
   server: Server,
   message: PreVoteRequest | VoteRequest,
-): VoteRefusal | undefined {
+): VoteRejection | undefined {
   const candidateLog = { index: message.lastLogIndex, term: message.lastLogTerm };
   return server.log.isAtMostAsUpToDateAs(candidateLog) ? undefined : "logBehind";
 }
@@ -109,7 +109,7 @@ function logRefusal(
 function grantVote(server: Server, message: VoteRequest): void {
   if (server.votedFor === undefined) {
     server.voteFor(message.from);
-    server.forming.onVoteGranted(message);
+    server.bootstrap.onVoteGranted(message);
   }
   // Only a granted vote restarts the timer. Otherwise a candidate that cannot win could keep
   // delaying the server that can.
@@ -120,7 +120,7 @@ function grantVote(server: Server, message: VoteRequest): void {
 function sendVoteResponse(
   server: Server,
   { from, term, incarnation }: VoteRequest,
-  reason: VoteRefusal | undefined,
+  reason: VoteRejection | undefined,
 ): void {
   reportVote(server, { to: from, term, preVote: false }, reason);
   const fields = { ...verdict(reason), ...(incarnation && { candidateIncarnation: incarnation }) };
@@ -145,14 +145,14 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
     return undefined;
   }
   if (message.term < server.term) {
-    // A voter that is bound by the leader lease keeps its older term. Report its refusal anyway.
+    // A voter that is bound by the leader lease keeps its older term. Report its rejection anyway.
     if (message.reason === "hearsLeader") reportResponse(server, message);
     return "staleResponse";
   }
   const candidate = server.role;
   if (candidate.name !== "candidate" || isForOtherStore(server, message)) return "staleResponse";
   if (isFromOtherStore(server, message)) return "incarnationMismatch";
-  if (server.forming.isFromUnknownStore(server, message)) return "incarnationMismatch";
+  if (server.bootstrap.isFromUnknownStore(server, message)) return "incarnationMismatch";
   reportResponse(server, message);
   if (message.reason === "logBehind") server.backoff.yieldToBetterLog(server);
   candidate.votes.set(message.from, message.granted);
@@ -173,11 +173,11 @@ function countVotes(server: Server, { votes }: Candidate): void {
 
 /**
  * An election is won with the votes of a majority. Only the first election of a cluster needs all
- * voters: additions/forming.ts says why.
+ * voters: additions/bootstrap.ts says why.
  */
 export function tallyVotes(server: Server, votes: ReadonlyMap<NodeId, boolean>): Tally {
   const { configuration } = server;
-  if (server.forming.isInProgress(server)) return tallyOfAll(configuration, votes);
+  if (server.bootstrap.isInProgress(server)) return tallyOfAll(configuration, votes);
   return tallyOfMajority(configuration, votes);
 }
 
@@ -194,7 +194,7 @@ export function becomeLeader(server: Server): void {
     kind: "empty",
     data: NO_DATA,
   } as const;
-  server.append([server.forming.firstEntry(server) ?? empty]);
+  server.append([server.bootstrap.firstEntry(server) ?? empty]);
   sendHeartbeats(server, leader);
 }
 
@@ -203,10 +203,10 @@ export function becomeLeader(server: Server): void {
 // S1 leads, and only the link between S1 and S2 is cut. S2 times out, and its later term would
 // depose S1 although S1 and S3 work well. So S3 refuses to vote, and keeps its term, for the
 // minimum election timeout after each message of S1. Lease reads (state/lease.ts) rely on such a
-// refusal, but are a separate option.
+// rejection, but are a separate option.
 
 /**
- * Returns true if this server must refuse the vote because it has an active leader.
+ * Returns true if this server must reject the vote because it has an active leader.
  *
  * A transfer is exempt. The leader of the preceding term has given up its lease, and all earlier
  * leases had expired when that leader was elected.
@@ -221,8 +221,8 @@ function hasActiveLeader(server: Server): boolean {
   if (role.name === "leader") {
     return now - quorumSilentSince(server, role) < server.minTimeoutMs + server.extensionMs;
   }
-  // Extend the refusal only by the extra time that the leader has announced. Adding the delays that
-  // this server alone has measured would hold up a healthy candidate.
+  // Extend the rejection only by the extra time that the leader has announced. Adding the delays
+  // that this server alone has measured would hold up a healthy candidate.
   const graceMs = server.adaptive.graceMs(server);
   return now < server.promiseEnd + graceMs;
 }
@@ -244,12 +244,12 @@ export function campaignEarly(server: Server): void {
 
 /**
  * Two elections have pre-votes even without the option. The first election learns the stores of the
- * founders from them. A removed server would take every vote of a member that has missed the
+ * initial voters from them. A removed server would take every vote of a member that has missed the
  * removal, and the other members would not even see its terms.
  */
 function needsPreVote(server: Server): boolean {
-  const { options, forming, removal } = server;
-  return options.protection.preVote || forming.isInProgress(server) || removal.isRemoved;
+  const { options, bootstrap, removal } = server;
+  return options.protection.preVote || bootstrap.isInProgress(server) || removal.isRemoved;
 }
 
 function startPreVote(server: Server): void {
@@ -272,7 +272,7 @@ export function onPreVoteRequest(
   const { role } = server;
   // The sender misses heartbeats, so an idle leader must send them more often.
   if (role.name === "leader" && role.peers.has(from)) role.pace.wake(server, role);
-  const reason = preVoteRefusal(server, message);
+  const reason = preVoteRejection(server, message);
   if (reason === "logBehind") server.adaptive.onCandidateBehind(server);
   reportVote(server, { to: from, term: campaignTerm, preVote: true }, reason);
   server.send({
@@ -284,14 +284,14 @@ export function onPreVoteRequest(
   return undefined;
 }
 
-function preVoteRefusal(server: Server, message: PreVoteRequest): VoteRefusal | undefined {
+function preVoteRejection(server: Server, message: PreVoteRequest): VoteRejection | undefined {
   const { from, campaignTerm } = message;
   if (campaignTerm < server.term) return "olderTerm";
   if (hasActiveLeader(server)) return "hearsLeader";
   if (campaignTerm === server.term && hasVotedForOther(server, from)) return "alreadyVoted";
   // This server is still storing its vote, so the election of its current term has not failed yet.
   if (server.disk.delaysElection(server)) return "alreadyVoted";
-  return logRefusal(server, message);
+  return logRejection(server, message);
 }
 
 /** Counts a pre-vote for the next term. */
@@ -300,7 +300,7 @@ export function onPreVoteResponse(
   message: PreVoteResponse,
 ): IgnoredReason | undefined {
   if (!message.granted && message.term > server.term) {
-    // The voter would refuse every campaign below its own term.
+    // The voter would reject every campaign below its own term.
     server.adoptTerm(message.term);
     return undefined;
   }
@@ -309,7 +309,7 @@ export function onPreVoteResponse(
     return "staleResponse";
   }
   if (isFromOtherStore(server, message)) return "incarnationMismatch";
-  server.forming.onPreVoteResponse(server, message);
+  server.bootstrap.onPreVoteResponse(server, message);
   reportResponse(server, message);
   preCandidate.votes.set(message.from, message.granted);
   countPreVotes(server, preCandidate);
@@ -329,7 +329,7 @@ function requestFields(server: Server): readonly Omit<PreVoteRequest, "type" | "
   return others.map((to) => ({ ...server.headerTo(to), lastLogIndex, lastLogTerm }));
 }
 
-function verdict(reason: VoteRefusal | undefined): Pick<VoteResponse, "granted" | "reason"> {
+function verdict(reason: VoteRejection | undefined): Pick<VoteResponse, "granted" | "reason"> {
   return reason === undefined ? { granted: true } : { granted: false, reason };
 }
 
@@ -343,7 +343,7 @@ function reportElection(server: Server, { preVote }: { readonly preVote: boolean
 function reportVote(
   server: Server,
   vote: { readonly to: NodeId; readonly term: number; readonly preVote: boolean },
-  reason: VoteRefusal | undefined,
+  reason: VoteRejection | undefined,
 ): void {
   if (reason === undefined) {
     server.emit({ type: "voteGranted", ...vote });
@@ -353,7 +353,7 @@ function reportVote(
   const heardMsAgo =
     role.name === "leader" || leaderContactAt === undefined ? undefined : now - leaderContactAt;
   const contact = reason === "hearsLeader" ? { leaderId, heardMsAgo } : {};
-  server.emit({ type: "voteRefused", ...vote, reason, ...contact });
+  server.emit({ type: "voteRejected", ...vote, reason, ...contact });
 }
 
 function reportResponse(server: Server, message: PreVoteResponse | VoteResponse): void {

@@ -61,12 +61,12 @@ export function onHeartbeatRequest(
   server: Server,
   message: HeartbeatRequest,
 ): IgnoredReason | undefined {
-  const refusal = recognizeLeader(server, message);
+  const rejection = recognizeLeader(server, message);
   // The response carries this server's term, so the old leader steps down. It must not echo the
   // round: the sender may have won this later term meanwhile, and would count the response for a
   // new round with the same number.
-  if (refusal === "olderTerm") sendHeartbeatResponse(server, message.from, 0);
-  if (refusal !== undefined) return refusal;
+  if (rejection === "olderTerm") sendHeartbeatResponse(server, message.from, 0);
+  if (rejection !== undefined) return rejection;
   // Round 0 requests no response.
   if (message.round !== 0) sendHeartbeatResponse(server, message.from, message.round);
   repeatReadRequest(server);

@@ -36,10 +36,10 @@ import { advanceCommit } from "./commit.ts";
 import { sendAppend } from "./replication.ts";
 import { mostUpToDateVoter } from "./transfer.ts";
 
-type Refusal = Extract<ChangeResult, { accepted: false }>;
+type Rejection = Extract<ChangeResult, { accepted: false }>;
 
 /**
- * Appends the changed configuration to the log, or returns why the change is refused.
+ * Appends the changed configuration to the log, or returns why the change is rejected.
  *
  * A new leader must first commit an entry of its own term (the correction to 4.1, raft-dev, 2015).
  * Example: of S1 to S4, S1 appends "add S5" only to its own log. S2 is elected, and commits "remove
@@ -48,36 +48,36 @@ type Refusal = Extract<ChangeResult, { accepted: false }>;
  */
 export function proposeChange(server: Server, request: ChangeRequest): ChangeResult {
   const leader = server.role;
-  if (leader.name !== "leader") return refuse(server, "notLeader");
-  if (leader.transfer !== undefined) return refuse(server, "transferring");
-  if (server.commitIndex < leader.firstOwnIndex) return refuse(server, "notYetCommitted");
+  if (leader.name !== "leader") return reject(server, "notLeader");
+  if (leader.transfer !== undefined) return reject(server, "transferring");
+  if (server.commitIndex < leader.firstOwnIndex) return reject(server, "notYetCommitted");
   const { index, configuration } = server.configurations.current;
   if (index > server.commitIndex || isJoint(configuration)) {
-    return refuse(server, "changeInProgress");
+    return reject(server, "changeInProgress");
   }
   if (request.expectedIndex !== undefined && request.expectedIndex !== index) {
-    return refuse(server, "configurationChanged");
+    return reject(server, "configurationChanged");
   }
 
   const target = applyChanges(configuration, request.changes, (id) =>
     lastKnownStore(server, leader, id),
   );
-  if ("invalid" in target) return refuse(server, target.invalid, target.id);
-  const ids = server.forming.membersThatListTooFewAfter(server, request, target);
-  if (ids.length > 0) return { ...refuse(server, "listsTooFew"), ids };
+  if ("invalid" in target) return reject(server, target.invalid, target.id);
+  const ids = server.bootstrap.membersThatListTooFewAfter(server, request, target);
+  if (ids.length > 0) return { ...reject(server, "listsTooFew"), ids };
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
-    if (lagging !== undefined) return refuse(server, "notCaughtUp", lagging);
+    if (lagging !== undefined) return reject(server, "notCaughtUp", lagging);
     const live = liveVoters(server, leader, target);
-    if (live.length < majorityOf(target.voters)) return refuse(server, "wouldLoseQuorum");
+    if (live.length < majorityOf(target.voters)) return reject(server, "wouldLoseQuorum");
     // A new leader takes every peer for live at first, even one that has been dead for days.
     const proven = live.filter((voter) => leader.peers.get(voter)?.hasResponded !== false);
-    if (proven.length < majorityOf(target.voters)) return refuse(server, "awaitingVoters");
+    if (proven.length < majorityOf(target.voters)) return reject(server, "awaitingVoters");
   }
 
   const next = firstStep(configuration, target);
   const ambiguous = findVoterWithTwoStores(configuration, next);
-  if (ambiguous !== undefined) return refuse(server, "readmitAlone", ambiguous);
+  if (ambiguous !== undefined) return reject(server, "readmitAlone", ambiguous);
   const appendedIndex = appendConfiguration(server, leader, next);
   return { accepted: true, index: appendedIndex, term: server.term };
 }
@@ -129,12 +129,13 @@ export function concludeChange(server: Server, leader: Leader): void {
 
 /**
  * Readmits a member that lost its disk, or promotes a learner that has caught up. Called once per
- * turn, so a refused change is proposed again later.
+ * turn, so a rejected change is proposed again later.
  */
 export function maintainMembership(server: Server, leader: Leader): void {
   const { records = [] } = server.configuration;
   if (records.length === 0) return;
-  // A readmission may have to wait for a promotion, so a refusal must not prevent the next change.
+  // A readmission may have to wait for a promotion, so a rejection must not prevent the next
+  // change.
   for (const change of [dueReadmission(server, leader), duePromotion(server, leader)]) {
     if (change !== undefined && proposeChange(server, { changes: [change] }).accepted) return;
   }
@@ -222,7 +223,7 @@ function isLive(server: Server, leader: Leader, id: NodeId): boolean {
   return progress !== undefined && !isReplaced(progress) && progress.isResponsive(server);
 }
 
-function refuse({ leaderId }: Server, reason: Refusal["reason"], id?: NodeId): Refusal {
-  const refusal = { accepted: false, reason, leaderId } as const;
-  return id === undefined ? refusal : { ...refusal, id };
+function reject({ leaderId }: Server, reason: Rejection["reason"], id?: NodeId): Rejection {
+  const rejection = { accepted: false, reason, leaderId } as const;
+  return id === undefined ? rejection : { ...rejection, id };
 }

@@ -20,7 +20,7 @@ import type { Server } from "../state/server.ts";
 import { advanceCommit, commitUpTo } from "./commit.ts";
 import { requestLogRead } from "./log-reads.ts";
 
-/** Appends a command to the leader's log. A refused command is never applied. */
+/** Appends a command to the leader's log. A rejected command is never applied. */
 export function proposeCommand(server: Server, data: Uint8Array): ProposeResult {
   const leader = server.role;
   if (leader.name !== "leader") {
@@ -98,9 +98,9 @@ export function sendAppend(
 /** Appends entries if the log contains their predecessor. Thesis figure 3.1 (AppendEntries RPC). */
 export function onAppendRequest(server: Server, message: AppendRequest): IgnoredReason | undefined {
   // Step 1: reject a leader of an older term.
-  const refusal = recognizeLeader(server, message);
-  if (refusal === "olderTerm") reject(server, message);
-  if (refusal !== undefined) return refusal;
+  const rejection = recognizeLeader(server, message);
+  if (rejection === "olderTerm") reject(server, message);
+  if (rejection !== undefined) return rejection;
 
   // Step 2: the consistency check. Compacted entries were committed, so they always match.
   const prev = { index: message.prevLogIndex, term: message.prevLogTerm };
@@ -188,7 +188,7 @@ function reject(server: Server, { from, prevLogIndex, prevLogTerm }: AppendReque
 
 function reportMismatch(server: Server, { from, prevLogIndex, prevLogTerm }: AppendRequest): void {
   const ownTerm = server.log.termAt(prevLogIndex);
-  server.emit({ type: "appendRefused", leaderId: from, prevLogIndex, prevLogTerm, ownTerm });
+  server.emit({ type: "appendRejected", leaderId: from, prevLogIndex, prevLogTerm, ownTerm });
 }
 
 /** Advances the peer's matchIndex, or moves its nextIndex back after a rejection. Thesis 3.5. */
@@ -252,7 +252,7 @@ export function onEntriesForPeer(
   const isNext = entries[0]?.index === progress.nextIndex;
   if (!isNext || progress.isPaused(server.options.limits)) return;
   // A storage counts only the data of entries. Thousands of tiny entries would make a message that
-  // the transport refuses, at every attempt, and the peer would never catch up.
+  // the transport rejects, at every attempt, and the peer would never catch up.
   const range = { start: 0, end: entries.length, maxBytes: server.options.limits.maxAppendBytes };
   sendAppend(server, peer, progress, entriesWithin(entries, range));
 }

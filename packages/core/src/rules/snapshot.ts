@@ -29,9 +29,9 @@ export function onSnapshotRequest(
   server: Server,
   message: SnapshotRequest,
 ): IgnoredReason | undefined {
-  const refusal = recognizeLeader(server, message);
+  const rejection = recognizeLeader(server, message);
   const { from, lastIncludedIndex } = message;
-  if (refusal === "olderTerm") {
+  if (rejection === "olderTerm") {
     server.send({
       type: "snapshotResponse",
       ...server.headerTo(from),
@@ -40,7 +40,7 @@ export function onSnapshotRequest(
       sequence: message.sequence,
     });
   }
-  if (refusal !== undefined) return refusal;
+  if (rejection !== undefined) return rejection;
   if (message.lastIncludedIndex <= server.commitIndex) {
     // This server already has all entries of the snapshot, so the leader can continue with the log.
     acknowledge(server, from, server.commitIndex);

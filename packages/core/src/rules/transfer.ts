@@ -2,7 +2,7 @@
 //
 // The leader stops accepting proposals, brings the target's log up to date, and tells the target to
 // start an election at once. If it kept accepting proposals, the target's log would be behind
-// again, and the voters would refuse it.
+// again, and the voters would reject it.
 //
 // A target that has failed must not block writes, so the leader aborts the transfer after one
 // election timeout. Unlike in the thesis, the measured delays of the target extend that time.
@@ -18,13 +18,13 @@ import { startElection } from "./election.ts";
 /** Starts a transfer to `to`, or to the most up-to-date voter. */
 export function beginTransfer(server: Server, to: NodeId | undefined): TransferResult {
   const leader = server.role;
-  const refused = { accepted: false, leaderId: server.leaderId } as const;
-  if (leader.name !== "leader") return { ...refused, reason: "notLeader" };
-  if (leader.transfer !== undefined) return { ...refused, reason: "inProgress" };
+  const rejected = { accepted: false, leaderId: server.leaderId } as const;
+  if (leader.name !== "leader") return { ...rejected, reason: "notLeader" };
+  if (leader.transfer !== undefined) return { ...rejected, reason: "inProgress" };
   const target = to ?? mostUpToDateVoter(server, leader);
-  if (target === undefined) return { ...refused, reason: "noOtherVoter" };
-  if (target === server.id) return { ...refused, reason: "alreadyLeader" };
-  if (!server.configuration.voters.includes(target)) return { ...refused, reason: "notAVoter" };
+  if (target === undefined) return { ...rejected, reason: "noOtherVoter" };
+  if (target === server.id) return { ...rejected, reason: "alreadyLeader" };
+  if (!server.configuration.voters.includes(target)) return { ...rejected, reason: "notAVoter" };
   const { transferDelayMs } = progressOf(leader, target).speed;
   const timeoutMs = server.maxTimeoutMs + server.extensionMs + transferDelayMs;
   leader.transfer = { to: target, deadline: server.now + timeoutMs, isTargetTold: false };

@@ -66,9 +66,9 @@ export class ConfigurationHistory {
   }
 
   /**
-   * The configurations that the cluster has had. If the first entry names the founders, the initial
-   * configuration of this server is not among them. A server that was added later may list itself
-   * there, and would then count as a voter, or as a removed founder.
+   * The configurations that the cluster has had. If the first entry names the initial voters, the
+   * initial configuration of this server is not among them. A server that was added later may list
+   * itself there, and would then count as a voter, or as a removed initial voter.
    */
   get #ofCluster(): readonly PlacedConfiguration[] {
     return this.#placed[1]?.index === 1 ? this.#placed.slice(1) : this.#placed;

@@ -171,14 +171,14 @@ export class Progress {
   }
 
   /**
-   * Moves nextIndex back after the peer rejected the position `refusedIndex`. `resumeAfter` is the
+   * Moves nextIndex back after the peer rejected the position `rejectedIndex`. `resumeAfter` is the
    * last position that may match. Returns false if the rejection is outdated.
    */
-  onRejected(refusedIndex: number, resumeAfter: number): boolean {
-    if (refusedIndex <= this.matchIndex) return false;
+  onRejected(rejectedIndex: number, resumeAfter: number): boolean {
+    if (rejectedIndex <= this.matchIndex) return false;
     // Only one probe is pending, so a rejection of another position is outdated.
-    if (this.mode === "probe" && refusedIndex !== this.nextIndex - 1) return false;
-    this.#enter("probe", Math.max(this.matchIndex, Math.min(resumeAfter, refusedIndex - 1)) + 1);
+    if (this.mode === "probe" && rejectedIndex !== this.nextIndex - 1) return false;
+    this.#enter("probe", Math.max(this.matchIndex, Math.min(resumeAfter, rejectedIndex - 1)) + 1);
     return true;
   }
 

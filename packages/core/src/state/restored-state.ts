@@ -1,6 +1,6 @@
 // Rejects a restored state that no correct server can have stored. The safety of Raft depends on
-// the persistent state (thesis figure 3.1), so a server must not vote or acknowledge with a damaged
-// store.
+// the persistent state (thesis figure 3.1), so a server must not vote or acknowledge with a
+// corrupted store.
 
 import { decodeConfiguration, isConfiguration } from "../data/configuration.ts";
 import { RaftOptionsError } from "../data/errors.ts";
@@ -123,7 +123,7 @@ function checkWholeNumber(name: string, value: unknown): void {
 
 function corrupt(reason: string): RaftOptionsError {
   const hint =
-    "pass the state exactly as it was stored; if the store is damaged, move it aside, and start " +
+    "pass the state exactly as it was stored; if the store is corrupted, move it aside, and start " +
     "with a new incarnation";
   return new RaftOptionsError("QUORATE_LOG_CORRUPT", `corrupt store: ${reason}`, hint);
 }

@@ -37,7 +37,7 @@ export type Leader = {
   readonly reads: ReadQueue;
   readonly lease: ReadLease;
   heartbeatDue: number;
-  /** The leadership transfer in progress. Proposals are refused meanwhile. */
+  /** The leadership transfer in progress. Proposals are rejected meanwhile. */
   transfer: Transfer | undefined;
   /** The size of this leader's proposals that are not committed yet. */
   uncommittedBytes: number;

@@ -4,7 +4,7 @@
 import { AdaptiveTimeouts } from "../additions/adaptive-timeouts.ts";
 import { CommitNotices } from "../additions/commit-notices.ts";
 import { ElectionBackoff } from "../additions/election-backoff.ts";
-import { Forming } from "../additions/forming.ts";
+import { Bootstrap } from "../additions/bootstrap.ts";
 import { hasLostStore, isVotingStore } from "../additions/incarnations.ts";
 import { FailedOffers } from "../additions/preferred-leader.ts";
 import { Removal } from "../additions/removal.ts";
@@ -83,7 +83,7 @@ export class Server {
   readonly commitNotices: CommitNotices = new CommitNotices();
   readonly disk: DiskSpeed = new DiskSpeed();
   readonly failedOffers: FailedOffers = new FailedOffers();
-  readonly forming: Forming = new Forming();
+  readonly bootstrap: Bootstrap = new Bootstrap();
   readonly removal: Removal;
   /** True while the driver forbids this server to lead. */
   isSuspended = false;
@@ -133,7 +133,7 @@ export class Server {
    */
   get mayCampaign(): boolean {
     if (this.isSuspended) return false;
-    if (hasLostStore(this) || this.forming.forbidsCampaign(this)) return false;
+    if (hasLostStore(this) || this.bootstrap.forbidsCampaign(this)) return false;
     const inUse = this.configurations.since(this.commitIndex);
     return inUse.some(({ configuration }) => isVotingStore(this, configuration));
   }

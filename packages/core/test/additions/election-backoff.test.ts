@@ -44,7 +44,7 @@ describe("the backoff", () => {
   test.each([
     ["alreadyVoted", 150],
     ["hearsLeader", 0],
-  ] as const)("after a late refusal with the reason %s is %i ms", (reason, backoffMs) => {
+  ] as const)("after a late rejection with the reason %s is %i ms", (reason, backoffMs) => {
     const server = candidate();
     server.now += 200;
     server.tell({ ...vote, granted: false, reason });

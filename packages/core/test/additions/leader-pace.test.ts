@@ -69,7 +69,7 @@ describe("an expected pause", () => {
     expect(timeoutOf(server)).toBe(50);
   });
 
-  test.each([-1, Number.NaN, Number.POSITIVE_INFINITY])("of %s ms is refused", (ms) => {
+  test.each([-1, Number.NaN, Number.POSITIVE_INFINITY])("of %s ms is rejected", (ms) => {
     expect(() => new LoneServer().raft.expectPause(ms, 0)).toThrow(
       expect.objectContaining({
         code: "QUORATE_OPTIONS_INVALID",

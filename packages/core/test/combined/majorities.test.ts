@@ -45,7 +45,7 @@ const leaderRules: [string, Rule, Options][] = [
   ["confirms a read", confirmsRead, {}],
   ["holds a lease", holdsLease, { reads: { lease: true } }],
   ["passes CheckQuorum", staysLeader, {}],
-  ["refuses a pre-vote", refusesPreVote, { protection: { checkQuorum: false } }],
+  ["rejects a pre-vote", rejectsPreVote, { protection: { checkQuorum: false } }],
 ];
 
 describe.each(leaderRules)("a leader %s", (_name, rule, options) => {
@@ -258,7 +258,7 @@ function staysLeader(server: LoneServer, responding: readonly NodeId[]): boolean
   return server.raft.isLeader;
 }
 
-function refusesPreVote(server: LoneServer, responding: readonly NodeId[]): boolean {
+function rejectsPreVote(server: LoneServer, responding: readonly NodeId[]): boolean {
   staysLeader(server, responding);
   const request = { from: "n2", term: 1, campaignTerm: 2, lastLogIndex: 9, lastLogTerm: 1 };
   const sent = server.tell({ type: "preVoteRequest", ...request });

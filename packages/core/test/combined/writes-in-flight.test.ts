@@ -71,12 +71,12 @@ describe("a follower acknowledges each entry when its own write is complete", ()
 });
 
 describe("a vote leaves when its own write is complete", () => {
-  const refused = { ...voteRequest, from: "n2", lastLogIndex: 0, lastLogTerm: 0 };
+  const rejected = { ...voteRequest, from: "n2", lastLogIndex: 0, lastLogTerm: 0 };
 
   // Each row has the terms of the votes that leave at once, and then after each write.
   test.each<[string, Input[], number[][]]>([
     ["behind a write of entries", [appendOf(1, logOf(1, 1)), voteRequest], [[], [], [2]]],
-    ["behind a write of its term", [refused, voteRequest], [[], [], [2]]],
+    ["behind a write of its term", [rejected, voteRequest], [[], [], [2]]],
     ["behind an earlier vote", [voteRequest, { ...voteRequest, term: 3 }], [[], [2], [3]]],
     ["if the request is repeated", [voteRequest, voteRequest], [[], [2, 2]]],
   ])("%s", (_name, inputs, expected) => {

@@ -4,7 +4,7 @@ import {
   addressOf,
   incarnationOf,
   isConfiguration,
-  isFormed,
+  isBootstrapped,
   isJoint,
   isRecord,
   membersOf,
@@ -35,16 +35,16 @@ test("a joint configuration also has its outgoing voters, and lists each server 
 
 describe("records", () => {
   test("a member without a record has no incarnation, no address and the priority 0", () => {
-    const factsOf = (id: string) =>
+    const detailsOf = (id: string) =>
       [incarnationOf, addressOf, priorityOf].map((factOf) => factOf(recorded, id));
-    expect(factsOf("b")).toEqual(["b1", "b:1", 7]);
-    expect(factsOf("c")).toEqual([undefined, undefined, 0]);
+    expect(detailsOf("b")).toEqual(["b1", "b:1", 7]);
+    expect(detailsOf("c")).toEqual([undefined, undefined, 0]);
   });
 
-  test("a cluster is formed once any record has an incarnation", () => {
-    expect(isFormed(plain)).toBe(false);
-    expect(isFormed({ ...plain, records: [recordOfA] })).toBe(false);
-    expect(isFormed(recorded)).toBe(true);
+  test("a cluster is bootstrapped once any record has an incarnation", () => {
+    expect(isBootstrapped(plain)).toBe(false);
+    expect(isBootstrapped({ ...plain, records: [recordOfA] })).toBe(false);
+    expect(isBootstrapped(recorded)).toBe(true);
   });
 
   test("the first fact about a member creates its record", () => {

@@ -1,4 +1,4 @@
-// The configuration that results from membership changes, and the reasons for refusing them.
+// The configuration that results from membership changes, and the reasons for rejecting them.
 import { describe, expect, test } from "vitest";
 import { applyChanges } from "../../src/data/membership-change.ts";
 import type {
@@ -59,26 +59,26 @@ test("a readmitted learner is still promoted if that was planned", () => {
   );
 });
 
-describe("a promotion in a formed cluster", () => {
+describe("a promotion in a bootstrapped cluster", () => {
   const promotion = [{ type: "promote", id: "c" }] as const;
-  const founder = { id: "a", incarnation: "a1" };
+  const initialVoter = { id: "a", incarnation: "a1" };
 
   test("records the incarnation with which the learner last responded", () => {
-    const before = recording(founder, { id: "c", promotes: true });
+    const before = recording(initialVoter, { id: "c", promotes: true });
     expect(applyChanges(before, promotion, (id) => `${id}2`)).toStrictEqual({
       voters: ["a", "b", "c"],
       learners: [],
-      records: [founder, { id: "c", incarnation: "c2" }],
+      records: [initialVoter, { id: "c", incarnation: "c2" }],
     });
   });
 
   test("keeps an incarnation that is already recorded", () => {
-    const records = [founder, { id: "c", incarnation: "c1" }];
+    const records = [initialVoter, { id: "c", incarnation: "c1" }];
     expect(applyChanges(recording(...records), promotion, () => "c2")).toMatchObject({ records });
   });
 
-  test("is refused until the learner has responded", () => {
-    expect(applyChanges(recording(founder), promotion)).toEqual({
+  test("is rejected until the learner has responded", () => {
+    expect(applyChanges(recording(initialVoter), promotion)).toEqual({
       invalid: "noContactYet",
       id: "c",
     });
@@ -112,7 +112,7 @@ test("an address has at most 1024 characters", () => {
 });
 
 describe("several changes", () => {
-  test("must leave a voter, or else the last change is refused", () => {
+  test("must leave a voter, or else the last change is rejected", () => {
     const removals = ["a", "b", "c"].map((id) => ({ type: "remove", id }) as const);
     const before = { voters: ["a", "b", "c"], learners: [] };
     expect(applyChanges(before, removals)).toEqual({ invalid: "noVotersLeft", id: "c" });
@@ -131,7 +131,7 @@ describe("several changes", () => {
     expect(applyChanges(plain, changes)).toEqual({ ...plain, voters: ["a", "b", "d"] });
   });
 
-  test("with two contradictions are refused for the change that applies first", () => {
+  test("with two contradictions are rejected for the change that applies first", () => {
     const changes = [
       { type: "promote", id: "c" },
       { type: "demote", id: "c" },

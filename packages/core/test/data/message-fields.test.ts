@@ -9,7 +9,7 @@ import {
   headerFields,
   raftMessageFields,
   visitFields,
-  voteRefusals,
+  voteRejections,
 } from "../../src/internal.ts";
 import { bytes, entryOf } from "../support/lone-server.ts";
 
@@ -29,9 +29,9 @@ describe("binary formats", () => {
     const types = Object.entries<Fields>(raftMessageFields);
     expect(types.map(([type, fields]) => `${type} ${layoutOf(fields)}`)).toEqual([
       "preVoteRequest campaignTerm:count lastLogIndex:count lastLogTerm:count",
-      "preVoteResponse campaignTerm:count granted:flag reason:refusal?",
+      "preVoteResponse campaignTerm:count granted:flag reason:rejection?",
       "voteRequest lastLogIndex:count lastLogTerm:count isTransfer:flag backoffMs:count?",
-      "voteResponse granted:flag reason:refusal? candidateIncarnation:name?",
+      "voteResponse granted:flag reason:rejection? candidateIncarnation:name?",
       "appendRequest prevLogIndex:count prevLogTerm:count leaderCommit:count entries:entries",
       "appendResponse accepted:flag matchIndex:count",
       "heartbeatRequest commitIndex:count round:count nextWithinMs:count? matchIncarnation:name?",
@@ -51,8 +51,8 @@ describe("binary formats", () => {
     );
   });
 
-  test("refusals and kinds of entries keep their positions", () => {
-    expect(voteRefusals).toEqual(["olderTerm", "logBehind", "alreadyVoted", "hearsLeader"]);
+  test("rejections and kinds of entries keep their positions", () => {
+    expect(voteRejections).toEqual(["olderTerm", "logBehind", "alreadyVoted", "hearsLeader"]);
     expect(entryKinds).toEqual(["empty", "command", "configuration"]);
   });
 });
@@ -77,7 +77,7 @@ describe.each<{ kind: FieldKind; valid: unknown[]; invalid: unknown[]; expectati
   { kind: "bytes", valid: [bytes("")], invalid: [[1], new Uint16Array(1)], expectation: "bytes" },
   { kind: "entries", valid: [[]], invalid: [{ length: 0 }], expectation: "an array" },
   {
-    kind: "refusal?",
+    kind: "rejection?",
     valid: ["olderTerm", "hearsLeader"],
     invalid: ["busy", 0],
     expectation: "one of olderTerm, logBehind, alreadyVoted, hearsLeader",
@@ -143,7 +143,7 @@ describe("a message", () => {
     [{ granted: true }, undefined],
     [{ granted: false, reason: "logBehind" }, undefined],
     [{ granted: true, reason: "logBehind" }, "reason is set although the vote is granted"],
-  ])("has a reason only if it refuses a vote: %j", (fields, problem) => {
+  ])("has a reason only if it rejects a vote: %j", (fields, problem) => {
     expect(problemOf({ type: "voteResponse", ...fields })).toBe(problem);
   });
 });

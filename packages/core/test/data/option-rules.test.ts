@@ -28,7 +28,7 @@ function complete(options: object) {
   return completeOptions({ ...required, ...options });
 }
 
-function refusal(message: string, hint: string, code = "QUORATE_OPTIONS_INVALID") {
+function rejection(message: string, hint: string, code = "QUORATE_OPTIONS_INVALID") {
   return expect.objectContaining({ code, message, hint });
 }
 
@@ -111,11 +111,11 @@ describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[];
     }
   });
 
-  test("refuses other values with a hint", () => {
+  test("rejects other values with a hint", () => {
     for (const value of wrong) {
       const shown = Array.isArray(value) ? `[${value.join(", ")}]` : String(value);
       expect(() => complete({ [group]: { [name]: value } })).toThrow(
-        refusal(`${name} is ${shown}`, hint),
+        rejection(`${name} is ${shown}`, hint),
       );
     }
   });
@@ -129,7 +129,7 @@ test("the bounds of the election timeout must be a plain array", () => {
 test("the minimum election timeout is at least three heartbeats", () => {
   expect(() => complete({ timing: { electionTimeoutMs: [150, 300] } })).not.toThrow();
   expect(() => complete({ timing: { electionTimeoutMs: [149, 300] } })).toThrow(
-    refusal(
+    rejection(
       "minimum election timeout 149 ms is less than 3 heartbeats of 50 ms: " +
         "one lost heartbeat could cause an election",
       "use heartbeatMs 49 or less, or electionTimeoutMs [150, 300] or more",
@@ -142,7 +142,7 @@ test("only lease reads require the leader lease", () => {
   const protection = { leaderLease: false };
   expect(() => complete({ protection })).not.toThrow();
   expect(() => complete({ protection, reads: { lease: true } })).toThrow(
-    refusal(
+    rejection(
       "lease reads are on, but the leader lease is off: " +
         "voters could elect another leader at any time",
       "switch leaderLease on for every server, or switch lease reads off",
@@ -157,8 +157,8 @@ test.each<[object, string, string]>([
   [{ incarnation: "" }, "the id or incarnation is invalid", `use ${idRule}`],
   [{ random: 0.5 }, "random is not a function", "pass Math.random"],
   [{ configuration: undefined }, "the configuration is missing", example],
-])("%j is refused: %s", (options, message, hint) => {
-  expect(() => complete(options)).toThrow(refusal(message, hint));
+])("%j is rejected: %s", (options, message, hint) => {
+  expect(() => complete(options)).toThrow(rejection(message, hint));
 });
 
 test.each<[object | undefined, string, string]>([
@@ -168,7 +168,7 @@ test.each<[object | undefined, string, string]>([
   [
     { voters: ["n1"], learners: [], outgoing: ["n2"] },
     "the configuration is a joint one",
-    "form a cluster with voters and learners",
+    "bootstrap a cluster with voters and learners",
   ],
   [{ voters: [], learners: ["n1"] }, "the configuration has no voters", "name at least one voter"],
   [
@@ -187,5 +187,5 @@ test.each<[object | undefined, string, string]>([
     `use at most one record for each member, and ids that are ${idRule}`,
   ],
 ])("a cluster cannot start with %j: %s", (configuration, message, hint) => {
-  expect(() => checkConfiguration(configuration as never)).toThrow(refusal(message, hint));
+  expect(() => checkConfiguration(configuration as never)).toThrow(rejection(message, hint));
 });

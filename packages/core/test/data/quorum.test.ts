@@ -13,7 +13,7 @@ test.each<[Record<string, boolean>, Tally]>([
   [{ a: true, b: true, learner: true }, "open"],
   [{ a: true, b: true, learner: false }, "open"],
   [{ a: true, b: true, c: false }, "lost"],
-])("a cluster forms only with the votes of all voters: %j is %s", (votes, tally) => {
+])("a cluster bootstraps only with the votes of all voters: %j is %s", (votes, tally) => {
   const configuration = { voters: ["a", "b", "c"], learners: ["learner"] };
   expect(tallyOfAll(configuration, new Map(Object.entries(votes)))).toBe(tally);
 });

@@ -81,7 +81,8 @@ function electionSafety(a: View, b: View): void {
 function logMatching(a: View, b: View): void {
   const last = a.log.findLastIndex((word, position) => word === b.log[position]);
   const differ = a.log.findIndex((word, position) => word !== b.log[position]);
-  if (differ !== -1 && differ < last) throw new Error(`Log Matching: ${facts(a)} and ${facts(b)}`);
+  if (differ !== -1 && differ < last)
+    throw new Error(`Log Matching: ${details(a)} and ${details(b)}`);
 }
 
 /** No two servers ever apply different entries at one index. */
@@ -103,7 +104,7 @@ function leaderCompleteness(a: View, leader: View): void {
   for (const words of [committed, promised]) {
     if (words.some((word, position) => leader.log[position] !== word)) {
       throw new Error(
-        `Leader Completeness: ${facts(leader)} leads term ${leader.term} ` +
+        `Leader Completeness: ${details(leader)} leads term ${leader.term} ` +
           `without ${words.join()} of ${a.id}`,
       );
     }
@@ -190,6 +191,6 @@ function wordFor(entry: Entry): string {
   return `${entry.term}${text(entry)}`;
 }
 
-function facts({ id, log }: View): string {
+function details({ id, log }: View): string {
   return `${id} [${log.join(" ")}]`;
 }

@@ -22,9 +22,9 @@ export function scopeOf(name: string, core: Core): Scope {
 
 const isHeartbeat = ({ type }: Message) =>
   type === "heartbeatRequest" || type === "heartbeatResponse";
-const isRefusal = (message: Message) =>
+const isRejection = (message: Message) =>
   (message.type === "voteResponse" || message.type === "preVoteResponse") && !message.granted;
-const isQuiet = (message: Message) => isHeartbeat(message) || isRefusal(message);
+const isQuiet = (message: Message) => isHeartbeat(message) || isRejection(message);
 const isAppend = ({ type }: Message) => type === "appendRequest";
 
 const allProtections = { preVote: true, leaderLease: true, checkQuorum: true };
@@ -62,7 +62,7 @@ const removal = [{ type: "remove", id: "n3" }] as const;
 /** Searched in every test run. */
 export const smallScopes: Readonly<Record<string, Bounds>> = {
   elections: { timeouts: ["n1", "n2", "n3"], maxTerm: 2, maxIndex: 0, isLost: isQuiet },
-  "elections, refusals and entries": {
+  "elections, rejections and entries": {
     timeouts: ["n1", "n2", "n3"],
     maxTerm: 2,
     maxIndex: 0,
@@ -101,7 +101,7 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
   "a follower crashes": { ...twoLeaders, ...crash, crashes: "n3" },
   "a leader crashes": { ...twoLeaders, ...crash },
   "figure 8": { ...figure8, isLost: isQuiet },
-  "figure 8 with refusals": { ...figure8, isLost: isHeartbeat },
+  "figure 8 with rejections": { ...figure8, isLost: isHeartbeat },
   "a follower with another tail": {
     servers: {
       n1: { terms: [1, 1], term: 2 },
@@ -165,7 +165,7 @@ export const mediumScopes: Readonly<Record<string, Bounds>> = {
 
 /** Searched on request. Each takes minutes and up to 2 GB of memory. */
 export const largeScopes: Readonly<Record<string, Bounds>> = {
-  "elections, refusals and heartbeats": { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0 },
+  "elections, rejections and heartbeats": { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0 },
   "joint consensus that leaves one voter, and a leader crashes": {
     ...twoLeaders,
     ...crash,
@@ -191,7 +191,7 @@ export const largeScopes: Readonly<Record<string, Bounds>> = {
     change: removal,
     maxPendingWrites: Number.POSITIVE_INFINITY,
   },
-  "three entries, a removal, a crash, and refusals": {
+  "three entries, a removal, a crash, and rejections": {
     ...everything,
     change: removal,
     isLost: isHeartbeat,

@@ -172,14 +172,14 @@ test("P13 an append whose entries do not follow each other changes nothing", () 
 test("P13 entries that storage returns with a gap are not sent", () => {
   const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1) });
   server.elect();
-  const refusal = {
+  const rejection = {
     type: "appendResponse",
     from: "n2",
     to: "n1",
     accepted: false,
     prevLogIndex: 3,
   } as const;
-  server.raft.step({ ...refusal, term: 2, hintIndex: 0, hintTerm: 0 }, server.now);
+  server.raft.step({ ...rejection, term: 2, hintIndex: 0, hintTerm: 0 }, server.now);
   const [logRead] = server.raft.ready().logReads;
   server.raft.logRead(logRead?.logReadId ?? 0, [entryOf(1, 1), entryOf(3, 1)]);
   const ready = server.raft.ready();
@@ -190,14 +190,14 @@ test("P13 entries that storage returns with a gap are not sent", () => {
 test("P14 entries that were read in one term are not sent in another", () => {
   const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1) });
   server.elect();
-  const refusal = {
+  const rejection = {
     type: "appendResponse",
     from: "n2",
     to: "n1",
     accepted: false,
     prevLogIndex: 3,
   } as const;
-  server.raft.step({ ...refusal, term: 2, hintIndex: 0, hintTerm: 0 }, server.now);
+  server.raft.step({ ...rejection, term: 2, hintIndex: 0, hintTerm: 0 }, server.now);
   const [logRead] = server.raft.ready().logReads;
   expect(logRead).toMatchObject({ firstIndex: 1, lastIndex: 4 });
   server.tell({ type: "heartbeatRequest", from: "n2", term: 3, commitIndex: 0, round: 1 });

@@ -24,8 +24,8 @@ test("P28 a candidate that is told that its log is behind leaves the others more
   const server = new LoneServer({ protection: { preVote: false } });
   server.wait(225);
   const deadline = server.raft.nextDeadline();
-  const refusal = { type: "voteResponse", term: 1, granted: false, reason: "logBehind" } as const;
-  for (const from of ["n2", "n3"]) server.tell({ ...refusal, from });
+  const rejection = { type: "voteResponse", term: 1, granted: false, reason: "logBehind" } as const;
+  for (const from of ["n2", "n3"]) server.tell({ ...rejection, from });
   expect(server.raft.nextDeadline()).toBe(deadline + 300);
 });
 
@@ -171,7 +171,7 @@ describe("P36 a server without a vote never campaigns, even after a long wait or
   });
 });
 
-test("P36 a configuration without voters is refused", () => {
+test("P36 a configuration without voters is rejected", () => {
   const configuration = { voters: [], learners: ["n1"] };
   expect(() => new Raft({ id: "n1", configuration, random: () => 0.5 })).toThrow(/no voters/);
 });

@@ -36,7 +36,7 @@ function askForVotes(voter: LoneServer): readonly Message[] {
   ];
 }
 
-const refusals = [
+const rejections = [
   { type: "preVoteResponse", granted: false, reason: "hearsLeader" },
   { type: "voteResponse", granted: false, reason: "hearsLeader" },
 ];
@@ -45,7 +45,7 @@ const grants = [
   { type: "voteResponse", granted: true },
 ];
 
-describe("P81 a voter refuses votes for the minimum election timeout after it accepted a message of a leader", () => {
+describe("P81 a voter rejects votes for the minimum election timeout after it accepted a message of a leader", () => {
   test("P81 even if a late answer to its pre-vote has moved it to a later term", () => {
     const voter = promisingVoter();
     voter.tell({
@@ -58,7 +58,7 @@ describe("P81 a voter refuses votes for the minimum election timeout after it ac
     });
     expect(voter.raft.status()).toMatchObject({ leaderId: undefined, term: 2 });
     voter.wait(minTimeoutMs - 1);
-    expect(askForVotes(voter)).toMatchObject(refusals);
+    expect(askForVotes(voter)).toMatchObject(rejections);
     voter.wait(1);
     expect(askForVotes(voter)).toMatchObject(grants);
   });
@@ -68,7 +68,7 @@ describe("P81 a voter refuses votes for the minimum election timeout after it ac
     voter.tell({ type: "voteResponse", from: "n3", term: 2, granted: false, reason: "olderTerm" });
     expect(voter.raft.status()).toMatchObject({ leaderId: undefined, term: 2 });
     voter.wait(minTimeoutMs - 1);
-    expect(askForVotes(voter)).toMatchObject(refusals);
+    expect(askForVotes(voter)).toMatchObject(rejections);
     voter.wait(1);
     expect(askForVotes(voter)).toMatchObject(grants);
   });
@@ -80,7 +80,7 @@ describe("P81 a voter refuses votes for the minimum election timeout after it ac
       voter.raft.campaign();
       expect(voter.messages()).toEqual([]);
       expect(voter.wait(minTimeoutMs - 1)).toEqual([]);
-      expect(askForVotes(voter)).toMatchObject(refusals);
+      expect(askForVotes(voter)).toMatchObject(rejections);
       expect(voter.wait(1)).toMatchObject([{ to: "n1" }, { to: "n3" }]);
     },
   );
@@ -121,7 +121,7 @@ describe("a leader that hands over gives its lease up, so the promise to it does
     voter.tell({ type: "heartbeatRequest", from: "n3", term: 2, commitIndex: 0, round: 1 });
     voter.messages();
     expect(voter.tell(timeoutNow)).toEqual([]);
-    expect(askForVotes(voter)).toMatchObject(refusals);
+    expect(askForVotes(voter)).toMatchObject(rejections);
     expect(voter.raft.status()).toMatchObject({ role: "follower", leaderId: "n3", term: 2 });
   });
 });

@@ -124,7 +124,7 @@ test("a membership change ends the lease: it was granted by another majority", (
   expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
 });
 
-test("a voter that has just started may have forgotten a leader that counts on it: it refuses votes for a while", () => {
+test("a voter that has just started may have forgotten a leader that counts on it: it rejects votes for a while", () => {
   const server = new LoneServer({ reads, term: 3 });
   const request = {
     type: "voteRequest",
@@ -141,7 +141,7 @@ test("a voter that has just started may have forgotten a leader that counts on i
   expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
 });
 
-test("lease reads are off unless asked for, and refused without the leader lease", () => {
+test("lease reads are off unless asked for, and rejected without the leader lease", () => {
   const server = new LoneServer();
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });

@@ -97,8 +97,8 @@ test("P18 an acknowledgement beyond the leader's own log is ignored", () => {
   expect(result).toEqual({ handled: false, reason: "malformed" });
 });
 
-describe("P19 stale refusals", () => {
-  const refused = {
+describe("P19 stale rejections", () => {
+  const rejected = {
     type: "appendResponse",
     from: "n2",
     to: "n1",
@@ -110,7 +110,7 @@ describe("P19 stale refusals", () => {
     const server = leaderWithEntries(5);
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 5 });
     const result = server.raft.step(
-      { ...refused, prevLogIndex: 3, hintIndex: 0, hintTerm: 0 },
+      { ...rejected, prevLogIndex: 3, hintIndex: 0, hintTerm: 0 },
       server.now,
     );
     expect(result).toEqual({ handled: false, reason: "staleResponse" });
@@ -122,11 +122,11 @@ describe("P19 stale refusals", () => {
   test("P19 of a position that is no longer being probed are ignored", () => {
     const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1, 1, 1) });
     server.elect();
-    const refusal = { ...refused, term: 2 };
-    server.raft.step({ ...refusal, prevLogIndex: 5, hintIndex: 3, hintTerm: 1 }, server.now);
+    const rejection = { ...rejected, term: 2 };
+    server.raft.step({ ...rejection, prevLogIndex: 5, hintIndex: 3, hintTerm: 1 }, server.now);
     expect(server.raft.status().peers).toMatchObject([{ mode: "probe", nextIndex: 4 }]);
     const result = server.raft.step(
-      { ...refusal, prevLogIndex: 5, hintIndex: 1, hintTerm: 1 },
+      { ...rejection, prevLogIndex: 5, hintIndex: 1, hintTerm: 1 },
       server.now,
     );
     expect(result).toEqual({ handled: false, reason: "staleResponse" });
@@ -158,7 +158,7 @@ test("P22 a position before the compacted part of the log is no conflict", () =>
   expect(raft.ready().messages).toMatchObject([{ accepted: true, matchIndex: 11 }]);
 });
 
-test("P23 a tail of ten thousand entries of three terms is passed in at most five refusals", () => {
+test("P23 a tail of ten thousand entries of three terms is passed in at most five rejections", () => {
   const terms = [1, ...[2, 3, 4].flatMap((term) => Array<number>(3_333).fill(term))];
   const members = ["n1", "n2"];
   const leader = new LoneServer({
@@ -168,18 +168,18 @@ test("P23 a tail of ten thousand entries of three terms is passed in at most fiv
   });
   const follower = new LoneServer({ id: "n2", members, term: 8, log: logOf(...terms) });
   leader.elect();
-  let refusals = 0;
+  let rejections = 0;
   let waiting = leader.wait(50);
   for (let round = 0; round < 200 && waiting.length > 0; round++) {
     const answers = waiting.flatMap((message) => follower.tell(message));
-    refusals += answers.filter(
+    rejections += answers.filter(
       (answer) => answer.type === "appendResponse" && !answer.accepted,
     ).length;
     waiting = answers.flatMap((answer) => leader.tell(answer));
   }
   expect(follower.disk.length).toBe(leader.disk.length);
-  expect(refusals).toBeGreaterThan(0);
-  expect(refusals).toBeLessThanOrEqual(3 + 2);
+  expect(rejections).toBeGreaterThan(0);
+  expect(rejections).toBeLessThanOrEqual(3 + 2);
 });
 
 test("P24 a window whose messages were all lost opens again after a heartbeat", () => {

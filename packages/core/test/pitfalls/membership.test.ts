@@ -34,7 +34,7 @@ function acknowledge(server: LoneServer, ...peers: readonly string[]): readonly 
 }
 
 describe("P40 a change", () => {
-  test("P40 is refused until the leader has committed an entry of its own term", () => {
+  test("P40 is rejected until the leader has committed an entry of its own term", () => {
     const server = new LoneServer({ members: ["n1", "n2", "n3", "n4"], term: 2, log: logOf(1, 1) });
     server.elect();
     expect(server.raft.proposeConfiguration({ changes: [addLearner("n5")] })).toMatchObject({
@@ -49,7 +49,7 @@ describe("P40 a change", () => {
 });
 
 describe("P41 a second change", () => {
-  test("P41 is refused while the first is uncommitted, with a reason", () => {
+  test("P41 is rejected while the first is uncommitted, with a reason", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n3")] });
     expect(server.raft.proposeConfiguration({ changes: [remove("n2")] })).toEqual({
@@ -64,7 +64,7 @@ describe("P41 a second change", () => {
     });
   });
 
-  test("P41 is refused if the configuration is not the one that the caller has seen", () => {
+  test("P41 is rejected if the configuration is not the one that the caller has seen", () => {
     const server = leader();
     const { configurationIndex } = server.raft.status();
     server.raft.proposeConfiguration({
@@ -229,8 +229,8 @@ describe("joint consensus", () => {
 });
 
 test("P35 a server that does not know yet that it may vote answers by the candidate's view", () => {
-  const founders = { voters: ["n1", "n2"], learners: ["n3"] };
-  const learner = new LoneServer({ id: "n3", members: ["n1", "n2"], configuration: founders });
+  const initialVoters = { voters: ["n1", "n2"], learners: ["n3"] };
+  const learner = new LoneServer({ id: "n3", members: ["n1", "n2"], configuration: initialVoters });
   const request = {
     type: "voteRequest",
     from: "n2",
@@ -348,7 +348,7 @@ describe("P39 new servers", () => {
   });
 });
 
-test("a change after which the servers that answer would be no majority is refused, unless forced", () => {
+test("a change after which the servers that answer would be no majority is rejected, unless forced", () => {
   const server = leader();
   for (let round = 1; round <= 4; round++) {
     server.wait(100);
@@ -379,7 +379,7 @@ test.each([
   [promote("n2"), "notALearner"],
   [{ type: "demote", id: "n9" }, "notAVoter"],
   [remove("n9"), "unknownServer"],
-] as const)("a change that makes no sense is refused: %o is %s", (change, reason) => {
+] as const)("a change that makes no sense is rejected: %o is %s", (change, reason) => {
   expect(leader().raft.proposeConfiguration({ changes: [change] })).toMatchObject({
     accepted: false,
     reason,

@@ -38,7 +38,7 @@ describe("P84 one request", () => {
     [[remove("n2"), addLearner("n2")]],
     [[remove("n2"), remove("n2")]],
     [[{ type: "demote", id: "n2" } as const, remove("n2")]],
-  ])("P84 is refused if its changes contradict each other: %o", (changes) => {
+  ])("P84 is rejected if its changes contradict each other: %o", (changes) => {
     for (const listed of [changes, changes.toReversed()]) {
       expect(leader().raft.proposeConfiguration({ changes: listed })).toMatchObject({
         accepted: false,

@@ -67,19 +67,22 @@ test("a removal that is not committed yet removes nothing", () => {
 });
 
 test("a server that restarts still knows from its log that it was removed", () => {
-  const founders = { voters: ["n1", "n2", "n3"], learners: [] };
+  const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
   const data = encodeConfiguration({ voters: ["n2", "n3"], learners: [] });
   const restored = restoredFrom(
     [...logOf(1), { index: 2, term: 1, kind: "configuration", data }],
     1,
   );
   const start = (applied: number) =>
-    new Raft({ id: "n1", configuration: founders, random: () => 0.5 }, { ...restored, applied });
+    new Raft(
+      { id: "n1", configuration: initialVoters, random: () => 0.5 },
+      { ...restored, applied },
+    );
   expect(start(2).status().isRemoved).toBe(true);
   expect(start(1).status().isRemoved, "before that entry is known to be committed").toBe(false);
 });
 
-test("a server that is removed while it is away learns of it from a peer that refuses it", () => {
+test("a server that is removed while it is away learns of it from a peer that rejects it", () => {
   const { cluster, leader, removed } = removing(3);
   cluster.isolate(removed);
   cluster.proposeConfiguration(leader, { changes: [remove(removed)] });
@@ -107,7 +110,7 @@ test("a server that is removed while it is away learns of it from a peer that re
   expect(cluster.status(removed).isRemoved, "the old report does not count any more").toBe(false);
 });
 
-test("a member that a lagging peer refuses is not removed", () => {
+test("a member that a lagging peer rejects is not removed", () => {
   const { cluster, leader, removed: other } = removing(3);
   cluster.proposeConfiguration(leader, { changes: [{ type: "demote", id: other }] });
   cluster.run(100);
@@ -120,7 +123,7 @@ test("a member that a lagging peer refuses is not removed", () => {
 test.each([
   { title: "whose log lacks its addition", voters: ["n1"], log: logOf(1, 1) },
   { title: "that has no log", voters: ["n1", "n9"], log: [] },
-])("a server $title was not removed, whatever refuses it", ({ voters, log }) => {
+])("a server $title was not removed, whatever rejects it", ({ voters, log }) => {
   const configuration = { voters, learners: [] };
   const waiting = new Raft({ id: "n9", configuration, random: () => 0.5 }, restoredFrom(log, 1));
   waiting.reportRemoval(7);

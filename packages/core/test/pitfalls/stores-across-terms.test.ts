@@ -82,7 +82,7 @@ test("P55 a first leader that lost its store does not win again by duplicates of
   expect(n1.raft.status()).toMatchObject({ role: "candidate", term: 1 });
 });
 
-test("P86 a slow first election forms no second cluster with a store that was created during it", () => {
+test("P86 a slow first election bootstraps no second cluster with a store that was created during it", () => {
   const [oldN1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
   const delayed: Message[] = [];
   const arrivesUnless = (type: Message["type"]) => (message: Message) => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer } from "../support/lone-server.ts";
 
-describe("P55 a founder that loses its store right after it was elected", () => {
+describe("P55 an initial voter that loses its store right after it was elected", () => {
   const request = {
     type: "voteRequest",
     from: "n2",
@@ -48,11 +48,13 @@ describe("P55 one message at a time", () => {
     ["n3", "n3 a"],
   ]);
 
-  /** The server n1 of a formed cluster of three, with its log on disk and without a leader. */
+  /**
+   * The server n1 of a bootstrapped cluster of three, with its log on disk and without a leader.
+   */
   function member(incarnation = "n1 a"): LoneServer {
-    const founder = new LoneServer({ incarnation: "n1 a" });
-    founder.elect(stores);
-    return new LoneServer({ incarnation, log: founder.disk, term: 1, votedFor: "n1" });
+    const initialVoter = new LoneServer({ incarnation: "n1 a" });
+    initialVoter.elect(stores);
+    return new LoneServer({ incarnation, log: initialVoter.disk, term: 1, votedFor: "n1" });
   }
 
   test("P55 a vote from another store does not count", () => {

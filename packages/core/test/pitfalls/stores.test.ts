@@ -5,7 +5,7 @@ import type { IgnoredReason } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer } from "../support/lone-server.ts";
 
-function formed(options: Partial<ConstructorParameters<typeof Cluster>[0]> = {}): {
+function bootstrapped(options: Partial<ConstructorParameters<typeof Cluster>[0]> = {}): {
   cluster: Cluster;
   leader: string;
   others: readonly string[];
@@ -22,20 +22,20 @@ function ignored(cluster: Cluster, id: string, reason: IgnoredReason): number {
     .filter((event) => event.type === "messageIgnored" && event.reason === reason).length;
 }
 
-describe("P55 a cluster is formed", () => {
+describe("P55 a cluster is bootstrapped", () => {
   test("P55 by all of its voters together: two of three do not begin without the third", () => {
     const cluster = new Cluster({ size: 3, stores: true });
     cluster.isolate("s3");
     cluster.run(5_000);
     expect(cluster.leaders()).toEqual([]);
     expect(cluster.status("s1").term, "no server campaigns without the third").toBe(0);
-    expect(cluster.raft("s1").explain()).toContain("forming a cluster requires all 3 voters");
+    expect(cluster.raft("s1").explain()).toContain("bootstrapping a cluster requires all 3 voters");
     cluster.heal();
     cluster.elect();
   });
 
   test("P55 with an entry that records the store of each voter", () => {
-    const { cluster } = formed();
+    const { cluster } = bootstrapped();
     const records = cluster
       .status("s1")
       .configuration.records?.toSorted((a, b) => a.id.localeCompare(b.id));
@@ -48,7 +48,7 @@ describe("P55 a cluster is formed", () => {
   });
 
   test("P55 once: majorities elect from then on", () => {
-    const { cluster, leader } = formed();
+    const { cluster, leader } = bootstrapped();
     cluster.crash(leader);
     expect(cluster.elect()).not.toBe(leader);
   });
@@ -61,7 +61,7 @@ describe("P55 a cluster is formed", () => {
 
 describe("P55 a wiped voter", () => {
   test("P55 cannot help to elect a server that lacks entries which it had acknowledged", () => {
-    const { cluster, leader, others } = formed();
+    const { cluster, leader, others } = bootstrapped();
     const [acknowledging = "", lagging = ""] = others;
     cluster.isolate(lagging);
     cluster.propose(leader, "kept");
@@ -77,7 +77,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 cannot help to elect a leader together with other wiped voters", () => {
-    const { cluster, leader, others } = formed();
+    const { cluster, leader, others } = bootstrapped();
     cluster.crash(leader);
     for (const id of others) cluster.wipe(id);
     cluster.run(5_000);
@@ -89,7 +89,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 does not count for a commit, nor for a read, until it is readmitted", () => {
-    const { cluster, leader, others } = formed({
+    const { cluster, leader, others } = bootstrapped({
       membership: { readmission: "manual" },
       protection: { checkQuorum: false },
     });
@@ -104,7 +104,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 does not count for CheckQuorum", () => {
-    const { cluster, leader, others } = formed();
+    const { cluster, leader, others } = bootstrapped();
     const [wiped = "", silent = ""] = others;
     cluster.isolate(silent);
     cluster.wipe(wiped);
@@ -115,7 +115,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 comes back as a learner and gets its vote again when it has caught up", () => {
-    const { cluster, leader, others } = formed();
+    const { cluster, leader, others } = bootstrapped();
     const [wiped = ""] = others;
     cluster.propose(leader, "before");
     cluster.run(20);
@@ -134,7 +134,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 comes back a second time", () => {
-    const { cluster, leader, others } = formed();
+    const { cluster, leader, others } = bootstrapped();
     const [wiped = ""] = others;
     const isBack = (store: number) =>
       cluster
@@ -164,7 +164,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 stays out until it is readmitted by hand, if readmission is manual", () => {
-    const { cluster, leader, others } = formed({ membership: { readmission: "manual" } });
+    const { cluster, leader, others } = bootstrapped({ membership: { readmission: "manual" } });
     const [wiped = ""] = others;
     cluster.wipe(wiped);
     cluster.run(3_000);
@@ -180,7 +180,7 @@ describe("P55 a wiped voter", () => {
   });
 
   test("P55 that was a learner starts again without a readmission", () => {
-    const { cluster, leader, others } = formed();
+    const { cluster, leader, others } = bootstrapped();
     const [learner = ""] = others;
     cluster.proposeConfiguration(leader, { changes: [{ type: "demote", id: learner }] });
     cluster.propose(leader, "x");
@@ -190,8 +190,11 @@ describe("P55 a wiped voter", () => {
     expect(cluster.status(leader).configuration.learners, "and stays one").toEqual([learner]);
   });
 
-  test("P55 is refused as part of a change of several voters: it would count under two stores", () => {
-    const { cluster, leader, others } = formed({ size: 5, membership: { readmission: "manual" } });
+  test("P55 is rejected as part of a change of several voters: it would count under two stores", () => {
+    const { cluster, leader, others } = bootstrapped({
+      size: 5,
+      membership: { readmission: "manual" },
+    });
     const [wiped = "", another = ""] = others;
     cluster.wipe(wiped);
     cluster.run(500);
@@ -299,7 +302,7 @@ describe("P55 a late message from a store that is gone", () => {
 
 describe("P12 a server whose storage lost acknowledged entries", () => {
   test("P12 detects the loss at the next heartbeat, and reports it", () => {
-    const { cluster, others, leader } = formed();
+    const { cluster, others, leader } = bootstrapped();
     const [victim = ""] = others;
     const { term, commitIndex } = cluster.status(leader);
     const heartbeat = {

@@ -49,13 +49,13 @@ test("without a name, the voter with most of the log is chosen", () => {
 });
 
 describe("P69 writes during a transfer", () => {
-  test("P69 are refused from the decision to the outcome", () => {
+  test("P69 are rejected from the decision to the outcome", () => {
     const server = leader();
     server.raft.transferLeadership("n3");
-    const refused = { accepted: false, reason: "transferring", leaderId: "n3" };
-    expect(server.raft.propose(bytes("y"))).toEqual(refused);
+    const rejected = { accepted: false, reason: "transferring", leaderId: "n3" };
+    expect(server.raft.propose(bytes("y"))).toEqual(rejected);
     server.tell({ ...accepted, from: "n3", term: 1, matchIndex: 2 });
-    expect(server.raft.propose(bytes("y"))).toEqual(refused);
+    expect(server.raft.propose(bytes("y"))).toEqual(rejected);
   });
 
   test("P69 are taken again when the transfer is given up after one election timeout", () => {
@@ -71,7 +71,7 @@ describe("P69 writes during a transfer", () => {
 });
 
 describe("P71 the target", () => {
-  test("P71 skips the pre-vote and is not refused because of the leader lease", () => {
+  test("P71 skips the pre-vote and is not rejected because of the leader lease", () => {
     const target = new LoneServer();
     target.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     const said = target.tell({ type: "timeoutNow", from: "n2", term: 1 });
@@ -113,13 +113,13 @@ describe("P72 a transfer", () => {
   test.each([
     ["n1", "alreadyLeader"],
     ["n9", "notAVoter"],
-  ])("P72 to %s is refused: %s", (to, reason) => {
+  ])("P72 to %s is rejected: %s", (to, reason) => {
     const server = leader();
     expect(server.raft.transferLeadership(to)).toMatchObject({ accepted: false, reason });
     expect(server.raft.propose(bytes("y"))).toMatchObject({ accepted: true });
   });
 
-  test("P72 to a learner is refused, and proposals go on", () => {
+  test("P72 to a learner is rejected, and proposals go on", () => {
     const server = new LoneServer({ configuration: { voters: ["n1", "n2"], learners: ["n3"] } });
     server.elect();
     expect(server.raft.transferLeadership("n3")).toMatchObject({
@@ -129,7 +129,7 @@ describe("P72 a transfer", () => {
     expect(server.raft.propose(bytes("y"))).toMatchObject({ accepted: true });
   });
 
-  test("P72 to a server that was removed or demoted is refused, and none is removed during a transfer", () => {
+  test("P72 to a server that was removed or demoted is rejected, and none is removed during a transfer", () => {
     for (const type of ["remove", "demote"] as const) {
       const server = leader();
       server.raft.proposeConfiguration({ changes: [{ type, id: "n3" }] });
@@ -140,7 +140,7 @@ describe("P72 a transfer", () => {
     }
   });
 
-  test("P72 at a follower, while another one runs, or in a cluster of one is refused", () => {
+  test("P72 at a follower, while another one runs, or in a cluster of one is rejected", () => {
     expect(new LoneServer().raft.transferLeadership("n2")).toMatchObject({ reason: "notLeader" });
     const server = leader();
     server.raft.transferLeadership("n2");

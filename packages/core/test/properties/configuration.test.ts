@@ -78,7 +78,7 @@ function naive(
   return [...roles.values()].includes("voter") ? roles : undefined;
 }
 
-test("changes yield the same roles and refusals as the model", () => {
+test("changes yield the same roles and rejections as the model", () => {
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
       const result = applyChanges(from, steps, (member) => `store of ${member}`);

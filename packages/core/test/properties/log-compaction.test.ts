@@ -135,7 +135,7 @@ test("the configuration in use is the last one of the log, whatever was appended
       const known = model.findLast((placed) => placed.index <= asked);
       fc.pre(known !== undefined);
       expect(history.asOf(asked).configuration.voters).toEqual(known?.voters);
-      // A configuration in the first entry names the founders, and replaces the initial one.
+      // A configuration in the first entry names the initial voters, and replaces the initial one.
       const ofCluster = model[1]?.index === 1 ? model.slice(1) : model;
       const since = ofCluster
         .filter((placed) => placed.index >= (known?.index ?? 0))

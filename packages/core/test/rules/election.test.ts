@@ -1,4 +1,4 @@
-// Elections, one input at a time: timers, reasons of refusals, and events.
+// Elections, one input at a time: timers, reasons of rejections, and events.
 import { describe, expect, test } from "vitest";
 import { logOf, LoneServer } from "../support/lone-server.ts";
 import {
@@ -143,7 +143,7 @@ test.each([
   { pauseMs: 0, silentMs: 150, granted: true },
   { pauseMs: 100, silentMs: 249, granted: false },
   { pauseMs: 100, silentMs: 250, granted: true },
-])("a leader refuses pre-votes while it hears a majority: %j", ({ pauseMs, silentMs, granted }) => {
+])("a leader rejects pre-votes while it hears a majority: %j", ({ pauseMs, silentMs, granted }) => {
   const server = leading();
   server.raft.expectPause(pauseMs, server.now);
   server.now += silentMs;
@@ -152,8 +152,8 @@ test.each([
   ]);
 });
 
-describe("the event of a refusal", () => {
-  const refused = { type: "voteRefused", to: "n3", term: 2, preVote: true };
+describe("the event of a rejection", () => {
+  const rejected = { type: "voteRejected", to: "n3", term: 2, preVote: true };
 
   test("names the leader that a follower hears, and when it last did", () => {
     const server = new LoneServer();
@@ -161,8 +161,8 @@ describe("the event of a refusal", () => {
     server.tell(heartbeat);
     server.now = 130;
     step(server, preVoteRequest);
-    expect(takeEvents(server, "voteRefused")).toEqual([
-      { ...refused, reason: "hearsLeader", leaderId: "n2", heardMsAgo: 30 },
+    expect(takeEvents(server, "voteRejected")).toEqual([
+      { ...rejected, reason: "hearsLeader", leaderId: "n2", heardMsAgo: 30 },
     ]);
   });
 
@@ -170,8 +170,8 @@ describe("the event of a refusal", () => {
     const server = following();
     server.elect();
     step(server, preVoteRequest);
-    expect(takeEvents(server, "voteRefused")).toEqual([
-      { ...refused, reason: "hearsLeader", leaderId: "n1" },
+    expect(takeEvents(server, "voteRejected")).toEqual([
+      { ...rejected, reason: "hearsLeader", leaderId: "n1" },
     ]);
   });
 
@@ -179,7 +179,7 @@ describe("the event of a refusal", () => {
     const server = following({ log: logOf(1), term: 1 });
     server.now = 150;
     step(server, preVoteRequest);
-    expect(takeEvents(server, "voteRefused")).toEqual([{ ...refused, reason: "logBehind" }]);
+    expect(takeEvents(server, "voteRejected")).toEqual([{ ...rejected, reason: "logBehind" }]);
   });
 });
 
@@ -216,15 +216,15 @@ describe("a candidate", () => {
     expect(server.raft.nextDeadline()).toBe(deadline + 300);
   });
 
-  test("reports a refusal of an older term only if the voter hears a leader", () => {
+  test("reports a rejection of an older term only if the voter hears a leader", () => {
     const server = new LoneServer();
     server.tell(timeoutNow);
-    const refusal = { from: "n2", term: 1, granted: false, reason: "hearsLeader" } as const;
-    const result = step(server, { type: "voteResponse", ...refusal });
-    step(server, { type: "voteResponse", ...refusal, reason: "logBehind" });
+    const rejection = { from: "n2", term: 1, granted: false, reason: "hearsLeader" } as const;
+    const result = step(server, { type: "voteResponse", ...rejection });
+    step(server, { type: "voteResponse", ...rejection, reason: "logBehind" });
     expect(result).toEqual({ handled: false, reason: "staleResponse" });
     expect(takeEvents(server, "voteReceived")).toEqual([
-      { type: "voteReceived", ...refusal, preVote: false },
+      { type: "voteReceived", ...rejection, preVote: false },
     ]);
   });
 

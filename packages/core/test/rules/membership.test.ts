@@ -27,12 +27,12 @@ function addVoters(...ids: readonly string[]): ChangeRequest {
 }
 
 describe("a change", () => {
-  const refused = { accepted: false, leaderId: "n1" };
+  const rejected = { accepted: false, leaderId: "n1" };
 
   test("with an expected index is accepted only for the configuration in use", () => {
     const { raft } = leading();
     expect(raft.proposeConfiguration({ ...removeN3, expectedIndex: 1 })).toStrictEqual({
-      ...refused,
+      ...rejected,
       reason: "configurationChanged",
     });
     expect(raft.proposeConfiguration({ ...removeN3, expectedIndex: 0 }).accepted).toBe(true);
@@ -42,7 +42,7 @@ describe("a change", () => {
     const server = leading({ limits: { maxPromotionLag: 1 } });
     server.raft.propose(bytes("x"));
     expect(server.raft.proposeConfiguration(addVoters("n4"))).toEqual({
-      ...refused,
+      ...rejected,
       reason: "notCaughtUp",
       id: "n4",
     });
@@ -53,14 +53,14 @@ describe("a change", () => {
     server.elect();
     server.tell(acknowledgement(server, "n3"));
     const result = server.raft.proposeConfiguration(removeN3);
-    expect(result).toEqual({ ...refused, reason: "awaitingVoters" });
+    expect(result).toEqual({ ...rejected, reason: "awaitingVoters" });
     server.tell(acknowledgement(server, "n2"));
     expect(server.raft.proposeConfiguration(removeN3)).toMatchObject({ accepted: true });
   });
 
   test("does not count on voters that it adds", () => {
     const result = leading().raft.proposeConfiguration(addVoters("n4", "n5", "n6"));
-    expect(result).toEqual({ ...refused, reason: "wouldLoseQuorum" });
+    expect(result).toEqual({ ...rejected, reason: "wouldLoseQuorum" });
   });
 
   test("does not count on a voter that has just responded from another store", () => {
@@ -71,7 +71,7 @@ describe("a change", () => {
     server.now += 1;
     server.tell(acknowledgement(server, "n2"), "new");
     expect(server.raft.proposeConfiguration(removeN3)).toEqual({
-      ...refused,
+      ...rejected,
       reason: "wouldLoseQuorum",
     });
   });

@@ -8,7 +8,7 @@ import {
   configurationEntry,
   elected,
   following,
-  rejection,
+  rejectedOutcome,
   step,
   threeVoters,
 } from "./situations.ts";
@@ -83,7 +83,7 @@ describe("a snapshot", () => {
     const server = elected({ log: logOf(1, 1), term: 1 });
     server.tell(acknowledgement(server, "n2"));
     server.raft.compact(2);
-    step(server, rejection(server, "n3"));
+    step(server, rejectedOutcome(server, "n3"));
     expect(server.ready().snapshotNeeded).toEqual(["n3"]);
     step(server, { type: "heartbeatResponse", from: "n3", term: 2, round: 1 });
     expect(server.ready()).toMatchObject({ snapshotNeeded: [], messages: [] });

@@ -26,7 +26,7 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     }
   });
 
-  test("S28 lease on: s3, which hears s1, refuses s2; s1 stays leader and its term does not change", () => {
+  test("S28 lease on: s3, which hears s1, rejects s2; s1 stays leader and its term does not change", () => {
     const { cluster, term } = cutOneLink(true);
     cluster.run(5_000);
     expect(cluster.leader() === "s1" || cluster.status("s1").role === "leader").toBe(true);
@@ -34,7 +34,7 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     expect(cluster.status("s3")).toMatchObject({ leaderId: "s1", term });
     expect(cluster.events("s3")).toContainEqual(
       expect.objectContaining({
-        type: "voteRefused",
+        type: "voteRejected",
         to: "s2",
         reason: "hearsLeader",
         leaderId: "s1",
@@ -56,7 +56,7 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
     return cluster;
   };
 
-  test("S29 lease on, CheckQuorum off: s2 keeps refusing, no new leader, and s1 commits nothing", () => {
+  test("S29 lease on, CheckQuorum off: s2 keeps rejecting, no new leader, and s1 commits nothing", () => {
     const cluster = partition(false);
     cluster.run(5_000);
     cluster.propose("s1", "x");
@@ -66,7 +66,7 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
     expect(
       cluster
         .events("s2")
-        .some((event) => event.type === "voteRefused" && event.reason === "hearsLeader"),
+        .some((event) => event.type === "voteRejected" && event.reason === "hearsLeader"),
     ).toBe(true);
   });
 
@@ -115,7 +115,7 @@ describe("S30 every combination of the protections", () => {
     },
   );
 
-  test("S30 timeouts that cannot work are refused, with values that can", () => {
+  test("S30 timeouts that cannot work are rejected, with values that can", () => {
     const options = {
       id: "n1",
       configuration: { voters: ["n1"], learners: [] },

@@ -44,7 +44,7 @@ test("S02 a stale replica returns old values until it catches up; a linearizable
 
   expect(cluster.applied(leader)).toEqual(["x = 1"]);
   expect(cluster.applied(follower), "a stale read here would see the old value").toEqual([]);
-  expect(cluster.readIndex(follower), "a linearizable read here is refused").toMatchObject({
+  expect(cluster.readIndex(follower), "a linearizable read here is rejected").toMatchObject({
     reason: "notLeader",
   });
   expect(cluster.readIndex(other)).toMatchObject({ accepted: false, leaderId: leader });

@@ -181,7 +181,7 @@ describe("S18 leader [a,b,c] offers c", () => {
   const b = entryOf(2, 1, "b");
   const c = entryOf(3, 1, "c");
 
-  test("S18 to a follower with [a]: refused", () => {
+  test("S18 to a follower with [a]: rejected", () => {
     const server = new LoneServer({ term: 1, log: [a] });
     expect(server.tell(offer(1, 2, 1, [c]))).toMatchObject([
       { accepted: false, prevLogIndex: 2, hintIndex: 1 },
@@ -196,12 +196,12 @@ describe("S18 leader [a,b,c] offers c", () => {
   });
 });
 
-test("S19 the term at the previous index differs, though the index exists: refused, then repaired to [a,c,d]", () => {
+test("S19 the term at the previous index differs, though the index exists: rejected, then repaired to [a,c,d]", () => {
   const [a, b] = [entryOf(1, 1, "a"), entryOf(2, 1, "b")];
   const [c, d] = [entryOf(2, 2, "c"), entryOf(3, 2, "d")];
   const raft0 = new LoneServer({ term: 1, log: [a, b] });
-  const refused = raft0.tell(offer(2, 2, 2, [d]));
-  expect(refused).toMatchObject([{ accepted: false, prevLogIndex: 2, hintIndex: 2, hintTerm: 1 }]);
+  const rejected = raft0.tell(offer(2, 2, 2, [d]));
+  expect(rejected).toMatchObject([{ accepted: false, prevLogIndex: 2, hintIndex: 2, hintTerm: 1 }]);
   expect(raft0.disk.map(text)).toEqual(["a", "b"]);
 
   expect(raft0.tell(offer(2, 1, 1, [c, d]))).toMatchObject([{ accepted: true, matchIndex: 3 }]);
@@ -221,8 +221,8 @@ test("S20 an entry on a majority survives: the node without it cannot win", () =
     cluster.run(10);
     expect(cluster.status("s3").role).toBe("candidate");
   }
-  const refusals = cluster.events("s2").filter((event) => event.type === "voteRefused");
-  expect(refusals.map(({ reason }) => reason)).toContain("logBehind");
+  const rejections = cluster.events("s2").filter((event) => event.type === "voteRejected");
+  expect(rejections.map(({ reason }) => reason)).toContain("logBehind");
   cluster.runUntil(() => cluster.status("s2").role === "leader");
   cluster.heal();
   cluster.run(1_000);
@@ -284,33 +284,33 @@ describe("S22 a follower that is far behind or diverges", () => {
     });
     leader.elect();
     let rounds = 0;
-    let refusals = 0;
+    let rejections = 0;
     const isDone = () =>
       follower.disk.length === leader.disk.length && follower.disk.at(-1)?.term === term;
     let requests: readonly Message[] = [];
     for (; rounds < 1_000 && !isDone(); rounds++) {
       if (requests.length === 0) requests = leader.wait(50);
       const answers = requests.flatMap((request) => follower.tell(request));
-      refusals += answers.filter(
+      rejections += answers.filter(
         (answer) => answer.type === "appendResponse" && !answer.accepted,
       ).length;
       requests = answers.flatMap((answer) => leader.tell(answer));
     }
-    return { refusals, follower: follower.disk.map((entry) => entry.term) };
+    return { rejections, follower: follower.disk.map((entry) => entry.term) };
   }
 
   test("S22 the match point of a long gap is found in one step", () => {
     const leader = Array<number>(5_000).fill(1);
-    const { refusals, follower } = bringInLine(leader, leader.slice(0, 3));
-    expect(refusals).toBe(1);
+    const { rejections, follower } = bringInLine(leader, leader.slice(0, 3));
+    expect(rejections).toBe(1);
     expect(follower.length).toBe(5_001);
   });
 
   test("S22 the number of probes grows with the number of terms, not with the number of entries", () => {
     const leader = [...Array<number>(10).fill(1), ...Array<number>(1_000).fill(8)];
     const tail = [2, 3, 4].flatMap((term) => Array<number>(3_000).fill(term));
-    const { refusals, follower } = bringInLine(leader, [...Array<number>(10).fill(1), ...tail]);
-    expect(refusals).toBeLessThanOrEqual(3 + 2);
+    const { rejections, follower } = bringInLine(leader, [...Array<number>(10).fill(1), ...tail]);
+    expect(rejections).toBeLessThanOrEqual(3 + 2);
     expect(follower.slice(0, -1)).toEqual(leader);
   });
 
@@ -356,8 +356,8 @@ describe("S22 a follower that is far behind or diverges", () => {
     });
     raft.tick(0);
     electByHand(raft, 300);
-    const refuse = (from: string, prevLogIndex: number, hintIndex: number) => {
-      const refusal = {
+    const reject = (from: string, prevLogIndex: number, hintIndex: number) => {
+      const rejection = {
         type: "appendResponse",
         from,
         to: "n1",
@@ -365,15 +365,15 @@ describe("S22 a follower that is far behind or diverges", () => {
         accepted: false,
         prevLogIndex,
       } as const;
-      raft.step({ ...refusal, hintIndex, hintTerm: 1 }, 300);
+      raft.step({ ...rejection, hintIndex, hintTerm: 1 }, 300);
       const ready = raft.ready();
       for (const { logReadId } of ready.logReads) raft.logRead(logReadId, []);
       return ready;
     };
-    expect(refuse("n3", 60, 55).logReads, "n3 is served from storage").toMatchObject([
+    expect(reject("n3", 60, 55).logReads, "n3 is served from storage").toMatchObject([
       { firstIndex: 56, lastIndex: 61 },
     ]);
-    const { events, snapshotNeeded } = refuse("n2", 60, 3);
+    const { events, snapshotNeeded } = reject("n2", 60, 3);
     expect(snapshotNeeded).toEqual(["n2"]);
     expect(events).toContainEqual(
       expect.objectContaining({ type: "peerBehindLog", peer: "n2", firstIndex: 51 }),
@@ -382,16 +382,16 @@ describe("S22 a follower that is far behind or diverges", () => {
   });
 });
 
-test("S23 an append of a deposed leader is refused with the newer term, and the old leader steps down", () => {
+test("S23 an append of a deposed leader is rejected with the newer term, and the old leader steps down", () => {
   const follower = new LoneServer({ id: "n3", term: 5 });
-  const refused = follower.tell({ ...offer(4, 0, 0, logOf(4)), from: "n1" });
-  expect(refused).toMatchObject([{ type: "appendResponse", to: "n1", term: 5, accepted: false }]);
+  const rejected = follower.tell({ ...offer(4, 0, 0, logOf(4)), from: "n1" });
+  expect(rejected).toMatchObject([{ type: "appendResponse", to: "n1", term: 5, accepted: false }]);
   expect(follower.disk).toEqual([]);
 
   const old = new LoneServer({ term: 3 });
   old.elect();
   expect(old.raft.status()).toMatchObject({ role: "leader", term: 4 });
-  for (const { to: _, ...message } of refused) old.tell(message);
+  for (const { to: _, ...message } of rejected) old.tell(message);
   expect(old.raft.status()).toMatchObject({ role: "follower", term: 5 });
 });
 

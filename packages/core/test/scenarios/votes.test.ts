@@ -7,7 +7,7 @@ function ask(term: number, lastLogIndex = 0, lastLogTerm = 0, from = "n2") {
   return { type: "voteRequest", from, term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
 }
 
-test("S10 a vote request with a lower term is refused, and the answer carries the newer term", () => {
+test("S10 a vote request with a lower term is rejected, and the answer carries the newer term", () => {
   const server = new LoneServer({ term: 5 });
   expect(server.tell(ask(4, 100, 4))).toEqual([
     { type: "voteResponse", from: "n1", to: "n2", term: 5, granted: false, reason: "olderTerm" },
@@ -55,7 +55,7 @@ describe("S11 a vote request with a higher term", () => {
     const deadline = server.raft.nextDeadline();
     server.wait(100);
     server.tell(ask(5, 1, 1));
-    expect(server.raft.nextDeadline(), "refused").toBe(deadline);
+    expect(server.raft.nextDeadline(), "rejected").toBe(deadline);
     server.tell(ask(6, 3, 2));
     expect(server.raft.nextDeadline(), "granted").toBe(100 + 225);
   });
@@ -156,7 +156,7 @@ describe("S14 a message with a higher term makes any server a follower of that t
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 9 });
   });
 
-  test("S14 but a vote request that the leader lease refuses does not", () => {
+  test("S14 but a vote request that the leader lease rejects does not", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
     expect(server.tell(ask(9, 100, 8))).toMatchObject([

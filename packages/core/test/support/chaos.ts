@@ -78,7 +78,7 @@ export class Chaos {
   #lastCommitted = 0;
   /** All snapshots of the run, by their last entry. */
   readonly #snapshots = new Map<string, Snapshot>();
-  readonly #founders: readonly string[];
+  readonly #initialVoters: readonly string[];
   /**
    * True if servers have incarnations. Without them, no disk is lost, because Raft could not
    * survive that.
@@ -95,7 +95,7 @@ export class Chaos {
       checkQuorum: true,
     };
     const ids = Array.from({ length: size + SPARE_SERVERS }, (_, position) => `n${position + 1}`);
-    this.#founders = ids.slice(0, size);
+    this.#initialVoters = ids.slice(0, size);
     this.#machines = ids.map((id) => {
       const disk = new ChaosDisk();
       const raft = this.#boot(id, disk, 1);
@@ -277,7 +277,7 @@ export class Chaos {
     this.#installed += 1;
   }
 
-  /** Proposes one to three changes as one step. The core refuses invalid changes. */
+  /** Proposes one to three changes as one step. The core rejects invalid changes. */
   #changeMembership(): void {
     const changes = Array.from({ length: 1 + Math.floor(this.#random() * 3) }, () =>
       this.#someChange(),
@@ -391,7 +391,7 @@ export class Chaos {
       {
         id,
         ...(this.#hasStores && { incarnation: incarnationOf(id, store) }),
-        configuration: { voters: this.#founders, learners: [] },
+        configuration: { voters: this.#initialVoters, learners: [] },
         random: this.#random,
         checkInvariants: true,
         protection: this.#protection,

@@ -49,7 +49,7 @@ export class LongRun {
         this.#proposed += 1;
         const data = new Uint8Array(new BigUint64Array([BigInt(this.#proposed)]).buffer);
         if (!this.#raft("n1").propose(data).accepted) {
-          throw new Error(`proposal ${this.#proposed} was refused`);
+          throw new Error(`proposal ${this.#proposed} was rejected`);
         }
       }
       this.#settle();

@@ -243,7 +243,7 @@ function report(world: StoryWorld, id: string): (result: Result) => void {
     if (!accepted) {
       world.tell(
         id,
-        `refuses: ${reason ?? "?"}${leaderId === undefined ? "" : `, ask ${leaderId}`}`,
+        `rejects: ${reason ?? "?"}${leaderId === undefined ? "" : `, ask ${leaderId}`}`,
       );
     } else if (index !== undefined) world.tell(id, `accepts it as ${index}:${term ?? 0}`);
     else if (readId !== undefined) world.tell(id, `accepts it as read ${readId}`);

@@ -17,7 +17,7 @@ export function describeMessage(message: Message): string {
     case "preVoteResponse":
       return message.granted
         ? `pre-vote granted for term ${message.campaignTerm}`
-        : `pre-vote refused: ${message.reason ?? "?"}`;
+        : `pre-vote rejected: ${message.reason ?? "?"}`;
     case "voteRequest":
       return (
         `vote request for term ${message.term}${message.isTransfer ? " (transfer)" : ""}, ` +
@@ -26,7 +26,7 @@ export function describeMessage(message: Message): string {
     case "voteResponse":
       return message.granted
         ? `vote granted in term ${message.term}`
-        : `vote refused: ${message.reason ?? "?"} (term ${message.term})`;
+        : `vote rejected: ${message.reason ?? "?"} (term ${message.term})`;
     case "appendRequest": {
       const after = `after ${message.prevLogIndex}:${message.prevLogTerm}`;
       const what =
@@ -38,7 +38,7 @@ export function describeMessage(message: Message): string {
     case "appendResponse":
       return message.accepted
         ? `appended, log matches up to ${message.matchIndex} (term ${message.term})`
-        : `append refused after ${message.prevLogIndex}, ` +
+        : `append rejected after ${message.prevLogIndex}, ` +
             `may match at ${message.hintIndex}:${message.hintTerm} (term ${message.term})`;
     case "heartbeatRequest":
       return (
@@ -86,14 +86,14 @@ export function describeEvent(event: RaftEvent): string {
         : `starts an election for term ${event.term}`;
     case "voteGranted":
       return `${event.preVote ? "would vote" : "votes"} for ${event.to} in term ${event.term}`;
-    case "voteRefused":
+    case "voteRejected":
       return (
         `${event.preVote ? "would not vote" : "does not vote"} ` +
         `for ${event.to} in term ${event.term}: ${event.reason}`
       );
     case "voteReceived":
       return (
-        `counts ${event.granted ? "a granted vote" : `a refusal (${event.reason ?? "?"})`} ` +
+        `counts ${event.granted ? "a granted vote" : `a rejection (${event.reason ?? "?"})`} ` +
         `of ${event.from} for term ${event.term}`
       );
     case "electionWon":
@@ -111,7 +111,7 @@ export function describeEvent(event: RaftEvent): string {
         `removes ${event.fromIndex} to ${event.lastIndex}, ` +
         `which conflict with ${event.leaderId}`
       );
-    case "appendRefused":
+    case "appendRejected":
       return (
         `has ${event.ownTerm === undefined ? "nothing" : `term ${event.ownTerm}`} ` +
         `at ${event.prevLogIndex}, not term ${event.prevLogTerm}`

@@ -47,7 +47,7 @@ describe("3.3 terms", () => {
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 3 });
   });
 
-  test("3.3 a request of an older term is refused", () => {
+  test("3.3 a request of an older term is rejected", () => {
     const server = new LoneServer({ term: 5 });
     expect(server.tell(ask("n2", 4, 9, 4))).toMatchObject([{ granted: false, term: 5 }]);
   });
@@ -130,7 +130,7 @@ describe("3.4 leader election", () => {
     }
   });
 
-  test("3.4 a candidate that hears a leader of an earlier term refuses it and stays candidate", () => {
+  test("3.4 a candidate that hears a leader of an earlier term rejects it and stays candidate", () => {
     const server = new LoneServer({ ...withoutPreVote, term: 4 });
     server.wait(225);
     server.tell({ ...heartbeat, term: 4 });
@@ -207,7 +207,7 @@ describe("3.6.1 election restriction", () => {
 });
 
 describe("3.9 timing and availability", () => {
-  test("3.9 an election timeout that is no order of magnitude above the heartbeats is refused", () => {
+  test("3.9 an election timeout that is no order of magnitude above the heartbeats is rejected", () => {
     const tooShort = () =>
       new LoneServer({ timing: { electionTimeoutMs: [100, 200], heartbeatMs: 50 } });
     expect(tooShort).toThrow(expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }));

@@ -102,7 +102,7 @@ describe("3.5 log replication", () => {
     expect(places).toMatchObject([{ index: 2 }, { index: 3 }, { index: 4 }]);
   });
 
-  test("3.5 an append names the entry before the new ones; a follower without it refuses", () => {
+  test("3.5 an append names the entry before the new ones; a follower without it rejects", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     expect(server.tell(offer(1, 2, 1, [entryOf(3, 1)]))).toMatchObject([
       { accepted: false, prevLogIndex: 2 },
@@ -133,11 +133,11 @@ describe("3.5 log replication", () => {
     expect(append).toMatchObject({ matchIndex: 0, nextIndex: 4 });
   });
 
-  test("3.5 after a refusal the leader goes back and tries again until the logs agree", () => {
+  test("3.5 after a rejection the leader goes back and tries again until the logs agree", () => {
     const server = new LoneServer({ members: ["n1", "n2"], term: 2, log: logOf(1, 1, 2) });
     server.elect();
-    const refusal = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
-    const said = server.tell({ ...refusal, prevLogIndex: 3, hintIndex: 1, hintTerm: 1 });
+    const rejection = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
+    const said = server.tell({ ...rejection, prevLogIndex: 3, hintIndex: 1, hintTerm: 1 });
     expect(said).toMatchObject([
       {
         type: "appendRequest",
@@ -188,8 +188,8 @@ describe("3.6.2 committing entries from previous terms", () => {
   test("3.6.2 entries keep their terms when a later leader replicates them", () => {
     const server = new LoneServer({ members: ["n1", "n2"], term: 2, log: logOf(1, 2) });
     server.elect();
-    const refusal = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
-    const said = server.tell({ ...refusal, prevLogIndex: 2, hintIndex: 0, hintTerm: 0 });
+    const rejection = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
+    const said = server.tell({ ...rejection, prevLogIndex: 2, hintIndex: 0, hintTerm: 0 });
     expect(said).toMatchObject([{ entries: [{ term: 1 }, { term: 2 }, { term: 3 }] }]);
   });
 });

@@ -98,7 +98,7 @@ describe("5.3 sending a snapshot", () => {
     expect(server.raft.ready().snapshotNeeded).toEqual(["n3"]);
   });
 
-  test("5.3 step 1: a chunk of an older term is refused", () => {
+  test("5.3 step 1: a chunk of an older term is rejected", () => {
     const server = new LoneServer({ term: 6 });
     expect(server.raft.step(piece(3, 2), 0)).toEqual({ handled: false, reason: "olderTerm" });
   });
@@ -133,7 +133,7 @@ describe("5.3 sending a snapshot", () => {
 });
 
 describe("6.1 and 6.2 finding the leader", () => {
-  test("6.2 a server that does not lead refuses and tells who does", () => {
+  test("6.2 a server that does not lead rejects and tells who does", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
     expect(server.raft.propose(bytes("x"))).toEqual({

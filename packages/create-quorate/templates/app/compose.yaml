@@ -1,10 +1,11 @@
-# Three instances on one machine. SECRET and FORM_UNTIL come from the file .env: see the README.
+# Three instances on one machine. SECRET and BOOTSTRAP_UNTIL come from the file .env: see the
+# README.
 x-instance: &instance
   build: .
   environment:
     PEERS: peers:7100
     SECRET: ${SECRET:?write it to .env, as the README shows}
-    FORM_UNTIL: ${FORM_UNTIL:?write it to .env, as the README shows}
+    BOOTSTRAP_UNTIL: ${BOOTSTRAP_UNTIL:?write it to .env, as the README shows}
   # Docker's DNS answers this name with the addresses of all instances.
   networks: { default: { aliases: [peers] } }
   healthcheck:

@@ -31,7 +31,7 @@ metadata: { name: seats }
 spec:
   serviceName: seats-peers
   replicas: 3
-  # No pod is ready before three have formed the cluster. Updates still replace one at a time.
+  # No pod is ready before three have bootstrapped the cluster. Updates still replace one at a time.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app.kubernetes.io/name: seats }
@@ -58,7 +58,7 @@ spec:
           # Replace it with the image in your registry.
           image: seats:0.1.0
           env: [{ name: PEERS, value: "seats-peers:7100" }]
-          # SECRET and FORM_UNTIL: see the README.
+          # SECRET and BOOTSTRAP_UNTIL: see the README.
           envFrom: [{ secretRef: { name: seats } }]
           ports: [{ name: http, containerPort: 8080 }, { name: peer, containerPort: 7100 }]
           readinessProbe:

@@ -92,13 +92,13 @@ export function ClusterPage(props: Props): JSX.Element {
 
 function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
   const [selected, select] = useState<string>();
-  const [refusal, setRefusal] = useState("");
+  const [rejection, setRejection] = useState("");
   const actions = failure === undefined ? (picture.demo?.actions ?? []) : [];
   const target = selected ?? leaderOf(picture)?.id;
   const run = ({ id }: Action): void => {
-    setRefusal("");
+    setRejection("");
     select(undefined);
-    postAction(id).catch((error: Error) => setRefusal(error.message));
+    postAction(id).catch((error: Error) => setRejection(error.message));
   };
   useKeys(actions, run);
   const buttons = (isShown: (action: Action) => unknown) =>
@@ -138,9 +138,9 @@ function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
               {buttons((action) => action.isRepair)}
             </>
           )}
-          {refusal && (
+          {rejection && (
             <span role="alert" class="bad">
-              {refusal}
+              {rejection}
             </span>
           )}
         </div>

@@ -18,7 +18,7 @@ const texts = translated(
     nodeToken: "This cluster requires a token. The role read is enough.",
     storage: "The token is stored until you close this tab.",
     token: "Token",
-    refused: "The token was not accepted. It may be incomplete or revoked.",
+    rejected: "The token was not accepted. It may be incomplete or revoked.",
     submit: "Show the cluster",
   },
   {
@@ -29,7 +29,7 @@ const texts = translated(
     nodeToken: "此集群需要令牌，有 read 角色即可。",
     storage: "令牌只保存到此标签页关闭为止。",
     token: "令牌",
-    refused: "令牌未被接受，它可能不完整或已被吊销。",
+    rejected: "令牌未被接受，它可能不完整或已被吊销。",
     submit: "查看集群",
   },
 );
@@ -96,7 +96,7 @@ function TokenForm() {
         />
         {token.get() !== null && (
           <p role="alert" class="bad">
-            {texts().refused}
+            {texts().rejected}
           </p>
         )}
         <button class="primary">{texts().submit}</button>

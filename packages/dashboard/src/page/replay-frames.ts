@@ -19,10 +19,10 @@ const texts = translated(
   {
     request: "vote for me?",
     vote: "yes",
-    refusal: "no",
+    rejection: "no",
     term: (term: number) => `term ${term}`,
   },
-  { request: "请投我一票", vote: "同意", refusal: "拒绝", term: (term) => `任期 ${term}` },
+  { request: "请投我一票", vote: "同意", rejection: "拒绝", term: (term) => `任期 ${term}` },
 );
 
 export function framesOf(election: Election): readonly Frame[] {
@@ -65,7 +65,7 @@ const winnerRoles: Readonly<Record<Phase, Role>> = {
 
 /** Returns the line between the winner and another node. */
 function linkOf(id: string, phase: Phase, election: Election): RingLink {
-  const { leaderId, previousLeaderId, asked, votes, refusals } = election;
+  const { leaderId, previousLeaderId, asked, votes, rejections } = election;
   const outward = { from: leaderId, to: id };
   const inward = { from: id, to: leaderId };
   const hasVoted = votes.includes(id);
@@ -77,8 +77,8 @@ function linkOf(id: string, phase: Phase, election: Election): RingLink {
     return labelled({ ...outward, kind: "votes" }, texts().request);
   }
   if (phase === "voting" && hasVoted) return labelled({ ...inward, kind: "votes" }, texts().vote);
-  if (phase === "voting" && refusals.some(({ from }) => from === id)) {
-    return labelled({ ...inward, kind: "idle" }, texts().refusal);
+  if (phase === "voting" && rejections.some(({ from }) => from === id)) {
+    return labelled({ ...inward, kind: "idle" }, texts().rejection);
   }
   return { ...outward, kind: roleOf(id, phase, election) === "away" ? "cut" : "idle" };
 }

@@ -39,7 +39,7 @@ export function defective(
 
 function wrong(
   defect: Defect,
-  facts: {
+  details: {
     readonly object: Simulated;
     readonly past: readonly [Json, ...Json[]];
     readonly state: Json;
@@ -49,7 +49,7 @@ function wrong(
     readonly random: Random;
   },
 ): { readonly state: Json; readonly answer: Answer } {
-  const { object, past, state, answer, isChange, call, random } = facts;
+  const { object, past, state, answer, isChange, call, random } = details;
   if (defect === "stale read" && !isChange) {
     return { state: past, answer: object.apply(random.pick(past), call).answer };
   }

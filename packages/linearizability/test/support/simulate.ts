@@ -14,7 +14,7 @@ export type Plan = {
   readonly keys?: number;
   /** Share of operations whose outcome stays unknown. */
   readonly unknownShare?: number;
-  /** Share of operations that are refused without effect. */
+  /** Share of operations that are rejected without effect. */
   readonly failShare?: number;
   /** Share of events at which an open operation gets a random result instead of the true result. */
   readonly inventedShare?: number;

@@ -1,6 +1,6 @@
 // The options of jobs and runs, and the argument that the work of a job receives.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import * as inputs from "../state/inputs.ts";
 import type { IncompleteRun, JobRules } from "../state/jobs.ts";
 
@@ -69,9 +69,9 @@ export type JobRun = {
 /** The work of a job. If it returns a promise, the run lasts until that promise settles. */
 export type Work = (run: JobRun) => unknown;
 
-const { callback, exactObject, flag, optional } = shape;
+const { callback, exactObject, flag, optional } = schema;
 
-/** The shapes of the members of `JobOptions`. Each guard adds the shapes of its own options. */
+/** The schemas of the members of `JobOptions`. Each guard adds the schemas of its own options. */
 export const jobMembers = {
   ttlMs: optional(inputs.ttlMs),
   noOverlap: inputs.jobRules.noOverlap,

@@ -226,12 +226,12 @@ function notify({ onOverlap, onRunsLeft }: RunOptions, { overlaps, runsLeft }: S
 }
 
 /**
- * Returns the refusal `QUORATE_JOB_BLOCKED` with its facts in the message, because a scheduler
+ * Returns the rejection `QUORATE_JOB_BLOCKED` with its details in the message, because a scheduler
  * usually prints only the message. Returns any other error unchanged.
  */
 function explainBlock(error: unknown): unknown {
   if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") return error;
-  const details = error.details["refusal"] as Blocked; // the facts of this refusal
+  const details = error.details["rejection"] as Blocked; // the details of this rejection
   const message =
     `job "${details.name}" is blocked: a wrong clock has started its due time ` +
     `${new Date(details.latestDueAt).toISOString()}, ` +

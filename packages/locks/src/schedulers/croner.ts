@@ -1,6 +1,6 @@
 // The guard for jobs of Croner. It reads the due times and the options from the `Cron`.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
 import type { Locks } from "../locks.ts";
@@ -28,7 +28,7 @@ type Internals = {
   readonly _states: { readonly currentTimeout: unknown; maxRuns: number };
 };
 
-const jobOptions = shape.exactObject<JobOptions>(jobMembers);
+const jobOptions = schema.exactObject<JobOptions>(jobMembers);
 
 /**
  * Returns a callback for a named `Cron`. The callback runs `work` on one instance for each due
@@ -45,11 +45,11 @@ export function once<Context = undefined>(
   work: (run: JobRun, context: Context) => unknown,
   options: JobOptions = {},
 ): (job: CronerJob, context: Context) => Promise<void> {
-  checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
-  checkArgument(shape.callback, "work", work);
+  checkArgument(schema.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(schema.callback, "work", work);
   checkArgument(jobOptions, "options", options);
   return async function guard(job, context) {
-    checkArgument(shape.text, "the option name of the Cron", job.name);
+    checkArgument(schema.text, "the option name of the Cron", job.name);
     const now = locks.clock.wallTime();
     const onError = options.onError ?? catcherOf(job);
     const isManual = isTriggered(job, guard);
@@ -132,6 +132,6 @@ function catcherOf(job: CronerJob): (error: unknown) => void {
 }
 
 function internalsOf(job: CronerJob): Internals {
-  checkArgument(shape.object({ _states: shape.anyObject }), "the Cron of croner 11", job);
+  checkArgument(schema.object({ _states: schema.anyObject }), "the Cron of croner 11", job);
   return job as unknown as Internals; // checked above
 }

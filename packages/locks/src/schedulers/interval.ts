@@ -1,6 +1,6 @@
 // The guard for a job that the application calls from its own timer, such as `setInterval`.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { jobMembers, type Work } from "../jobs/options.ts";
 import { guardPeriods, type PeriodOptions } from "../jobs/periods.ts";
 import type { Locks } from "../locks.ts";
@@ -8,7 +8,7 @@ import * as inputs from "../state/inputs.ts";
 
 export type { PeriodOptions };
 
-const periodOptions = shape.exactObject<PeriodOptions>({
+const periodOptions = schema.exactObject<PeriodOptions>({
   name: inputs.jobName,
   everyMs: inputs.everyMs,
   ...jobMembers,
@@ -25,8 +25,8 @@ const periodOptions = shape.exactObject<PeriodOptions>({
  * setInterval(oncePer(locks(node), { name: "cleanup", everyMs: 60_000 }, cleanUp), 1000);
  */
 export function oncePer(locks: Locks, options: PeriodOptions, work: Work): () => Promise<void> {
-  checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(schema.port("Locks", "runOnce"), "locks", locks);
   checkArgument(periodOptions, "options", options);
-  checkArgument(shape.callback, "work", work);
+  checkArgument(schema.callback, "work", work);
   return guardPeriods(locks, options, work);
 }

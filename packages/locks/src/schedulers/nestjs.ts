@@ -2,7 +2,7 @@
 // to a method, so the guard reads the schedule from the metadata of these decorators.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { CronTime } from "cron";
 import { jobMembers, type JobOptions, type RunOptions, type Work } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
@@ -45,9 +45,9 @@ const LATE_MS = 60_000;
  */
 const SHORTEST_SHARE_OF_INTERVAL = 0.9;
 
-const oncePerOptions = shape.exactObject<OncePerOptions>({
-  name: shape.optional(inputs.jobName),
-  everyMs: shape.optional(inputs.everyMs),
+const oncePerOptions = schema.exactObject<OncePerOptions>({
+  name: schema.optional(inputs.jobName),
+  everyMs: schema.optional(inputs.everyMs),
   ...jobMembers,
 });
 
@@ -64,7 +64,7 @@ export function OncePer(options: OncePerOptions = {}) {
   return (_prototype: Service, key: string | symbol, descriptor: PropertyDescriptor): void => {
     const method = descriptor.value as Work; // the decorated method
     async function guarded(this: Service): Promise<void> {
-      checkArgument(shape.port("Locks", "runOnce"), "this.locks", this.locks);
+      checkArgument(schema.port("Locks", "runOnce"), "this.locks", this.locks);
       // Another decorator may have wrapped the guard before `@Cron` was applied.
       const schedule = scheduleOf([Reflect.get(this, key), guarded]);
       const name = givenName ?? schedule.name ?? `${this.constructor.name}.${String(key)}`;
@@ -100,7 +100,7 @@ function scheduleOf(methods: readonly unknown[]): Schedule {
       hint: "Use @Cron with a Date, or acquire a lock in the method.",
     });
   }
-  // The decorators of @nestjs/schedule store these shapes.
+  // The decorators of @nestjs/schedule store these schemas.
   const interval = read("SCHEDULE_INTERVAL_OPTIONS") as { readonly timeout: number } | undefined;
   const cron = read("SCHEDULE_CRON_OPTIONS") as CronMetadata | undefined;
   const name = read("SCHEDULER_NAME") as string | undefined;

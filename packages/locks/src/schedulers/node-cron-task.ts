@@ -6,7 +6,7 @@
 
 import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import { getTasks, type ScheduledTask } from "node-cron";
 
 /** The function `getTasks` of node-cron. */
@@ -36,7 +36,7 @@ export type Task = ScheduledTask & {
   readonly forkProcess?: Record<"once" | "off", (event: "exit", listener: () => void) => void>;
 };
 
-const hasCalendar = shape.object({ timeMatcher: shape.port("TimeMatcher", "getNextMatch") });
+const hasCalendar = schema.object({ timeMatcher: schema.port("TimeMatcher", "getNextMatch") });
 
 /**
  * Returns the task with this name. If several tasks have the name, it prefers the task that uses
@@ -68,16 +68,16 @@ export function findTask(
 export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: number | undefined }) {
   if (task.runner !== undefined) return task.runner;
   const settings = task.options ?? {};
-  const refuse = (option: string, reason: string) =>
+  const reject = (option: string, reason: string) =>
     new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `the background task "${task.name}" cannot have ${option}: ${reason}`,
       hint: "Remove the option, or schedule a function instead of a file.",
     });
   if ((settings.maxRandomDelay ?? 0) > 0) {
-    throw refuse("maxRandomDelay", "a stop during the delay would never release its lock");
+    throw reject("maxRandomDelay", "a stop during the delay would never release its lock");
   }
-  if (maxAttempts > 1) throw refuse("maxAttempts", "it cannot be started for a past due time");
+  if (maxAttempts > 1) throw reject("maxAttempts", "it cannot be started for a past due time");
   return settings;
 }
 

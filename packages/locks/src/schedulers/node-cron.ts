@@ -4,7 +4,7 @@
 // Unlike the other guards, the coordinator does not call the task. node-cron does that, so the work
 // of a run only waits for the event that reports the end of the task.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { TaskContext } from "node-cron";
 import { jobMembers, type JobOptions, type JobRun } from "../jobs/options.ts";
 import { isCausedByClose } from "../jobs/quiet-close.ts";
@@ -27,9 +27,9 @@ export type CoordinatorOptions = JobOptions & {
 
 const TIME_LENGTH = "2030-01-01T00:00:00.000Z".length;
 
-const coordinatorOptions = shape.exactObject<CoordinatorOptions>({
+const coordinatorOptions = schema.exactObject<CoordinatorOptions>({
   ...jobMembers,
-  getTasks: shape.optional(shape.callback),
+  getTasks: schema.optional(schema.callback),
 });
 
 const executionsByTask = new WeakMap<object, Executions>();
@@ -44,7 +44,7 @@ const executionsByTask = new WeakMap<object, Executions>();
  * cron.schedule("0 3 * * *", report, { name: "report", distributed: true });
  */
 export function coordinator(locks: Locks, options: CoordinatorOptions = {}): RunCoordinator {
-  checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(schema.port("Locks", "runOnce"), "locks", locks);
   checkArgument(coordinatorOptions, "options", options);
   const { getTasks: registry, ...job } = options;
   const finishing = new Map<string, Promise<void>>();
@@ -99,7 +99,7 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
 export function runOf(
   context: Pick<TaskContext, "task" | "date" | "execution">,
 ): JobRun | undefined {
-  checkArgument(shape.object({ date: shape.port("Date", "getTime") }), "context", context);
+  checkArgument(schema.object({ date: schema.port("Date", "getTime") }), "context", context);
   if (context.task === undefined || context.execution?.reason === "invoked") return undefined;
   return executionsByTask.get(context.task)?.runs.get(context.date.getTime());
 }

@@ -1,7 +1,7 @@
 // Locks and jobs as a replicated state. This file lists the commands and queries with the schemas
 // of their inputs. queue.ts, tokens.ts and jobs.ts contain the rules.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import {
   checked,
   type Context,
@@ -21,7 +21,7 @@ import {
   type ListOptions,
   listOptions,
   natural,
-  schema,
+  inputSchema,
   text,
 } from "./inputs.ts";
 import * as jobs from "./jobs.ts";
@@ -47,8 +47,8 @@ type PublicDefinition<T extends Definition["tables"]> = Definition<
   T,
   {
     /**
-     * Throws the refusal `QUORATE_LOCK_LOST` unless the token holds the lock. Call it at the start
-     * of your own commands.
+     * Throws the rejection `QUORATE_LOCK_LOST` unless the token holds the lock. Call it at the
+     * start of your own commands.
      */
     check: (tables: WritableTables<T>, lock: queue.HeldLock, context: Context) => void;
     /** See `Locks.revoke`. */
@@ -74,49 +74,55 @@ type PublicDefinition<T extends Definition["tables"]> = Definition<
   }
 >;
 
-const tokenFloor = schema<{ above: number }>({
-  above: shape.wholeNumber({ from: 0, to: MAX_TOKEN_FLOOR }),
+const tokenFloor = inputSchema<{ above: number }>({
+  above: schema.wholeNumber({ from: 0, to: MAX_TOKEN_FLOOR }),
 });
 
 const run = { ...claim, ...jobRules, dueAt: natural };
-const runStart = schema<jobs.StartInput>({
+const runStart = inputSchema<jobs.StartInput>({
   ...run,
   previousDueAt: natural,
-  awaitsPrevious: shape.optional(shape.flag),
-  manualLock: shape.optional(text),
+  awaitsPrevious: schema.optional(schema.flag),
+  manualLock: schema.optional(text),
 });
 
 const rules = defineState({
   tables: jobs.jobTables,
   commands: {
-    acquire: checked(schema<queue.AcquireInput>({ ...claim, waits: shape.flag }), queue.acquire),
+    acquire: checked(
+      inputSchema<queue.AcquireInput>({ ...claim, waits: schema.flag }),
+      queue.acquire,
+    ),
     renew: checked(
-      schema<ClaimName & queue.HeldLock>({ ...claimName, token: natural }),
+      inputSchema<ClaimName & queue.HeldLock>({ ...claimName, token: natural }),
       queue.renew,
     ),
-    release: checked(schema<ClaimName>(claimName), queue.release),
-    check: checked(schema<queue.HeldLock>({ name: text, token: natural }), asOwner(queue.check)),
+    release: checked(inputSchema<ClaimName>(claimName), queue.release),
+    check: checked(
+      inputSchema<queue.HeldLock>({ name: text, token: natural }),
+      asOwner(queue.check),
+    ),
     startRun: checked(runStart, jobs.startRun),
-    repeatRun: checked(schema<jobs.RepeatInput>(run), jobs.repeatRun),
+    repeatRun: checked(inputSchema<jobs.RepeatInput>(run), jobs.repeatRun),
     finishRun: checked(
-      schema<jobs.FinishInput>({ ...claimName, hasFailed: shape.optional(shape.flag) }),
+      inputSchema<jobs.FinishInput>({ ...claimName, hasFailed: schema.optional(schema.flag) }),
       jobs.finishRun,
     ),
     revoke: checked(
-      schema<queue.RevokeInput>({ name: text, immediately: shape.optional(shape.flag) }),
+      inputSchema<queue.RevokeInput>({ name: text, immediately: schema.optional(schema.flag) }),
       asOwner(queue.revoke),
     ),
     raiseTokens: checked(tokenFloor, asOwner(raiseTokens)),
-    resetJob: checked(schema<{ name: string }>({ name: text }), asOwner(jobs.resetJob)),
+    resetJob: checked(inputSchema<{ name: string }>({ name: text }), asOwner(jobs.resetJob)),
   },
   adminCommands: ["revoke", "raiseTokens", "resetJob"],
   onRestore: queue.onRestore,
   queries: {
     hasClaim: queue.hasClaim,
     get: queries.get,
-    list: checked(schema<ListOptions>(listOptions), queries.list),
+    list: checked(inputSchema<ListOptions>(listOptions), queries.list),
     job: queries.job,
-    listJobs: checked(schema<ListOptions>(listOptions), queries.listJobs),
+    listJobs: checked(inputSchema<ListOptions>(listOptions), queries.listJobs),
   },
 });
 

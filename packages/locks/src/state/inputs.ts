@@ -1,8 +1,8 @@
 // The inputs of the commands, with their bounds. `Locks` checks the arguments of the user against
-// these shapes, and the leader checks the input of each command again, because it comes from a
+// these schemas, and the leader checks the input of each command again, because it comes from a
 // socket.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { StandardSchema } from "@quorate/state";
 
 /** Identifies a claim on a lock. The id is random, so no other caller uses it by accident. */
@@ -21,7 +21,7 @@ export type ListOptions = {
 };
 
 const textOf = (maxLength: number) =>
-  shape.is(
+  schema.is(
     `a string of 1 to ${maxLength} characters`,
     (value) => typeof value === "string" && value !== "" && value.length <= maxLength,
   );
@@ -31,26 +31,26 @@ export const text = textOf(256);
  * the job.
  */
 export const jobName = textOf(240);
-export const ttlMs = shape.wholeNumber({ from: 100, to: 24 * 60 * 60 * 1000 });
-export const natural = shape.wholeNumber({ from: 0 });
+export const ttlMs = schema.wholeNumber({ from: 100, to: 24 * 60 * 60 * 1000 });
+export const natural = schema.wholeNumber({ from: 0 });
 export const claimName = { name: text, id: text };
 export const claim = { ...claimName, owner: text, ttlMs };
-export const everyMs = shape.wholeNumber({ from: 100 });
+export const everyMs = schema.wholeNumber({ from: 100 });
 export const jobRules = {
-  noOverlap: shape.optional(shape.flag),
-  maxAttempts: shape.optional(shape.wholeNumber({ from: 1, to: 100 })),
-  maxRuns: shape.optional(natural),
-  minGapMs: shape.optional(natural),
+  noOverlap: schema.optional(schema.flag),
+  maxAttempts: schema.optional(schema.wholeNumber({ from: 1, to: 100 })),
+  maxRuns: schema.optional(natural),
+  minGapMs: schema.optional(natural),
 };
 export const listOptions = {
-  prefix: shape.optional((value, path) => (value === "" ? undefined : text(value, path))),
-  after: shape.optional(text),
-  limit: shape.optional(shape.wholeNumber({ from: 1, to: 1000 })),
+  prefix: schema.optional((value, path) => (value === "" ? undefined : text(value, path))),
+  after: schema.optional(text),
+  limit: schema.optional(schema.wholeNumber({ from: 1, to: 1000 })),
 };
 
 /** Returns the schema of an object with these members. */
-export function schema<T>(members: Parameters<typeof shape.object<T>>[0]): StandardSchema<T> {
-  const findMismatch = shape.object<T>(members);
+export function inputSchema<T>(members: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
+  const findMismatch = schema.object<T>(members);
   const validate = (value: unknown) => {
     const mismatch = findMismatch(value, "");
     if (mismatch === undefined) return { value: value as T }; // the check above has passed

@@ -7,7 +7,7 @@
 // instance are both ahead, a due time in the future starts and blocks all earlier due times.
 // `startRun` reports this block, and `resetJob` removes it.
 
-import { type Context, type ReadableTables, refusal, type WritableTables } from "@quorate/state";
+import { type Context, type ReadableTables, rejection, type WritableTables } from "@quorate/state";
 import { privateTable } from "@quorate/state/internal";
 import { firstClaim, firstLiveClaim, remainingMs } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
@@ -105,7 +105,7 @@ export type Started = Grant & {
   readonly repeatable?: readonly number[];
 };
 
-/** The facts of the refusal `QUORATE_JOB_BLOCKED`. */
+/** The details of the rejection `QUORATE_JOB_BLOCKED`. */
 export type Blocked = { readonly name: string; readonly latestDueAt: number; readonly now: number };
 
 export const jobTables = { ...queueTables, lockJobs: privateTable<Job>("locks.jobs") };
@@ -131,13 +131,13 @@ export function lockOfRun(name: string, run: Pick<StartInput, "dueAt" | "manualL
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
   const { name, dueAt, maxRuns } = input;
   const { now } = context;
-  if (dueAt > now + MAX_AHEAD_MS) throw refusal("QUORATE_CLOCK_AHEAD", { dueAt, now });
+  if (dueAt > now + MAX_AHEAD_MS) throw rejection("QUORATE_CLOCK_AHEAD", { dueAt, now });
   const retryInMs = untilOldEnoughMs(input.ttlMs, context);
   if (retryInMs > 0) return { retryInMs };
   const before = tables.lockJobs.get(name) ?? emptyJob(dueAt);
   if (isBlocked(before, context)) {
-    const facts: Blocked = { name, latestDueAt: before.latestDueAt, now };
-    throw refusal("QUORATE_JOB_BLOCKED", facts);
+    const details: Blocked = { name, latestDueAt: before.latestDueAt, now };
+    throw rejection("QUORATE_JOB_BLOCKED", details);
   }
   const started = decideStart(tables, { job: before, input }, context);
   const { running, countedRuns } = tables.lockJobs.get(name) ?? before;
@@ -210,7 +210,7 @@ export function resetJob(
   return true;
 }
 
-/** Returns true if the latest due time is so far ahead that `startRun` would refuse it now. */
+/** Returns true if the latest due time is so far ahead that `startRun` would reject it now. */
 export function isBlocked({ latestDueAt }: Job, { now }: Context): boolean {
   return latestDueAt > now + MAX_AHEAD_MS;
 }
@@ -301,14 +301,14 @@ function findAbandoned(tables: Readable, { job, input }: Request): readonly Run[
   const isManual = input.manualLock !== undefined;
   const spent = isManual ? [] : interrupted.filter((each) => !mayRepeat(each, input));
   // If the list is full, give up the oldest interrupted run. Otherwise every start would be
-  // refused. A refusal does not name the runs to repeat, so no instance would repeat them, and the
-  // list would stay full for ever.
+  // rejected. A rejection does not name the runs to repeat, so no instance would repeat them, and
+  // the list would stay full for ever.
   const isFull = job.running.length - spent.length >= MAX_RUNNING;
   return isFull ? interrupted.slice(0, 1) : spent;
 }
 
 function append(running: readonly Run[], run: Run): Run[] {
-  if (running.length >= MAX_RUNNING) throw refusal("QUORATE_BUSY", { maxRunning: MAX_RUNNING });
+  if (running.length >= MAX_RUNNING) throw rejection("QUORATE_BUSY", { maxRunning: MAX_RUNNING });
   return [...running, run];
 }
 

@@ -5,7 +5,7 @@
 // faster than real time. So neither a change of a wall clock nor an election passes a lock on
 // early.
 
-import { type Context, type ReadableTables, refusal, type WritableTables } from "@quorate/state";
+import { type Context, type ReadableTables, rejection, type WritableTables } from "@quorate/state";
 import {
   claimTables,
   firstLiveClaim,
@@ -85,10 +85,10 @@ export function renew(tables: Writable, input: ClaimName & HeldLock): boolean {
   return true;
 }
 
-/** Throws the refusal `QUORATE_LOCK_LOST` unless the token holds the lock. */
+/** Throws the rejection `QUORATE_LOCK_LOST` unless the token holds the lock. */
 export function check(tables: Writable, lock: HeldLock): void {
   if (holderWith(tables, lock) !== undefined) return;
-  throw refusal("QUORATE_LOCK_LOST", { name: lock.name });
+  throw rejection("QUORATE_LOCK_LOST", { name: lock.name });
 }
 
 /** Removes a claim, whether it holds the lock or waits. */
@@ -147,7 +147,7 @@ function holderWith(tables: Writable, { name, token }: HeldLock): StoredClaim | 
 }
 
 function newClaim(input: ClaimInput, queue: readonly StoredClaim[]): StoredClaim {
-  if (queue.length >= MAX_CLAIMS) throw refusal("QUORATE_BUSY", { maxClaims: MAX_CLAIMS });
+  if (queue.length >= MAX_CLAIMS) throw rejection("QUORATE_BUSY", { maxClaims: MAX_CLAIMS });
   const { name, id, owner, ttlMs } = input;
   return { key: nextKey(name, queue), claim: { id, owner, ttlMs, isRevoked: false } };
 }

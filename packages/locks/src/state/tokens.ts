@@ -1,7 +1,7 @@
 // Fencing tokens. One counter serves all locks.
 //
 // The counter never falls behind the wall clock in microseconds. So if a cluster loses its data and
-// forms again, its tokens continue above the tokens of the lost cluster.
+// bootstraps again, its tokens continue above the tokens of the lost cluster.
 
 import type { Context, WritableTables } from "@quorate/state";
 import { privateTable } from "@quorate/state/internal";

@@ -151,12 +151,12 @@ class Resource {
     const before = this.#latest.get(lock.name);
     this.#latest.set(lock.name, { member, lock });
     if (before === undefined || before.lock === lock) return;
-    const facts =
+    const details =
       `${member.node.id} acts on "${lock.name}" under ${lock.token}, ` +
       `after ${before.member.node.id} under ${before.lock.token}`;
-    if (lock.token <= before.lock.token) member.report("growing tokens", facts);
+    if (lock.token <= before.lock.token) member.report("growing tokens", details);
     if (canSeeExpiry(before.member) && !before.lock.signal.aborted) {
-      member.report("one holder", `${facts}, whose signal is not aborted`);
+      member.report("one holder", `${details}, whose signal is not aborted`);
     }
   }
 }

@@ -20,10 +20,10 @@ export async function simulateJobRules(seed: number, variant?: Variant) {
 
   const slowWork = async (member: Member, run: JobRun) => {
     const { dueAt, attempt, signal } = run;
-    const facts = `${member.node.id} starts attempt ${attempt} of ${dueAt}`;
-    if (attempts.has(`${dueAt}/${attempt}`)) member.report("one start", `${facts} again`);
+    const details = `${member.node.id} starts attempt ${attempt} of ${dueAt}`;
+    if (attempts.has(`${dueAt}/${attempt}`)) member.report("one start", `${details} again`);
     if (latest?.member.isRunning() === true && !latest.run.signal.aborted) {
-      member.report("no overlap", `${facts} during the run of ${latest.run.dueAt}`);
+      member.report("no overlap", `${details} during the run of ${latest.run.dueAt}`);
     }
     const own = { member, run };
     latest = own;

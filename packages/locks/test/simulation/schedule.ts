@@ -75,9 +75,9 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
       ({ action, forMs }) =>
         action.atMs < dueAt - epoch + MINUTE_MS && dueAt - epoch < action.atMs + forMs,
     );
-    const facts = { run: runs.get(dueAt), report, episode };
-    if (!isExplained(facts)) {
-      throw new Error(`seed ${seed}, due at ${dueAt - epoch} ms: ${JSON.stringify(facts)}`);
+    const details = { run: runs.get(dueAt), report, episode };
+    if (!isExplained(details)) {
+      throw new Error(`seed ${seed}, due at ${dueAt - epoch} ms: ${JSON.stringify(details)}`);
     }
     counts[report?.reason ?? "complete"] += 1;
   }

@@ -76,9 +76,9 @@ export class CallLayer {
     return this.#lastLedTerm;
   }
 
-  /** The error with which this leader refuses all writes after `onRestore` has failed. */
-  get refusal(): QuorateError | undefined {
-    return this.#leader?.refusal;
+  /** The error with which this leader rejects all writes after `onRestore` has failed. */
+  get rejection(): QuorateError | undefined {
+    return this.#leader?.rejection;
   }
 
   /** The number of calls that wait on this leader for an engine, for example for its write lock. */

@@ -109,10 +109,10 @@ export class NodeCalls {
    * Tries a request once, on this member. Throws if the node has stopped or the signal is aborted.
    */
   runHere(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
-    if (this.#dependencies.ending.aborted) this.#refuse(this.#stopped("none"));
-    if (options?.signal?.aborted === true) this.#refuse(aborted(options.signal.reason, "none"));
+    if (this.#dependencies.ending.aborted) this.#reject(this.#stopped("none"));
+    if (options?.signal?.aborted === true) this.#reject(aborted(options.signal.reason, "none"));
     // Other engines trust their requests, because only members make them.
-    if (request.type === "call" && request.engine !== TABLES) this.#refuse(notForClients(request));
+    if (request.type === "call" && request.engine !== TABLES) this.#reject(notForClients(request));
     return this.#clientRequests.submit(request, options);
   }
 
@@ -168,7 +168,7 @@ export class NodeCalls {
     return notLeader({ ...status, leaderId });
   }
 
-  #refuse(error: QuorateError): never {
+  #reject(error: QuorateError): never {
     this.#writes.failed(error);
     throw error;
   }

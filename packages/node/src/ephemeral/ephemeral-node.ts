@@ -55,7 +55,7 @@ export async function startEphemeralNode<S extends State>(
 
 /**
  * Waits until the node is ready, even if its member is replaced meanwhile. Otherwise a readiness
- * probe would fail just before the new cluster forms.
+ * probe would fail just before the new cluster bootstraps.
  */
 async function untilReady<S extends State>(
   supervisor: Supervisor<S>,

@@ -1,39 +1,39 @@
 // The options of a node that keeps nothing on a disk.
 
 import type { Transport } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
 import { tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import type { StartNodeOptions } from "../options.ts";
 
-type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "formUntil";
+type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "bootstrapUntil";
 /** `Omit` for each variant of a union. */
 type Without<Options, Name extends string> = Options extends unknown ? Omit<Options, Name> : never;
 
 /** The options of `startNode` for a node without a disk. */
 export type EphemeralNodeOptions<S extends State> = Without<StartNodeOptions<S>, Replaced> & {
   /**
-   * Keeps the log and the state in memory, and always allows forming a cluster.
+   * Keeps the log and the state in memory, and always allows bootstrapping a cluster.
    *
    * **A lock can have two holders, and a job can run twice**, because instances that cannot find
-   * each other form two clusters.
+   * each other bootstrap two clusters.
    *
-   * After 20 s without a leader, the node drops its data, and joins or forms a cluster as a new
-   * member. Its calls in flight, watches and change feeds then end with `QUORATE_CLUSTER_CHANGED`.
-   * The node object remains usable.
+   * After 20 s without a leader, the node drops its data, and joins or bootstraps a cluster as a
+   * new member. Its calls in flight, watches and change feeds then end with
+   * `QUORATE_CLUSTER_CHANGED`. The node object remains usable.
    */
   readonly ephemeral: true;
   /** A function, because the node needs a new transport each time it drops its data. */
   readonly transport?: (address: string) => Transport;
   readonly snapshots?: SnapshotTuning;
   readonly storage?: undefined;
-  readonly formUntil?: undefined;
+  readonly bootstrapUntil?: undefined;
 };
 
-const { is, object, optional } = shape;
+const { is, object, optional } = schema;
 
-const absent = (reason: string): shape.Shape =>
+const absent = (reason: string): schema.Schema =>
   is(`absent with the option ephemeral, because ${reason}`, (value) => value === undefined);
 
 const ephemeralOptions = object({
@@ -43,7 +43,7 @@ const ephemeralOptions = object({
   ),
   storage: absent("the log is in memory"),
   snapshots: optional(object({ store: absent("snapshots are in memory"), ...tuningFields })),
-  formUntil: absent("forming is always allowed"),
+  bootstrapUntil: absent("bootstrapping is always allowed"),
   transport: optional(
     is(
       "a function that makes a transport, because an ephemeral node may need several",

@@ -1,5 +1,5 @@
 // Handles an outdated member: its release lacks a breaking migration that has begun. Such a member
-// still replicates and votes. But as the leader it would refuse the writes of the whole cluster, so
+// still replicates and votes. But as the leader it would reject the writes of the whole cluster, so
 // it transfers its leadership whenever it is elected.
 
 import type { NodeId } from "@quorate/core";
@@ -17,7 +17,7 @@ export function stepAsideIfOutdated(member: Member, leaderChanges: LeaderChanges
     if (machine.outdated === undefined) return;
     unsubscribe();
     const { code, message, hint } = machine.outdated;
-    const detail = `${id} refuses commands and queries: ${message}`;
+    const detail = `${id} rejects commands and queries: ${message}`;
     onWarning({ type: "nodeWarning", code, detail, hint });
     void avoidLeading(member, leaderChanges);
   };

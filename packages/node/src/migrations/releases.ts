@@ -1,12 +1,12 @@
 // The request with which a member asks another which migration steps its release has.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { Member } from "../state/member.ts";
 
 const TIMEOUT_MS = 1000;
-const stepsShape = shape.listOf(shape.text);
+const stepsSchema = schema.listOf(schema.text);
 
 /** Returns this member's response to `stepsOf`. */
 export function ownSteps({ machine }: Member): Uint8Array {
@@ -18,6 +18,6 @@ export async function stepsOf({ peers }: Member, id: NodeId): Promise<string[] |
   const request = Uint8Array.of(callTypes.migrationSteps);
   const response = await peers.call(id, request, { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
   if (response === undefined) return undefined;
-  // `decodeJson` checks the value against the shape.
-  return decodeJson(response, stepsShape) as string[] | undefined;
+  // `decodeJson` checks the value against the schema.
+  return decodeJson(response, stepsSchema) as string[] | undefined;
 }

@@ -16,7 +16,7 @@ const STEPS = 4;
 /**
  * Settles like `commit`, which must end after `timeoutMs`. Resolves earlier, with the index of a
  * linearizable read, if the leader's application does not respond. A leader that responds but
- * refuses the commit still fails the probe.
+ * rejects the commit still fails the probe.
  */
 export function commitUnlessBlocked(
   member: Member,

@@ -75,7 +75,7 @@ export class Closing {
     }
     const { promise, resolve } = Promise.withResolvers<void>();
     const cancelTimer = this.#after(timeoutMs, resolve);
-    await Promise.race([this.#parts.raft.leave("duties"), promise]);
+    await Promise.race([this.#parts.raft.leave("drain"), promise]);
     cancelTimer();
   }
 
@@ -117,7 +117,7 @@ export class Closing {
     const { raft, machine } = this.#parts;
     if (this.#hooks.size > 0) {
       // If the process is killed during a long hook, the cluster already works without it.
-      void raft.leave("duties");
+      void raft.leave("drain");
       await this.#runHooks();
     }
     const leaving = raft.leave("cluster");

@@ -12,7 +12,7 @@ export type DatabaseStatus = {
   readonly checkpoints: number;
   /** The duration of the last of those checkpoints. */
   readonly lastCheckpointMs?: number | undefined;
-  /** The damaged pages that were repaired since the start. Absent if there were none. */
+  /** The corrupted pages that were repaired since the start. Absent if there were none. */
   readonly repairedPages?: number | undefined;
   /** Only from the leader: the transaction that has the write lock, and its member. */
   readonly transaction?: { readonly member: string; readonly openMs: number } | undefined;

@@ -3,7 +3,7 @@
 import type { QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Problem } from "@quorate/raft";
-import { refusing } from "@quorate/raft/internal";
+import { rejecting } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
 import type { DatabaseStatus } from "./database-status.ts";
 import type { Extension } from "./extension.ts";
@@ -17,7 +17,7 @@ export type StateDiagnostics = MachineDiagnostics<{
 /** The members of `ReplicatedState` that this file reads. */
 type Observed = {
   readonly limits: StateLimits;
-  readonly refusal: QuorateError | undefined;
+  readonly rejection: QuorateError | undefined;
   readonly outdated: QuorateError | undefined;
   readonly divergence: QuorateError | undefined;
   readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
@@ -40,10 +40,10 @@ export function diagnosticsOf(machine: Observed): StateDiagnostics {
 }
 
 function* stateProblems(machine: Observed, id: NodeId): Generator<Problem> {
-  const { refusal, outdated, divergence } = machine;
-  if (refusal !== undefined) yield refusing(refusal.code, refusal.message);
+  const { rejection, outdated, divergence } = machine;
+  if (rejection !== undefined) yield rejecting(rejection.code, rejection.message);
   if (outdated !== undefined) {
-    yield refusing(outdated.code, `${id} refuses commands and queries: ${outdated.message}`);
+    yield rejecting(outdated.code, `${id} rejects commands and queries: ${outdated.message}`);
   }
   if (divergence !== undefined) {
     const { code, message } = divergence;
@@ -54,7 +54,7 @@ function* stateProblems(machine: Observed, id: NodeId): Generator<Problem> {
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
     const detail = `the state has reached its limit ${limit} of ${machine.limits[limit]} bytes`;
-    yield refusing(code, detail);
+    yield rejecting(code, detail);
   }
 }
 
@@ -121,7 +121,7 @@ function databaseMetrics(machine: Observed): MetricTable {
       () => (now().transaction?.openMs ?? 0) / 1000,
     ],
     quorate_database_repaired_pages_total: [
-      "Damaged pages that were repaired",
+      "Corrupted pages that were repaired",
       () => now().repairedPages ?? 0,
     ],
     quorate_database_waiting_writes: [

@@ -5,7 +5,7 @@
 // wrong leader learns of the difference, and asks too. A member stops only itself.
 
 import { QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { ask, callTypes, decodeJson, encodeJson, type LeaderChanges } from "@quorate/raft/internal";
 import type { Member } from "./member.ts";
@@ -15,7 +15,7 @@ type Sample = { readonly revision: number; readonly hash: string };
 /** The time that the other voters get to apply a revision, before they are asked about it. */
 const CATCH_UP_MS = 250;
 const TIMEOUT_MS = 1000;
-const sampleShape = shape.object<Sample>({ revision: shape.count, hash: shape.text });
+const sampleSchema = schema.object<Sample>({ revision: schema.count, hash: schema.text });
 
 export class DivergenceCheck {
   readonly #member: Member;
@@ -35,8 +35,8 @@ export class DivergenceCheck {
 
   /** Responds with this member's hash at the revision of a sample, or with null. */
   answer(question: Uint8Array): Uint8Array {
-    // `decodeJson` checks the shape.
-    const sample = decodeJson(question.subarray(1), sampleShape) as Sample | undefined;
+    // `decodeJson` checks the schema.
+    const sample = decodeJson(question.subarray(1), sampleSchema) as Sample | undefined;
     const hash = sample && this.#member.machine.tables.hashAt(sample.revision);
     if (hash !== undefined && hash !== sample?.hash) void this.#run();
     return encodeJson(hash ?? null);
@@ -63,7 +63,7 @@ export class DivergenceCheck {
     const others = voters.filter((voter) => voter !== id);
     const question = { type: callTypes.stateHash, about: sample, timeoutMs: TIMEOUT_MS };
     const hashes = await Promise.all(
-      others.map((to) => ask<string>(peers, { ...question, to, expected: shape.text })),
+      others.map((to) => ask<string>(peers, { ...question, to, expected: schema.text })),
     );
     // A snapshot may have replaced the state meanwhile.
     if (machine.tables.hashAt(sample.revision) !== sample.hash) return;

@@ -1,7 +1,7 @@
 // Lets a follower request the facts that only the leader has: the summary of its election, its
 // problems, and the state of each member.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import { type ElectionCompleted, healthOf, type MemberHealth, type Problem } from "@quorate/raft";
 import { ask, callTypes, electionReasons, encodeJson } from "@quorate/raft/internal";
 import type { Member } from "./member.ts";
@@ -33,9 +33,9 @@ const TIMEOUT_MS = 800;
  */
 const DELAY_MS = { first: 50, last: 6400 };
 
-const { flag, listOf, number, object, oneOf, optional, text, wholeNumber } = shape;
+const { flag, listOf, number, object, oneOf, optional, text, wholeNumber } = schema;
 const count = wholeNumber({ from: 0 });
-const electionShape = object<ElectionCompleted>({
+const electionSchema = object<ElectionCompleted>({
   type: oneOf("electionCompleted"),
   term: count,
   leaderId: text,
@@ -47,7 +47,7 @@ const electionShape = object<ElectionCompleted>({
   rounds: count,
   asked: listOf(text),
   votes: listOf(text),
-  refusals: listOf(object<ElectionCompleted["refusals"][number]>({ from: text, reason: text })),
+  rejections: listOf(object<ElectionCompleted["rejections"][number]>({ from: text, reason: text })),
   disconnectedAtMs: optional(count),
   startedAtMs: count,
   wonAtMs: count,
@@ -56,7 +56,7 @@ const electionShape = object<ElectionCompleted>({
   leaderless: optional(object({ fromMs: number, untilMs: number })),
   clockOffsetMs: optional(number),
 });
-const memberShape = object<LeaderView["members"][number]>({
+const memberSchema = object<LeaderView["members"][number]>({
   id: text,
   voter: flag,
   state: text,
@@ -64,25 +64,25 @@ const memberShape = object<LeaderView["members"][number]>({
   lastContactMs: optional(number),
   roundTripMs: optional(number),
 });
-const problemShape = object<Problem>({
+const problemSchema = object<Problem>({
   code: text,
   detail: text,
   peer: optional(text),
-  refusesWrites: optional(flag),
-  lacksFounders: optional(flag),
+  rejectsWrites: optional(flag),
+  lacksInitialVoters: optional(flag),
 });
-const viewShape = object<LeaderView>({
+const viewSchema = object<LeaderView>({
   id: text,
   term: count,
   commitIndex: count,
   tolerates: count,
   contactTimeoutMs: number,
-  members: listOf(memberShape),
-  problems: listOf(problemShape),
+  members: listOf(memberSchema),
+  problems: listOf(problemSchema),
 });
-const reportShape = object<Report>({
-  election: optional(electionShape),
-  view: optional(viewShape),
+const reportSchema = object<Report>({
+  election: optional(electionSchema),
+  view: optional(viewSchema),
   timeMs: optional(number),
 });
 
@@ -127,7 +127,7 @@ export class LeaderReports {
 
   async #requestFrom(leaderId: string): Promise<Report | undefined> {
     const { peers, monitor } = this.#member;
-    const request = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
+    const request = { type: callTypes.leaderReport, expected: reportSchema, timeoutMs: TIMEOUT_MS };
     const sentAtMs = monitor.wallClock();
     const report = await ask<Report>(peers, { to: leaderId, ...request });
     if (report?.election === undefined) return report;

@@ -77,7 +77,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /**
    * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow batch is
    * partly applied. The present hashes are those of no index, so a healthy member would look
-   * damaged to an operator who compares it with another.
+   * corrupted to an operator who compares it with another.
    */
   #hashesBefore: Hashes | undefined;
   #wasRead = false;
@@ -132,9 +132,9 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return "ReplicatedState";
   }
 
-  /** The reason for which this member refuses all writes as the leader, if there is one. */
-  get refusal(): QuorateError | undefined {
-    return this.layer.refusal;
+  /** The reason for which this member rejects all writes as the leader, if there is one. */
+  get rejection(): QuorateError | undefined {
+    return this.layer.rejection;
   }
 
   /** `QUORATE_STATE_DIVERGED` as long as the records differ from those of the leader. */
@@ -239,7 +239,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return { ...this.tables.size, ...this.layer.size };
   }
 
-  /** Returns the limit that makes this member refuse writes while it leads, if any. */
+  /** Returns the limit that makes this member reject writes while it leads, if any. */
   reachedLimit(): "maxStateBytes" | "maxAnswerBytes" | undefined {
     if (this.tables.isFull) return "maxStateBytes";
     return this.layer.size.answerBytes >= this.limits.maxAnswerBytes ? "maxAnswerBytes" : undefined;

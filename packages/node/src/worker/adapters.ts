@@ -9,12 +9,12 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import {
   noTransport,
-  snapshotStoreShape,
-  storageShape,
-  transportShape,
+  snapshotStoreSchema,
+  storageSchema,
+  transportSchema,
 } from "@quorate/raft/internal";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
@@ -37,10 +37,10 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   const includedStore = isPlainObject(snapshots) ? snapshots["store"] : undefined;
   const store = modules.store ? await make(modules.store, "snapshots.store") : includedStore;
   const transport = await makeTransport(modules);
-  checkAdapter(storageShape, "storage", storage);
-  checkAdapter(shape.optional(snapshotStoreShape), "snapshots.store", store);
-  checkAdapter(transportShape, "transport", transport);
-  // Their shapes were checked.
+  checkAdapter(storageSchema, "storage", storage);
+  checkAdapter(schema.optional(snapshotStoreSchema), "snapshots.store", store);
+  checkAdapter(transportSchema, "transport", transport);
+  // Their schemas were checked.
   return {
     storage: storage as LogStorage,
     store: store as SnapshotStore | undefined,
@@ -94,15 +94,15 @@ async function withAdapters(value: unknown, option: string): Promise<unknown> {
   return options;
 }
 
-function checkAdapter(expected: shape.Shape, name: string, value: unknown): void {
+function checkAdapter(expected: schema.Schema, name: string, value: unknown): void {
   check(expected, { name, value, hint: "name an export that returns such an adapter" });
 }
 
 function invalid(
   option: string,
-  facts: { readonly message: string; readonly hint: string; readonly cause?: unknown },
+  fields: { readonly message: string; readonly hint: string; readonly cause?: unknown },
 ): QuorateError {
-  const message = `${option}: ${facts.message}`;
+  const message = `${option}: ${fields.message}`;
   const details = { option };
-  return new QuorateError({ ...facts, code: "QUORATE_OPTIONS_INVALID", message, details });
+  return new QuorateError({ ...fields, code: "QUORATE_OPTIONS_INVALID", message, details });
 }

@@ -97,11 +97,11 @@ const hints = {
   other: "split the work that blocks the event loop, or raise the option worker.hangMs",
 };
 
-type BlockFacts = Pick<Block, "durationMs" | "isHang"> & {
+type BlockDetails = Pick<Block, "durationMs" | "isHang"> & {
   readonly work: Pick<RunningWork, "kind" | "name"> | undefined;
 };
 
-export function blockWarning(id: string, { work, durationMs, isHang }: BlockFacts): NodeWarning {
+export function blockWarning(id: string, { work, durationMs, isHang }: BlockDetails): NodeWarning {
   const cause = work === undefined ? "the application" : `a ${work.kind}`;
   const fact = `${cause} has blocked the thread of ${id} for ${Math.round(durationMs)} ms`;
   const consequence = isHang ? `, so ${id} must not lead` : "";

@@ -185,7 +185,7 @@ export function withOwnBuffer(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Returns a copy with only strings, numbers and booleans. A port refuses a signal or a function.
+ * Returns a copy with only strings, numbers and booleans. A port rejects a signal or a function.
  */
 export function scalarsOf<Value extends object>(value: Value): Value {
   const scalars: Record<string, unknown> = {};

@@ -7,7 +7,7 @@
 //   member of a release sends the same migration. It would otherwise block each leader in turn.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { concatBytes, shape } from "@quorate/contracts/internal";
+import { concatBytes, schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { NodeWarning } from "@quorate/raft";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
@@ -21,8 +21,8 @@ type Notice = Pick<NodeWarning, "detail" | "hint"> & {
 /** A notice applies for this long. That covers the election after its sender was killed. */
 const VALID_MS = 10_000;
 
-const { number, object, optional, text } = shape;
-const noticeShape = object<Notice>({
+const { number, object, optional, text } = schema;
+const noticeSchema = object<Notice>({
   peer: text,
   detail: text,
   hint: text,
@@ -44,8 +44,8 @@ export class HangNotices {
 
   /** Records a notice. Calls `onWarning` unless it repeats the previous notice of its sender. */
   receive(data: Uint8Array, onWarning: (warning: NodeWarning) => void): void {
-    // `decodeJson` checks the shape.
-    const notice = decodeJson(data.subarray(1), noticeShape) as Notice | undefined;
+    // `decodeJson` checks the schema.
+    const notice = decodeJson(data.subarray(1), noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
     const { peer, detail, hint } = notice;
     this.#expire();
@@ -60,7 +60,7 @@ export class HangNotices {
    * A call with a higher limit gets `QUORATE_BUSY`, which its member repeats. So that call runs
    * once the write has proved to end.
    */
-  refusalOf(write: Culprit): QuorateError | undefined {
+  rejectionOf(write: Culprit): QuorateError | undefined {
     if (this.#latest.size === 0) return undefined;
     this.#expire();
     for (const { culprit, detail } of this.#latest.values()) {

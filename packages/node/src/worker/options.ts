@@ -1,7 +1,7 @@
 // The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
 // the options name the modules of the adapters, and the worker creates the adapters.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
 import { peersFields, tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
@@ -55,7 +55,7 @@ export const DEFAULT_HANG_MS = 5000;
 /** The deepest nesting of options. It ends the check of an object that contains itself. */
 const MAX_DEPTH = 32;
 
-const { is, object, optional, text, wholeNumber } = shape;
+const { is, object, optional, text, wholeNumber } = schema;
 
 const hint =
   "correct this option. With the option worker, name each adapter like " +
@@ -73,14 +73,15 @@ const absent = is(
   "absent with the option worker, because the worker thread cannot call it",
   (value) => value === undefined,
 );
-export const workerFields: Readonly<Record<keyof WorkerOptions, shape.Shape>> = {
+export const workerFields: Readonly<Record<keyof WorkerOptions, schema.Schema>> = {
   hangMs: optional(wholeNumber({ from: 1 })),
   maxHeapBytes: optional(wholeNumber({ from: 16 * 2 ** 20 })),
 };
-const adapter: shape.Shape = (value, path) => notAnObject(value, path) ?? moduleAt(0)(value, path);
-/** Extends the shape of a group of options with the check that a port can copy the group. */
+const adapter: schema.Schema = (value, path) =>
+  notAnObject(value, path) ?? moduleAt(0)(value, path);
+/** Extends the schema of a group of options with the check that a port can copy the group. */
 const copied =
-  (group: shape.Shape): shape.Shape =>
+  (group: schema.Schema): schema.Schema =>
   (value, path) =>
     group(value, path) ?? plainAt(0)(value, path);
 
@@ -123,17 +124,17 @@ export function isPlainObject(value: unknown): value is Readonly<Record<string, 
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-function moduleAt(depth: number): shape.Shape {
+function moduleAt(depth: number): schema.Schema {
   return object<AdapterModule>({ module: moduleUrl, export: text, options: plainAt(depth + 1) });
 }
 
-/** Accepts only plain data. A port refuses a function, and silently drops an instance's methods. */
-function plainAt(depth: number): shape.Shape {
+/** Accepts only plain data. A port rejects a function, and silently drops an instance's methods. */
+function plainAt(depth: number): schema.Schema {
   return (value, path) => {
     if (depth > MAX_DEPTH) return { path, expected: "data without a cycle", value };
     if (isAdapterModule(value)) return moduleAt(depth)(value, path);
-    if (Array.isArray(value)) return shape.listOf(plainAt(depth + 1))(value, path);
-    if (isPlainObject(value)) return shape.recordOf(plainAt(depth + 1))(value, path);
+    if (Array.isArray(value)) return schema.listOf(plainAt(depth + 1))(value, path);
+    if (isPlainObject(value)) return schema.recordOf(plainAt(depth + 1))(value, path);
     const isPrimitive = Object(value) !== value && typeof value !== "symbol";
     if (isPrimitive || ArrayBuffer.isView(value)) return undefined;
     const expected = "plain data or { module, export, options }, because a worker thread gets it";

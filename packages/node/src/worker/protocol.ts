@@ -30,7 +30,7 @@ export type HostSettings = Pick<
   | "clusterName"
   | "nodeId"
   | "configuration"
-  | "formUntil"
+  | "bootstrapUntil"
   | "voters"
   | "raft"
   | "limits"

@@ -17,7 +17,7 @@ import { RemoteMachine } from "./remote-machine.ts";
 import { storeMethods } from "./remote-store.ts";
 import { Reporter } from "./reporter.ts";
 import { decodeError } from "./thrown.ts";
-import { refusingTransfers, Watchdog } from "./watchdog.ts";
+import { rejectingTransfers, Watchdog } from "./watchdog.ts";
 
 export type Adapters = {
   readonly storage: LogStorage;
@@ -110,7 +110,7 @@ export class RaftHost {
       ...options,
       ...(random !== undefined && { random }),
       storage,
-      transport: refusingTransfers(transport, () => this.#running?.watchdog.isHanging === true),
+      transport: rejectingTransfers(transport, () => this.#running?.watchdog.isHanging === true),
       durableStateMachine: this.#machine,
       monitor: reporter,
       forwardsChanges: true,

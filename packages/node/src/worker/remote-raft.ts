@@ -2,17 +2,17 @@
 // documents the methods.
 
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving, NodeLimits } from "@quorate/raft";
 import {
   aborted,
   Broadcast,
-  changesShape,
+  changesSchema,
   checkCommand,
   failedEvent,
   failureOf,
-  leavingShape,
+  leavingSchema,
   measure,
   optionsOf,
   stopped,
@@ -147,7 +147,7 @@ export class RemoteRaft implements StateRaft {
     changes: readonly MembershipChange[],
     options: api.ChangeOptions = {},
   ): Promise<api.Changed> {
-    checkArgument(changesShape, "changes", changes);
+    checkArgument(changesSchema, "changes", changes);
     checkArgument(optionsOf.change, "options", options);
     const bounds = this.#admit(options);
     const request = { changes: changes.map(scalarsOf), options: scalarsOf(options) };
@@ -157,7 +157,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   async transferLeadership(to?: NodeId, options: api.CallOptions = {}): Promise<api.Transferred> {
-    checkArgument(shape.optional(shape.text), "to", to);
+    checkArgument(schema.optional(schema.text), "to", to);
     checkArgument(optionsOf.call, "options", options);
     const bounds = this.#admit(options);
     return measure(this.#operations.transfer, () =>
@@ -166,7 +166,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   leave(step: Leaving): Promise<void> {
-    checkArgument(leavingShape, "step", step);
+    checkArgument(leavingSchema, "step", step);
     // The call fails only if the node has stopped.
     return this.#channel.call("leave", step).catch(() => {});
   }
@@ -251,7 +251,7 @@ export class RemoteRaft implements StateRaft {
       clusterName: setup.clusterName,
       nodeId: setup.nodeId,
       configuration: setup.configuration,
-      formUntil: setup.formUntil,
+      bootstrapUntil: setup.bootstrapUntil,
       voters: setup.voters,
       peers: setup.peers,
       address: setup.address,

@@ -23,7 +23,7 @@ export function startThread(adapters: AdapterModules, maxHeapBytes: number | und
     throw new QuorateError({ code: "QUORATE_WORKER_MISSING", message, hint });
   }
   // The worker inherits the flags of this process, such as `--conditions`. With `--input-type`
-  // among them, Node refuses a file as the entry point, but accepts a script that imports it.
+  // among them, Node rejects a file as the entry point, but accepts a script that imports it.
   const worker = new threads.Worker(`import(${JSON.stringify(mainUrl())})`, {
     eval: true,
     name: "quorate",

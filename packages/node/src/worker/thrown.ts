@@ -43,7 +43,7 @@ export function decodeError(encoded: EncodedError): Error {
   return suppressed.length > 0 ? Object.assign(error, { suppressed }) : error;
 }
 
-/** One function among the properties would make the port refuse the whole batch. */
+/** One function among the properties would make the port reject the whole batch. */
 function isCloneable(value: unknown): boolean {
   try {
     structuredClone(value);

@@ -131,7 +131,7 @@ export class Watchdog {
  * members would pass leadership back and forth. Their own elections continue: a hanging member may
  * be the only one with the whole log, and it transfers leadership as soon as it has won.
  */
-export function refusingTransfers(transport: Transport, isHanging: () => boolean): Transport {
+export function rejectingTransfers(transport: Transport, isHanging: () => boolean): Transport {
   return {
     get maxMessageBytes() {
       return transport.maxMessageBytes;

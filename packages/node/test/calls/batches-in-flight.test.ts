@@ -1,10 +1,10 @@
 // The rules about duplicates while three batches are pending: two in flight, and the open one. A
 // shortcut that looks only at the newest batch, or only at the oldest, fails here.
-import type { CallerSession, CallName } from "@quorate/state/internal";
+import type { CallerSession, RequestId } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { add, type Attempt, type Member, ScriptedLog } from "../support/scripted-log.ts";
 
-type Naming = (session: CallerSession, amount: number) => CallName;
+type Naming = (session: CallerSession, amount: number) => RequestId;
 
 /** Each digit of the sum counts the effects of one call. */
 const amounts = [1, 10, 100];
@@ -111,7 +111,7 @@ describe.each([
     expect(next.next()).toMatchObject({ session: 3 });
   });
 
-  test("a key is refused to another request", async () => {
+  test("a key is rejected to another request", async () => {
     const { leader } = await started(before);
     await leader.send(add(1), { key: "k" });
     await sendOthers(leader, behind);
@@ -128,7 +128,7 @@ describe.each([
     expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
   });
 
-  test("a refusal is repeated, although the call could succeed now", async () => {
+  test("a rejection is repeated, although the call could succeed now", async () => {
     const { leader } = await started(before);
     await leader.send(add(-1), { key: "k" });
     await sendOthers(leader, behind);

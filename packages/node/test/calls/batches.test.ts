@@ -60,15 +60,15 @@ test("a batch that timed out cannot stand in for its replacement", async () => {
   expect([leader.read(), follower.read()]).toEqual([1, 1]);
 });
 
-test("a refusal that depends on a lost write is never delivered", async () => {
+test("a rejection that depends on a lost write is never delivered", async () => {
   const { log, leader } = await started();
   await leader.call(add(5));
   await leader.send(add(-5));
-  const refused = await leader.send(add(-1));
-  expect(refused).toEqual({});
+  const rejected = await leader.send(add(-1));
+  expect(rejected).toEqual({});
   await log.reject("none");
   await log.commitAll();
-  expect(refused).toEqual({ error: expect.objectContaining({ retryable: true }) });
+  expect(rejected).toEqual({ error: expect.objectContaining({ retryable: true }) });
 });
 
 test("the outcome is unknown after an undo, because the next leader may commit the batch", async () => {
@@ -173,7 +173,7 @@ test("a batch with a lost fragment has no effect", async () => {
   expect([leader.read("length"), follower.read("length")]).toEqual([undefined, undefined]);
 });
 
-test("a leader that commits nothing refuses calls when its queue is full", async () => {
+test("a leader that commits nothing rejects calls when its queue is full", async () => {
   const { log, follower } = await started();
   await log.elect(follower);
   const calls = [];

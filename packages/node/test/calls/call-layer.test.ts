@@ -39,7 +39,7 @@ test("every member reports the last batch that it has applied", async () => {
   expect([leader.layer.progress, follower.layer.progress]).toEqual([progress, progress]);
 });
 
-test("only a leader reports that it refuses writes", async () => {
+test("only a leader reports that it rejects writes", async () => {
   const log = new ScriptedLog();
   const broken = defineState({
     ...bank,
@@ -49,9 +49,9 @@ test("only a leader reports that it refuses writes", async () => {
   });
   await log.append(restoreCommand(0));
   const { layer } = await log.addLeader({ state: { bank: broken } });
-  expect(layer.refusal).toMatchObject({ code: "QUORATE_RESTORE_FAILED" });
+  expect(layer.rejection).toMatchObject({ code: "QUORATE_RESTORE_FAILED" });
   layer.setRole(undefined);
-  expect(layer.refusal).toBeUndefined();
+  expect(layer.rejection).toBeUndefined();
 });
 
 test("blocked calls are counted until their engine wakes the leader", async () => {

@@ -91,7 +91,7 @@ test("one command writes 100,000 keys", async () => {
   await expectToStay("99999", "x".repeat(128));
 });
 
-test("a command whose effects exceed the default limit is refused without an effect", async () => {
+test("a command whose effects exceed the default limit is rejected without an effect", async () => {
   const call = follower().call.app.writeMany({ count: 33, length: 2 ** 20 });
   const error = await cluster.settle(rejectionOf(call));
   expect(error).toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });

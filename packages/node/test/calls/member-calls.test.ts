@@ -154,7 +154,7 @@ test.each([
   { idempotencyKey: "k".repeat(129) },
   { idempotencyKey: "ä".repeat(65) },
   { idempotencyKey: "" },
-])("an idempotency key outside of 1 to 128 bytes is refused", async (options) => {
+])("an idempotency key outside of 1 to 128 bytes is rejected", async (options) => {
   const { leader } = await started();
   await expect(leader.call.counters.add(hit, options)).rejects.toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
@@ -256,7 +256,7 @@ test("a call that is aborted while its command runs has the outcome unknown", as
   expect(await cluster.settle(leader.call.counters.add(hit))).toBe(2);
 });
 
-test("a member refuses calls while its unanswered calls exceed their memory limit", async () => {
+test("a member rejects calls while its unanswered calls exceed their memory limit", async () => {
   const { follower } = await started(wordy, { limits: { maxUncommittedBytes: 2 * 1024 * 1024 } });
   const call = () => follower.call.counters.add({ name: "x".repeat(1_000_000), by: 0 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 12 }, call)));
@@ -265,7 +265,7 @@ test("a member refuses calls while its unanswered calls exceed their memory limi
   expect(await cluster.settle(call())).toBe("");
 });
 
-test("calls that were refused by a full cache acknowledge the answers that fill it", async () => {
+test("calls that were rejected by a full cache acknowledge the answers that fill it", async () => {
   const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
   const call = () => follower.call.counters.add({ name: "", by: 10_000 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 10 }, call)));

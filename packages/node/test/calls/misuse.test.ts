@@ -1,5 +1,5 @@
-// Commands that misuse their node, or return malformed refusals.
-import { defineState, refusal } from "@quorate/state";
+// Commands that misuse their node, or return malformed rejections.
+import { defineState, rejection } from "@quorate/state";
 import { answerOf, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
@@ -18,8 +18,8 @@ afterEach(async () => {
   for (const node of cluster.nodes.values()) await node.close();
 });
 
-test("a refusal whose code is not a string fails its call, and stops no member", async () => {
-  const leader = await leaderWith(() => ({ ...refusal("NEGATIVE"), code: 404 }) as never);
+test("a rejection whose code is not a string fails its call, and stops no member", async () => {
+  const leader = await leaderWith(() => ({ ...rejection("NEGATIVE"), code: 404 }) as never);
   await expect(cluster.settle(leader.call.counters.add(hit))).rejects.toMatchObject({
     code: "QUORATE_COMMAND_FAILED",
   });

@@ -2,7 +2,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { callTypes, Measurements, stopped } from "@quorate/raft/internal";
-import { bytesOf, DataReader, decodeResult, encodeRequest } from "@quorate/state/internal";
+import { bytesOf, Decoder, decodeResult, encodeRequest } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
@@ -146,13 +146,13 @@ test.each([
       message: "clients can call only tables, but the request is for the engine 1",
     },
   },
-])("the refusal $error.code of a client's request is counted", ({ request, options, error }) => {
+])("the rejection $error.code of a client's request is counted", ({ request, options, error }) => {
   const { calls, errors } = started();
   expect(() => calls.runHere(request, options)).toThrow(expect.objectContaining(error));
   expect([...errors]).toEqual([[error.code, 1]]);
 });
 
-test("a former leader refuses a forwarded request, and names the leader", async () => {
+test("a former leader rejects a forwarded request, and names the leader", async () => {
   const { calls, layer, status } = started();
   layer.setRole(status.term);
   layer.setRole(undefined);
@@ -162,7 +162,7 @@ test("a former leader refuses a forwarded request, and names the leader", async 
     writer.values(callTypes.requests, status.term, "b");
     writer.block(request);
   });
-  const response = new DataReader(await calls.answer(message));
+  const response = new Decoder(await calls.answer(message));
   response.byte(); // the kind of the reply
   expect(() => decodeResult(response.block())).toThrow("a is not the leader of term 2; b is");
 });

@@ -25,7 +25,7 @@ test("a repetition gets no answer from a batch that is lost", async () => {
   expect(repetition).toEqual({ error: expect.objectContaining({ retryable: true }) });
 });
 
-test("a refusal is recorded, so a late duplicate cannot succeed", async () => {
+test("a rejection is recorded, so a late duplicate cannot succeed", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const numbered = (await leader.openSession()).next();
@@ -81,7 +81,7 @@ test("without the secret, a caller can neither use, acknowledge nor close a sess
   expect(numbered?.secret).toMatch(/^[0-9a-f]{32}$/);
 });
 
-test("a number or a key that is used for another request is refused", async () => {
+test("a number or a key that is used for another request is rejected", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const numbered = (await leader.openSession()).next();
@@ -152,7 +152,7 @@ test("the leader ends an unused session on all members", async () => {
   });
 });
 
-test("when the answers fill their memory, new calls are refused until some are acknowledged", async () => {
+test("when the answers fill their memory, new calls are rejected until some are acknowledged", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader({ limits: { maxAnswerBytes: 100, maxSessions: 1 } });
   const session = await leader.openSession();
@@ -165,7 +165,7 @@ test("when the answers fill their memory, new calls are refused until some are a
   expect(await leader.call(add(1), { key: "k" })).toMatchObject({ answer: 2 });
 });
 
-test("a call far ahead of its session's window is refused, and a huge acknowledgement is cheap", async () => {
+test("a call far ahead of its session's window is rejected, and a huge acknowledgement is cheap", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const first = (await leader.openSession()).next();
@@ -194,28 +194,28 @@ test("a member that starts from a snapshot repeats the answers, with their index
   expect(second.snapshot()).toEqual(first.snapshot());
 });
 
-test("a snapshot that is cut short or of another machine is refused", async () => {
+test("a snapshot that is cut short or of another machine is rejected", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   await leader.call(add(1), { key: "k" });
   const snapshot = leader.snapshot();
-  const damaged = Array.from(snapshot.keys(), (length) => snapshot.subarray(0, length));
-  for (const bytes of [...damaged, Buffer.from('{"count":1}')]) {
+  const corrupted = Array.from(snapshot.keys(), (length) => snapshot.subarray(0, length));
+  for (const bytes of [...corrupted, Buffer.from('{"count":1}')]) {
     await expect(new ScriptedLog().add().restore(bytes)).rejects.toMatchObject({
       code: "QUORATE_SNAPSHOT_CORRUPT",
     });
   }
 });
 
-test("a call that was refused for its key cannot succeed late, when the key has expired", async () => {
+test("a call that was rejected for its key cannot succeed late, when the key has expired", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const numbered = (await leader.openSession()).next();
   await leader.call(add(1), { key: "k" });
-  const refused = { code: "QUORATE_KEY_REUSED" };
-  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(refused);
+  const rejected = { code: "QUORATE_KEY_REUSED" };
+  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(rejected);
   await log.pass(61_000);
-  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(refused);
+  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(rejected);
 });
 
 test("a caller who guesses a key cannot pass another request off as its repetition", async () => {

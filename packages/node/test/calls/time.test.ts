@@ -98,7 +98,7 @@ test("a restore ends all sessions and raises the revision, and onRestore runs on
   expect(old.read()).toBe(100);
 });
 
-test("if onRestore throws, writes are refused until a leader has a correction", async () => {
+test("if onRestore throws, writes are rejected until a leader has a correction", async () => {
   const broken = defineState({
     ...bank,
     onRestore() {

@@ -176,11 +176,11 @@ test("a pause of the process does not count as time without a leader", async () 
 test.each([
   ["storage", { storage: memoryLogStorage() }],
   ["snapshots.store", { snapshots: { store: memorySnapshotStore() } }],
-  ["formUntil", { formUntil: "2030-01-01T00:00Z" }],
+  ["bootstrapUntil", { bootstrapUntil: "2030-01-01T00:00Z" }],
   ["worker", { worker: true }],
   ["transport", { transport: memoryNetwork().transport("a") }],
   ["raft.checkQuorum", { raft: { checkQuorum: false } }],
-])("ephemeral refuses the option %s", async (name, option) => {
+])("ephemeral rejects the option %s", async (name, option) => {
   const options = { cluster: "c", id: "a", members: { a: "a" }, state: {}, ephemeral: true };
   await expect(startNode({ ...options, ...option } as never)).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",

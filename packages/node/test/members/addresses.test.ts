@@ -13,7 +13,7 @@ afterEach(() => site.close());
 const expired = "2027-01-01T00:00Z";
 
 test("all members restart with new addresses, and the log follows", async () => {
-  const members = await site.form(2);
+  const members = await site.bootstrap(2);
   await closeAll(members);
   for (const member of members) await site.restart(member, { members: listOf("abc", "2") });
   await site.run(2000);
@@ -25,7 +25,7 @@ test("all members restart with new addresses, and the log follows", async () => 
 });
 
 test.each([0, 1, 2])("member %i moves, and only its own list changes", async (position) => {
-  const members = await site.form(2);
+  const members = await site.bootstrap(2);
   const { id } = members[position] ?? members[0];
   const address = { peer: "elsewhere", http: "http://elsewhere" };
   const options = { members: { ...listOf("abc"), [id]: address } };
@@ -36,7 +36,7 @@ test.each([0, 1, 2])("member %i moves, and only its own list changes", async (po
 });
 
 test("two members move at once, and learn each other's address from the third", async () => {
-  const [a, b, c] = await site.form(2);
+  const [a, b, c] = await site.bootstrap(2);
   await closeAll([a, b]);
   const moved = await site.restart(a, { members: { ...listOf("abc"), a: "a2" } });
   await site.restart(b, { members: { ...listOf("abc"), b: "b2" } });
@@ -46,15 +46,15 @@ test("two members move at once, and learn each other's address from the third", 
 });
 
 test("a member returns with a new address after all others were replaced but one", async () => {
-  const [a, b, c] = await site.form(2);
-  await site.restart(a, { formUntil: expired });
-  const stayed = await site.restart(b, { formUntil: expired });
-  const away = await site.restart(c, { formUntil: expired });
+  const [a, b, c] = await site.bootstrap(2);
+  await site.restart(a, { bootstrapUntil: expired });
+  const stayed = await site.restart(b, { bootstrapUntil: expired });
+  const away = await site.restart(c, { bootstrapUntil: expired });
   await site.run(2000);
   await away.close();
   await site.run(1000);
   for (const id of "de") {
-    const added = await site.start(id, { members: listOf(`ab${id}`), formUntil: expired });
+    const added = await site.start(id, { members: listOf(`ab${id}`), bootstrapUntil: expired });
     await site.settle(
       site.leader.raft.changeMembership([{ type: "addLearner", id, promotes: true }]),
     );
@@ -66,7 +66,7 @@ test("a member returns with a new address after all others were replaced but one
   site.unplug("a");
   const back = await site.restart(c, {
     members: { ...listOf("abc"), c: "c2" },
-    formUntil: expired,
+    bootstrapUntil: expired,
   });
   await site.run(10_000);
   expect(await site.hitsAt(back)).toBe(2);
@@ -74,7 +74,7 @@ test("a member returns with a new address after all others were replaced but one
 });
 
 test("an empty process with the id of a running member does not take its place", async () => {
-  const [a, b, c] = await site.form(2);
+  const [a, b, c] = await site.bootstrap(2);
   const before = a.raft.currentStatus().configuration;
   const second = await site.start("c", { members: { ...listOf("abc"), c: "c2" } });
   await site.run(20_000);
@@ -87,7 +87,7 @@ test("an empty process with the id of a running member does not take its place",
 });
 
 test("a clone of a member's older disk does not take its place, and is reported", async () => {
-  const [, b, c] = await site.form(2);
+  const [, b, c] = await site.bootstrap(2);
   const clone = structuredClone(c.disk);
   const original = await site.restart(c);
   await site.run(1000);
@@ -100,7 +100,7 @@ test("a clone of a member's older disk does not take its place, and is reported"
 
 test("a removed member does not disturb a cluster without PreVote and leader lease", async () => {
   const raft = { preVote: false, leaderLease: false };
-  const [a, , c] = await site.form(1, { raft });
+  const [a, , c] = await site.bootstrap(1, { raft });
   site.unplug("c");
   await site.settle(a.raft.changeMembership([{ type: "remove", id: "c" }]));
   await site.run(2000);
@@ -112,7 +112,7 @@ test("a removed member does not disturb a cluster without PreVote and leader lea
 });
 
 test("an idle cluster sends hellos only once a minute", async () => {
-  await site.form(1);
+  await site.bootstrap(1);
   await site.run(2000);
   site.messages.length = 0;
   await site.run(55_000);
@@ -122,7 +122,7 @@ test("an idle cluster sends hellos only once a minute", async () => {
 test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
   "the malformed hello %.20s is reported, and nothing else of its sender is accepted",
   async (text) => {
-    const [a, , c] = await site.form(1);
+    const [a, , c] = await site.bootstrap(1);
     const data = new TextEncoder().encode(text);
     site.tamper = (message) =>
       message.type === "hello" && message.from === "c" ? { ...message, data } : message;
@@ -137,7 +137,7 @@ test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
 );
 
 test("a fresh clone at another address does not make the running member an older copy", async () => {
-  const [, b, c] = await site.form(2);
+  const [, b, c] = await site.bootstrap(2);
   await site.start("c", { disk: structuredClone(c.disk), members: { ...listOf("abc"), c: "c2" } });
   await site.run(10_000);
   expect(failureOf(c)).toBeUndefined();
@@ -147,7 +147,7 @@ test("a fresh clone at another address does not make the running member an older
 
 test("over a broker, fresh clones stop, and their originals continue", async () => {
   site.isBroker = true;
-  const [a, b, c] = await site.form(2);
+  const [a, b, c] = await site.bootstrap(2);
   const members = { a: "a", b: "b2", c: "c2" };
   const clones = await Promise.all(
     [b, c].map(({ id, disk }) => site.start(id, { disk: structuredClone(disk), members })),
@@ -159,7 +159,7 @@ test("over a broker, fresh clones stop, and their originals continue", async () 
 });
 
 test("a clone that ran beside its original cannot take its place later", async () => {
-  const [, , c] = await site.form(2);
+  const [, , c] = await site.bootstrap(2);
   const members = { ...listOf("abc"), c: "c2" };
   const clone = await site.start("c", { disk: structuredClone(c.disk), members });
   await site.run(2000);

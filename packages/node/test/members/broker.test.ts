@@ -5,8 +5,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { startNode } from "../../src/index.ts";
 import { counters } from "../support/state-cluster.ts";
 
-/** Returns a cluster of a, b and c that has formed. */
-async function form() {
+/** Returns a cluster of a, b and c that has bootstrapped. */
+async function bootstrap() {
   const clock = new VirtualClock();
   const network = memoryNetwork();
   const run = async (ms: number): Promise<void> => {
@@ -33,7 +33,7 @@ async function form() {
 }
 
 test("the log gets a member's new address, even if the old one still works", async () => {
-  const { a, b, c, start, run } = await form();
+  const { a, b, c, start, run } = await bootstrap();
   const [follower, other] = c.raft.currentStatus().role === "leader" ? [b, a] : [c, a];
   await follower.close();
   await start(follower.id, "elsewhere", follower.disk);
@@ -44,12 +44,12 @@ test("the log gets a member's new address, even if the old one still works", asy
 test("no timer is due at minus infinity, which would be reported as an endless stall", async () => {
   const schedule = vi.spyOn(VirtualClock.prototype, "schedule");
   onTestFinished(() => schedule.mockRestore());
-  await form();
+  await bootstrap();
   expect(schedule.mock.calls.map(([dueMs]) => dueMs)).not.toContain(Number.NEGATIVE_INFINITY);
 });
 
 test("an empty node reports that it waits to be added, until the leader has added it", async () => {
-  const { a, b, c, start, run } = await form();
+  const { a, b, c, start, run } = await bootstrap();
   const d = await start("d");
   await run(1500);
   expect(d.raft.currentStatus().isWaitingToBeAdded).toBe(true);

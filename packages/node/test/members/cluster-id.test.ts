@@ -15,12 +15,13 @@ beforeEach(() => {
 afterEach(() => site.close());
 
 /**
- * Forms a cluster with 1 hit and stops it. Then forms another cluster of that name with 20 hits.
+ * Bootstraps a cluster with 1 hit and stops it. Then bootstraps another cluster of that name with
+ * 20 hits.
  */
 async function stagingAndProduction() {
-  const staging = await site.form(1);
+  const staging = await site.bootstrap(1);
   await closeAll(staging);
-  return { staging, production: await site.form(20) };
+  return { staging, production: await site.bootstrap(20) };
 }
 
 /** Returns a disk with the data of a stopped process, as the only member of a new cluster. */
@@ -52,7 +53,7 @@ test("all members have one random id, which survives their restart", async () =>
 });
 
 test("an empty store has no id until it has data", async () => {
-  await site.form(1);
+  await site.bootstrap(1);
   const d = await site.start("d", { members: listOf("abcd") });
   await site.run(2000);
   expect(d.raft.clusterId).toBeUndefined();
@@ -104,7 +105,7 @@ test("a member on the disk of another, single-node cluster stops leading that cl
   const laptop = await site.start("a", { members: listOf("a") });
   await site.settle(laptop.call.counters.add(hit));
   await laptop.close();
-  const [a] = await site.form(20);
+  const [a] = await site.bootstrap(20);
   await a.close();
   const wrong = await site.start("a", { disk: laptop.disk });
   await site.run(3000);
@@ -112,9 +113,9 @@ test("a member on the disk of another, single-node cluster stops leading that cl
 });
 
 test("foreign nodes that dial a cluster by mistake neither stop it nor replace its members", async () => {
-  const staging = await site.form(1, { members: listOf("abc", "-staging") });
+  const staging = await site.bootstrap(1, { members: listOf("abc", "-staging") });
   await closeAll(staging);
-  const production = await site.form(20);
+  const production = await site.bootstrap(20);
   for (const { id, disk } of staging) {
     await site.start(id, { disk, members: { ...listOf("abc"), [id]: `${id}-staging` } });
   }
@@ -134,7 +135,7 @@ test("a leader does not execute the call of a node of another cluster", async ()
 });
 
 test("a recovered cluster has a new id, and old members of its name do not rejoin", async () => {
-  const [a, b, c] = await site.form(3);
+  const [a, b, c] = await site.bootstrap(3);
   await closeAll([a, c]);
   const first = await site.start("a", { disk: await recovered(a) });
   await site.settle(first.call.counters.add(hit));
@@ -150,7 +151,7 @@ test("a recovered cluster has a new id, and old members of its name do not rejoi
  * leader has stepped down, and receives the old log. Two of three nodes then have the old id.
  */
 async function recoveredBesideOldLeader() {
-  const old = await site.form(3);
+  const old = await site.bootstrap(3);
   const oldLeader = site.leader;
   const [first = oldLeader, second = oldLeader] = old.filter((member) => member !== oldLeader);
   // A leader readmits a member only after the old store of that member has been silent for a while.
@@ -158,15 +159,15 @@ async function recoveredBesideOldLeader() {
   await site.run(2000);
   await first.close();
   const emptied = await site.start(second.id);
-  const founder = await site.start(first.id, { disk: await recovered(first) });
-  return { oldLeader, emptied, founder };
+  const initialVoter = await site.start(first.id, { disk: await recovered(first) });
+  return { oldLeader, emptied, initialVoter };
 }
 
 test("an old leader that fills an empty node stops a recovered node, but commits nothing", async () => {
-  const { oldLeader, emptied, founder } = await recoveredBesideOldLeader();
+  const { oldLeader, emptied, initialVoter } = await recoveredBesideOldLeader();
   const { commitIndex } = oldLeader.raft.currentStatus();
   await site.run(10_000);
-  expect(failureOf(founder)).toMatchObject({
+  expect(failureOf(initialVoter)).toMatchObject({
     code: "QUORATE_CLUSTER_MISMATCH",
     hint: expect.stringContaining("stop all other nodes"),
   });
@@ -177,19 +178,19 @@ test("an old leader that fills an empty node stops a recovered node, but commits
 });
 
 test("a recovered node that the old cluster has stopped keeps its writes for its next start", async () => {
-  const { oldLeader, emptied, founder } = await recoveredBesideOldLeader();
-  await site.settle(founder.call.counters.add(hit));
+  const { oldLeader, emptied, initialVoter } = await recoveredBesideOldLeader();
+  await site.settle(initialVoter.call.counters.add(hit));
   await site.run(3000);
-  expect(failureOf(founder)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+  expect(failureOf(initialVoter)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   await closeAll([oldLeader, emptied]);
-  const restarted = await site.restart(founder);
+  const restarted = await site.restart(initialVoter);
   for (const { id } of [oldLeader, emptied]) await site.start(id);
   await site.run(3000);
   expect(await site.hitsAt(restarted)).toBe(4);
 });
 
 test("an empty store waits while two clusters have a leader, and then joins the remaining one", async () => {
-  const [a] = await site.form(3);
+  const [a] = await site.bootstrap(3);
   const other = await site.start("e", { members: listOf("e") });
   await site.settle(other.ready());
   const d = await site.start("d", { members: listOf("abcde") });
@@ -204,7 +205,7 @@ test("an empty store waits while two clusters have a leader, and then joins the 
   expect(d.raft.clusterId).toBe(a.raft.clusterId);
 });
 
-test("clones of one empty directory form clusters with different ids", async () => {
+test("clones of one empty directory bootstrap clusters with different ids", async () => {
   const image = await site.start("a");
   await site.run(100);
   await image.close();

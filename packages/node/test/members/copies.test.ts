@@ -7,7 +7,7 @@ import { hit } from "../support/state-cluster.ts";
 
 useFleet();
 
-const REFUSED = { code: "QUORATE_DUPLICATE_ID", hint: expect.stringContaining("aside") };
+const REJECTED = { code: "QUORATE_DUPLICATE_ID", hint: expect.stringContaining("aside") };
 
 /** Copies the disks of both followers, and then makes a write that the copies lack. */
 async function copyFollowers(members: readonly Instance[]) {
@@ -23,30 +23,30 @@ async function copyFollowers(members: readonly Instance[]) {
   return { leader, one, other, disks };
 }
 
-test("a copy of a neighbour's disk is refused at every start, and the neighbour continues", async () => {
+test("a copy of a neighbour's disk is rejected at every start, and the neighbour continues", async () => {
   const options = listing(1, 2, 3);
-  const { leader, one, other, disks } = await copyFollowers(await fleet.form(options));
+  const { leader, one, other, disks } = await copyFollowers(await fleet.bootstrap(options));
   await other.close();
   const copy = await fleet.start(other.number, { ...options, disk: disks[0] });
   await fleet.run(5000);
   expect(await fleet.writing([leader, one])).toHaveLength(2);
-  expect(copy.signal.reason).toMatchObject(REFUSED);
+  expect(copy.signal.reason).toMatchObject(REJECTED);
   await fleet.crash([copy, one]);
-  await expect(fleet.start(other.number, { disk: disks[0] })).rejects.toMatchObject(REFUSED);
+  await expect(fleet.start(other.number, { disk: disks[0] })).rejects.toMatchObject(REJECTED);
 });
 
-test("clones of both followers are refused, and no write is lost", async () => {
-  const members = await fleet.form();
+test("clones of both followers are rejected, and no write is lost", async () => {
+  const members = await fleet.bootstrap();
   const { leader, disks } = await copyFollowers(members);
   fleet.publish([1, 2, 3, 4, 5]);
   const clones = await Promise.all(disks.map((disk, at) => fleet.start(4 + at, { disk })));
   expect(await fleet.writing(clones)).toEqual([]);
-  expect(clones.map(({ signal }) => signal.reason)).toMatchObject([REFUSED, REFUSED]);
+  expect(clones.map(({ signal }) => signal.reason)).toMatchObject([REJECTED, REJECTED]);
   expect(await fleet.settle(leader.read.counters.get("hits"))).toBe(1);
   expect(await fleet.writing(members)).toEqual([1, 2, 3]);
 });
 
-test("clones of named members that list each other are refused", async () => {
+test("clones of named members that list each other are rejected", async () => {
   const named = (id: string, numbers: readonly number[]) => {
     const entries = numbers.map((number, at) => ["abc".charAt(at), addressOf(number)] as const);
     return { id, members: Object.fromEntries(entries), peers: undefined, voters: undefined };
@@ -64,7 +64,7 @@ test("clones of named members that list each other are refused", async () => {
 });
 
 test("clones that start behind a partition stop serving when it ends, and harm no member", async () => {
-  const members = await fleet.form();
+  const members = await fleet.bootstrap();
   const { disks } = await copyFollowers(members);
   fleet.publish([1, 2, 3, 4, 5]);
   fleet.partition([1, 2, 3], [4, 5]);
@@ -76,7 +76,7 @@ test("clones that start behind a partition stop serving when it ends, and harm n
 });
 
 test("a copy that fails while its original is down does not keep the original out", async () => {
-  const { one, disks } = await copyFollowers(await fleet.form());
+  const { one, disks } = await copyFollowers(await fleet.bootstrap());
   await one.close();
   const copy = await fleet.start(one.number, { disk: disks[0] });
   await fleet.until(() => copy.signal.aborted);
@@ -84,7 +84,7 @@ test("a copy that fails while its original is down does not keep the original ou
   expect(await fleet.writing([original])).toHaveLength(1);
 });
 
-test("a copy of a running single voter is refused, and the original continues", async () => {
+test("a copy of a running single voter is rejected, and the original continues", async () => {
   fleet.publish([1]);
   const one = await fleet.start(1, { voters: 1 });
   await fleet.ready([one]);
@@ -140,7 +140,7 @@ test.each([
 });
 
 test("a cluster that meets a running clone of all its voters serves when one is left", async () => {
-  const members = await fleet.form();
+  const members = await fleet.bootstrap();
   await fleet.run(500);
   fleet.publish([1, 2, 3, 4, 5, 6]);
   fleet.partition([1, 2, 3], [4, 5, 6]);

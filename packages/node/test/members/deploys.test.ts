@@ -1,5 +1,5 @@
 // Whole deploys with `peers` and `voters`, while one caller writes continuously. Each message takes
-// 2 ms. The permission to form a cluster ends after the first start.
+// 2 ms. The permission to bootstrap a cluster ends after the first start.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { Fleet, idsOf, type Instance, type InstanceOptions, votersOf } from "../support/fleet.ts";
@@ -7,7 +7,7 @@ import { hit } from "../support/state-cluster.ts";
 
 const LATENCY_MS = 2;
 const WRITE_EVERY_MS = 10;
-const formUntil = "2027-01-15T08:00:08Z";
+const bootstrapUntil = "2027-01-15T08:00:08Z";
 
 class Deployment extends Fleet {
   running: Instance[] = [];
@@ -37,7 +37,7 @@ class Deployment extends Fleet {
     };
   }
 
-  /** Forms a cluster, and begins to write. */
+  /** Bootstraps a cluster, and begins to write. */
   async begin(count: number): Promise<void> {
     await this.add(count, { voters: count });
     await this.run(3000);
@@ -48,7 +48,7 @@ class Deployment extends Fleet {
   async add(count: number, options: InstanceOptions = {}): Promise<Instance[]> {
     const numbers = Array.from({ length: count }, () => this.#nextNumber++);
     this.publish([...this.running.map(({ number }) => number), ...numbers]);
-    const added = await this.startEach(numbers, { formUntil, ...options });
+    const added = await this.startEach(numbers, { bootstrapUntil, ...options });
     this.running.push(...added);
     await this.ready(added);
     this.#serving.push(...added);
@@ -182,8 +182,8 @@ test("a cluster grows from 1 to 3 to 5 voters, and shrinks to 3", async () => {
 test("all voters crash in turn, and each is replaced within seconds", async () => {
   await fleet.begin(3);
   const startMs = fleet.clock.now();
-  for (const founder of fleet.running.slice()) {
-    await fleet.stop([founder], 0);
+  for (const initialVoter of fleet.running.slice()) {
+    await fleet.stop([initialVoter], 0);
     await fleet.run(2500);
     await fleet.add(1);
   }

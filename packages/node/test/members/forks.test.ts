@@ -15,9 +15,9 @@ async function afterRunningAlone(number: number, options?: InstanceOptions): Pro
   return fleet.start(number, { ...options, disk: alone.disk });
 }
 
-/** Forms two clusters behind a partition, and lets them find each other. */
+/** Bootstraps two clusters behind a partition, and lets them find each other. */
 async function twoClusters(options?: InstanceOptions) {
-  const first = await fleet.form(options);
+  const first = await fleet.bootstrap(options);
   fleet.partition([1, 2, 3], [4, 5, 6]);
   fleet.publish([4, 5, 6]);
   const second = await fleet.startEach([4, 5, 6], options);
@@ -76,7 +76,7 @@ test("of two ephemeral clusters, one continues and takes in the other", async ()
 });
 
 test("any number of single voters cannot stop a cluster of several, and serve nothing", async () => {
-  const members = await fleet.form();
+  const members = await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6, 7]);
   const strays: Instance[] = [];
   for (const number of [4, 5, 6, 7]) strays.push(await afterRunningAlone(number));

@@ -13,21 +13,23 @@ describe.each([
   { change: "from ephemeral to disks", before: EPHEMERAL, after: {} },
 ])("a change $change", ({ before, after }) => {
   test("stops a rolling deploy at its first instance, and both sides say why", async () => {
-    const old = await fleet.form(before);
+    const old = await fleet.bootstrap(before);
     fleet.publish([1, 2, 3, 4]);
     const four = await fleet.start(4, after);
 
     await fleet.run(15_000);
 
     expect(four.raft.clusterId).toBeUndefined();
-    expect(reported(four)).toEqual([expect.stringMatching(/NOT_FORMED.*is ephemeral.*has a disk/)]);
+    expect(reported(four)).toEqual([
+      expect.stringMatching(/NOT_BOOTSTRAPPED.*is ephemeral.*has a disk/),
+    ]);
     expect(reported(old[0])).toEqual([expect.stringMatching(/^QUORATE_EPHEMERAL_MISMATCH/)]);
     expect(old[0].raft.currentStatus().configuration.learners).toEqual([]);
     expect(await fleet.settle(old[0].call.counters.add(hit))).toBe(1);
   });
 
-  test("forms a new cluster only after all old instances have stopped", async () => {
-    const old = await fleet.form(before);
+  test("bootstraps a new cluster only after all old instances have stopped", async () => {
+    const old = await fleet.bootstrap(before);
     fleet.publish([1, 2, 3, 4, 5, 6]);
     const green = await fleet.startEach([4, 5, 6], after);
     await fleet.run(15_000);
@@ -55,7 +57,7 @@ describe.each([
     expect(await fleet.settle(one.call.counters.add(hit))).toBe(2);
   });
 
-  test("during the first start forms no cluster", async () => {
+  test("during the first start bootstraps no cluster", async () => {
     fleet.publish([1, 2, 3]);
     const one = await fleet.start(1, before);
     await fleet.startEach([2, 3], after);
@@ -66,7 +68,7 @@ describe.each([
 });
 
 test("the warning of the members ends when the instance has stopped", async () => {
-  const [one] = await fleet.form();
+  const [one] = await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4]);
   const four = await fleet.start(4, EPHEMERAL);
   await fleet.until(() => one.raft.currentStatus().warnings.length > 0);
@@ -78,7 +80,7 @@ test("the warning of the members ends when the instance has stopped", async () =
 test("a named member that returns as an ephemeral one is not readmitted", async () => {
   const site = new Site();
   onTestFinished(() => site.close());
-  const [a, , c] = await site.form(1);
+  const [a, , c] = await site.bootstrap(1);
   const returned = await site.restart(c, EPHEMERAL);
   await site.run(15_000);
   expect(returned.raft.clusterId).toBeUndefined();

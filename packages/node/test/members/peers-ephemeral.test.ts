@@ -8,7 +8,7 @@ import { hit } from "../support/state-cluster.ts";
 useFleet();
 
 test("the survivor of two crashes founds a new cluster under a new id", async () => {
-  const [one, two, three] = await fleet.form(EPHEMERAL);
+  const [one, two, three] = await fleet.bootstrap(EPHEMERAL);
   const oldId = one.id;
   await fleet.crash([two, three]);
   const others = await fleet.startEach([2, 3], EPHEMERAL);
@@ -18,7 +18,7 @@ test("the survivor of two crashes founds a new cluster under a new id", async ()
 });
 
 test("an instance that meets the successor of its cluster joins it, and does not stop", async () => {
-  const [one, two, three] = await fleet.form(EPHEMERAL);
+  const [one, two, three] = await fleet.bootstrap(EPHEMERAL);
   await fleet.crash([two, three]);
   fleet.publish([4, 5, 6]);
   fleet.partition([1], [4, 5, 6]);

@@ -18,9 +18,9 @@ import { hit } from "../support/state-cluster.ts";
 useFleet();
 
 describe("a member without peers", () => {
-  test("makes no transport, ignores formUntil, and keeps its id and its data", async () => {
+  test("makes no transport, ignores bootstrapUntil, and keeps its id and its data", async () => {
     const transport = vi.fn<() => never>();
-    const first = await fleet.start(1, { ...ALONE, transport, formUntil: YESTERDAY });
+    const first = await fleet.start(1, { ...ALONE, transport, bootstrapUntil: YESTERDAY });
     await fleet.settle(first.call.counters.add(hit));
     await first.close();
     const second = await fleet.start(1, { ...ALONE, disk: first.disk });
@@ -31,7 +31,7 @@ describe("a member without peers", () => {
   });
 
   test("says that it needs peers if its data has other voters", async () => {
-    const [one] = await fleet.form();
+    const [one] = await fleet.bootstrap();
     await one.close();
     const alone = await fleet.start(1, { ...ALONE, disk: one.disk });
     await fleet.run(6000);
@@ -40,8 +40,8 @@ describe("a member without peers", () => {
   });
 
   test.each<[string, InstanceOptions]>([
-    ["DNS without formUntil", { formUntil: undefined }],
-    ["DNS after formUntil", { formUntil: YESTERDAY }],
+    ["DNS without bootstrapUntil", { bootstrapUntil: undefined }],
+    ["DNS after bootstrapUntil", { bootstrapUntil: YESTERDAY }],
     ["a list", listing(1, 2, 3)],
   ])("grows into a cluster of three with %s", async (_, options) => {
     const alone = await fleet.start(1, ALONE);
@@ -61,7 +61,7 @@ describe("a member without peers", () => {
 });
 
 describe("a list", () => {
-  test("of one member that could form alone prevents new voters", async () => {
+  test("of one member that could bootstrap alone prevents new voters", async () => {
     const one = await fleet.start(1, { ...listing(1), voters: 1 });
     const two = await fleet.start(2, { ...listing(1, 2), voters: 1 });
     await fleet.ready([one, two]);
@@ -74,7 +74,7 @@ describe("a list", () => {
 
   test("is not blamed if a majority has lost its disks", async () => {
     const options = listing(1, 2, 3);
-    const [one, ...lost] = await fleet.form(options);
+    const [one, ...lost] = await fleet.bootstrap(options);
     await fleet.crash(lost);
     await fleet.startEach([2, 3], options);
     await fleet.run(15_000);
@@ -86,7 +86,7 @@ describe("a list", () => {
 
   test("follows two lost disks in quick succession", async () => {
     const options = listing(1, 2, 3);
-    const [one, ...lost] = await fleet.form(options);
+    const [one, ...lost] = await fleet.bootstrap(options);
     const startedAtMs = fleet.clock.now();
     for (const instance of lost) {
       await instance.close();
@@ -97,12 +97,12 @@ describe("a list", () => {
     expect(fleet.clock.now() - startedAtMs).toBeLessThan(10_000);
   });
 
-  test("forms a cluster if a host answers at only one of its two addresses", async () => {
+  test("bootstraps a cluster if a host answers at only one of its two addresses", async () => {
     fleet.network.dns.set("localhost:7100", ["[::1]:7100", addressOf(1)]);
     const one = await fleet.start(1, {
       peers: ["localhost:7100"],
       voters: 1,
-      formUntil: undefined,
+      bootstrapUntil: undefined,
     });
     await fleet.ready([one]);
     expect(votersOf(one)).toEqual([one.id]);
@@ -111,13 +111,15 @@ describe("a list", () => {
 
 describe("addresses", () => {
   test("all members restart with each other's addresses and new ones", async () => {
-    const before = await fleet.form();
+    const before = await fleet.bootstrap();
     await fleet.settle(before[0].call.counters.add(hit));
     await fleet.crash();
     fleet.publish([2, 3, 4]);
     const restartedAtMs = fleet.clock.now();
     const after = await Promise.all(
-      before.map(({ number, disk }) => fleet.start(number + 1, { disk, formUntil: YESTERDAY })),
+      before.map(({ number, disk }) =>
+        fleet.start(number + 1, { disk, bootstrapUntil: YESTERDAY }),
+      ),
     );
     await fleet.ready(after);
     expect(fleet.clock.now() - restartedAtMs).toBeLessThan(1500);
@@ -129,7 +131,7 @@ describe("addresses", () => {
   });
 
   test("a member that DNS does not list yet returns at a new address", async () => {
-    const [one] = await fleet.form();
+    const [one] = await fleet.bootstrap();
     await one.close();
     const moved = await fleet.start(9, { disk: one.disk });
     await fleet.ready([moved]);
@@ -137,13 +139,13 @@ describe("addresses", () => {
   });
 
   test("empty instances at the addresses of lost voters inherit no vote", async () => {
-    const founders = await fleet.form();
-    const [one, ...lost] = founders;
+    const initialVoters = await fleet.bootstrap();
+    const [one, ...lost] = initialVoters;
     await fleet.crash(lost);
     await fleet.startEach([2, 3]);
     await fleet.run(15_000);
     expect(one.raft.currentStatus().leaderId).toBeUndefined();
-    expect(votersOf(one)).toEqual(idsOf(founders));
+    expect(votersOf(one)).toEqual(idsOf(initialVoters));
     expect(reported(one)).toEqual([expect.stringMatching(/NO_LEADER.*reaches 1 of 3 voters/)]);
     const { problems } = healthOf(one);
     expect(problems.filter(({ code }) => code === "QUORATE_NO_LEADER")).toHaveLength(1);
@@ -151,7 +153,7 @@ describe("addresses", () => {
 
   test("advertise gives every member the addresses for clients", async () => {
     const advertise = { http: "https://{host}:8100", client: "{host}:8200" };
-    const [one, two] = await fleet.form({ advertise });
+    const [one, two] = await fleet.bootstrap({ advertise });
     const expected = { peer: addressOf(2), http: "https://10.0.0.2:8100", client: "10.0.0.2:8200" };
     expect(one.addresses.of(two.id)).toEqual(expected);
     expect(two.addresses.of(two.id)).toEqual(expected);
@@ -178,7 +180,7 @@ describe("addresses", () => {
   });
 
   test("an idle cluster makes two lookups a minute on each node, and no handshake", async () => {
-    await fleet.form({ formUntil: "2027-01-15T08:00:10Z" });
+    await fleet.bootstrap({ bootstrapUntil: "2027-01-15T08:00:10Z" });
     await fleet.run(10_000);
     Object.assign(fleet.counts, { hellos: 0, lookups: 0, handshakes: 0 });
     await fleet.run(60_000);
@@ -196,7 +198,7 @@ describe("warnings", () => {
   });
 
   test("a voter that answers only now and then causes no repeated warning", async () => {
-    const [one, two, three] = await fleet.form();
+    const [one, two, three] = await fleet.bootstrap();
     await fleet.crash([three]);
     fleet.isLost = ({ type, from }) => {
       const isMuted = from === two.id && fleet.clock.now() % 10_000 < 5000;
@@ -206,18 +208,21 @@ describe("warnings", () => {
     expect(reported(one)).toEqual([...new Set(reported(one))]);
   });
 
-  test("a refused handshake is reported, and not the missing permission", async () => {
+  test("a rejected handshake is reported, and not the missing permission", async () => {
     fleet.publish([1, 2]);
     const inner = fleet.transport(1);
-    const refusal = new QuorateError({
-      code: "QUORATE_CERTIFICATE_REFUSED",
+    const rejection = new QuorateError({
+      code: "QUORATE_CERTIFICATE_REJECTED",
       message: "another secret",
     });
     const discovery = {
       resolve: async () => [addressOf(2)],
-      identify: () => Promise.reject(refusal),
+      identify: () => Promise.reject(rejection),
     };
-    const one = await fleet.start(1, { transport: { ...inner, discovery }, formUntil: YESTERDAY });
+    const one = await fleet.start(1, {
+      transport: { ...inner, discovery },
+      bootstrapUntil: YESTERDAY,
+    });
     await fleet.run(20_000);
     expect(reported(one)).toEqual([
       expect.stringMatching(/10.0.0.2:7100 fails \(another secret\).*same secret/),
@@ -228,7 +233,7 @@ describe("warnings", () => {
     const staging = await fleet.start(9, ALONE);
     await fleet.ready([staging]);
     await staging.close();
-    await fleet.form();
+    await fleet.bootstrap();
     fleet.publish([1, 2, 3, 4]);
     const wrong = await fleet.start(4, { disk: staging.disk });
     await fleet.run(3000);
@@ -250,14 +255,14 @@ describe("options", () => {
     [{ listen: 0 }, "listen"],
     [{ address: "10.0.0.1" }, "address"],
     [{ advertise: { http: "{host}:80" } }, "advertise.http"],
-  ])("%j is refused", async (options, text) => {
+  ])("%j is rejected", async (options, text) => {
     await expect(fleet.start(1, options)).rejects.toMatchObject({
       code: "QUORATE_OPTIONS_INVALID",
       message: expect.stringContaining(text),
     });
   });
 
-  test("a transport without discovery is refused, and closed", async () => {
+  test("a transport without discovery is rejected, and closed", async () => {
     const transport = fleet.network.transport("a");
     const close = vi.spyOn(transport, "close");
     await expect(fleet.start(1, { transport })).rejects.toThrow(/cannot find nodes.*NATS/);

@@ -5,7 +5,7 @@ import { memoryDisk } from "@quorate/memory";
 import { listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
 import { hit } from "../support/state-cluster.ts";
 
-const automatic = { voters: 3, formUntil: "2027-01-15T08:00:01Z" };
+const automatic = { voters: 3, bootstrapUntil: "2027-01-15T08:00:01Z" };
 const graceful = { timeoutMs: 10_000 };
 
 let site: Site;
@@ -14,11 +14,11 @@ beforeEach(() => {
 });
 afterEach(() => site.close());
 
-/** Forms a, b and c, of which a leads. Afterwards, no node may form a cluster any more. */
-async function form(voters = 3): Promise<[Process, Process, Process]> {
-  const founders = await site.form(1, { ...automatic, voters });
+/** Forms a, b and c, of which a leads. Afterwards, no node may bootstrap a cluster any more. */
+async function bootstrap(voters = 3): Promise<[Process, Process, Process]> {
+  const initialVoters = await site.bootstrap(1, { ...automatic, voters });
   await site.run(1000);
-  return founders;
+  return initialVoters;
 }
 
 function start(id: string, voters = 3): Promise<Process> {
@@ -49,7 +49,7 @@ function changesAt({ events }: Process): number {
 
 describe("joining", () => {
   test("an empty node becomes a learner, and a voter while voters are missing", async () => {
-    await form(4);
+    await bootstrap(4);
     await join("d", 4);
     const e = await join("e", 4);
     expect(members()).toBe("abcd/e");
@@ -57,7 +57,7 @@ describe("joining", () => {
   });
 
   test("without the option, no node is added", async () => {
-    await site.form(1);
+    await site.bootstrap(1);
     await site.start("d", { members: listOf("abcd") });
     await site.run(5000);
     expect(members()).toBe("abc/");
@@ -68,7 +68,7 @@ describe("joining", () => {
     const other = await site.start("d", { disk, members: listOf("d") });
     await site.settle(other.ready());
     await other.close();
-    await form();
+    await bootstrap();
     const foreign = await site.start("d", { ...automatic, disk, members: listOf("ad") });
     await site.run(5000);
     await foreign.close();
@@ -76,7 +76,7 @@ describe("joining", () => {
   });
 
   test("a node that was removed while it was stopped returns with its data", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await join("d");
     await c.close();
     await site.run(33_000);
@@ -88,7 +88,7 @@ describe("joining", () => {
   });
 
   test("a node that was removed while it was cut off returns without a restart", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await join("d");
     site.unplug("c");
     await site.run(45_000);
@@ -108,7 +108,7 @@ describe("joining", () => {
 
 describe("silence", () => {
   test("a voter swaps with a learner after 2 s, and is removed after 30 s", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await join("d");
     await c.close();
     await site.run(1900);
@@ -122,14 +122,14 @@ describe("silence", () => {
   });
 
   test("a voter keeps its vote while no learner can take it", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await c.close();
     await site.run(35_000);
     expect(members()).toBe("abc/");
   });
 
   test("a learner that has not caught up gets no vote", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     await start("d");
     await c.close();
@@ -138,7 +138,7 @@ describe("silence", () => {
   });
 
   test("a voter that returns after a swap stays a learner", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await join("d");
     site.unplug("c");
     await site.run(3000);
@@ -152,7 +152,7 @@ describe("silence", () => {
       ...automatic,
       raft: { heartbeatMs: 1000, electionTimeoutMs: [8000, 9000] },
     } as const;
-    const [a, b, c] = await site.form(1, { ...options, formUntil: "2027-01-15T09:00Z" });
+    const [a, b, c] = await site.bootstrap(1, { ...options, bootstrapUntil: "2027-01-15T09:00Z" });
     const d = await site.start("d", { ...options, members: listOf("abcd") });
     await site.settle(d.ready());
     const before = changesAt(a);
@@ -167,7 +167,7 @@ describe("silence", () => {
   });
 
   test("an idle cluster sends no hellos, and changes nothing", async () => {
-    const [a] = await form();
+    const [a] = await bootstrap();
     await join("d");
     await site.run(2000);
     const before = changesAt(a);
@@ -180,7 +180,7 @@ describe("silence", () => {
 
 describe("another value of voters", () => {
   test("takes effect when all members have it, whichever of them leads", async () => {
-    const [a, b, c] = await form();
+    const [a, b, c] = await bootstrap();
     await join("d", 5);
     await join("e", 5);
     await site.restart(b, { ...automatic, voters: 5 });
@@ -195,7 +195,7 @@ describe("another value of voters", () => {
   });
 
   test("if it is lower, reduces the voters when all members have it", async () => {
-    const [a, b, c] = await form();
+    const [a, b, c] = await bootstrap();
     await site.restart(b, { ...automatic, voters: 1 });
     await site.run(500);
     await site.settle(a.raft.transferLeadership("b"));
@@ -213,7 +213,7 @@ describe("close", () => {
     ["leader", 0, "bcd/"],
     ["follower", 1, "acd/"],
   ] as const)("a %s gives its vote to a learner, and is removed", async (_, position, expected) => {
-    const leaving = (await form())[position];
+    const leaving = (await bootstrap())[position];
     await join("d");
     expect(await durationOf(leaving.close(graceful))).toBeLessThan(500);
     expect(members()).toBe(expected);
@@ -243,7 +243,7 @@ describe("close", () => {
   });
 
   test("a voter waits for a learner that still catches up", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     await start("d");
     await site.run(1500);
@@ -256,14 +256,14 @@ describe("close", () => {
   });
 
   test("a voter without a successor stops at once, and keeps its vote", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     expect(await durationOf(c.close(graceful))).toBeLessThan(200);
     await site.run(3000);
     expect(members()).toBe("abc/");
   });
 
   test("a voter waits while the others need its vote, until a successor starts", async () => {
-    const [, b, c] = await form();
+    const [, b, c] = await bootstrap();
     await site.settle(c.close(graceful));
     const closed = b.close(graceful);
     await site.run(3000);
@@ -275,7 +275,7 @@ describe("close", () => {
   });
 
   test("a voter that is needed stops after the time limit", async () => {
-    const [, b, c] = await form();
+    const [, b, c] = await bootstrap();
     await c.close();
     await site.run(500);
     const closed = b.close(graceful);
@@ -286,7 +286,7 @@ describe("close", () => {
   });
 
   test("a learner waits until it is removed", async () => {
-    await form();
+    await bootstrap();
     const d = await join("d");
     site.tamper = (sent) => (sent.type === "hello" && sent.to === "a" ? undefined : sent);
     const closed = d.close(graceful);
@@ -298,7 +298,7 @@ describe("close", () => {
   });
 
   test("a member makes calls during its hooks, after it has given up its vote", async () => {
-    const [a] = await form();
+    const [a] = await bootstrap();
     await join("d");
     const job = Promise.withResolvers<void>();
     a.beforeClose(async () => {
@@ -315,7 +315,7 @@ describe("close", () => {
   });
 
   test("a late hello of a closing voter does not remove its successor on a new disk", async () => {
-    const [a, , c] = await form();
+    const [a, , c] = await bootstrap();
     await site.settle(c.close(graceful));
     const hellos = site.messages.filter(({ type, from }) => type === "hello" && from === "c");
     await site.settle((await site.start("c", automatic)).ready());
@@ -331,12 +331,12 @@ describe("close", () => {
   });
 
   test("members that all close at once do not wait for each other", async () => {
-    const all = [...(await form()), await join("d")];
+    const all = [...(await bootstrap()), await join("d")];
     expect(await durationOf(Promise.all(all.map((each) => each.close(graceful))))).toBeLessThan(50);
   });
 
   test("a member that has long had no leader does not wait", async () => {
-    const [a, b, c] = await form();
+    const [a, b, c] = await bootstrap();
     await a.close();
     await b.close();
     await site.run(3000);
@@ -347,7 +347,7 @@ describe("close", () => {
 
 describe("ready", () => {
   test("a learner is not ready while a voter is silent", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await join("d");
     const e = await join("e");
     site.tamper = (sent) => (sent.type === "appendResponse" ? undefined : sent);
@@ -360,7 +360,7 @@ describe("ready", () => {
   });
 
   test("a learner is not ready while a voter has not answered the new leader yet", async () => {
-    const [a] = await form();
+    const [a] = await bootstrap();
     const d = await join("d");
     await a.close();
     const again = await site.restart(d, { ...automatic, members: listOf("abcd") });
@@ -369,7 +369,7 @@ describe("ready", () => {
   });
 
   test("a new learner is not ready just after a voter of an idle cluster has crashed", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await site.run(10_000);
     await c.close();
     await join("d");
@@ -377,7 +377,7 @@ describe("ready", () => {
   });
 
   test("a learner that restarts is not ready just after a voter has crashed", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     const d = await join("d");
     await site.run(10_000);
     await c.close();
@@ -387,7 +387,7 @@ describe("ready", () => {
   });
 
   test("a learner that was catching up when a voter crashed is not ready until it replaces that voter", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     const d = await start("d");
     await site.run(10_000);
@@ -398,7 +398,7 @@ describe("ready", () => {
   });
 
   test("a learner stays ready while the leader checks the voters for another one", async () => {
-    await form();
+    await bootstrap();
     const d = await join("d");
     const e = await join("e");
     const awaiting = new Set<boolean>();
@@ -412,7 +412,7 @@ describe("ready", () => {
   });
 
   test("a new node is ready only when it has taken the vote of a missing voter", async () => {
-    const [, , c] = await form();
+    const [, , c] = await bootstrap();
     await c.close();
     await site.run(2500);
     await join("d");

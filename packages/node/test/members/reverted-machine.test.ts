@@ -16,7 +16,7 @@ afterEach(() => site.close());
 
 /** a and the later b acknowledge 10 hits without c. Then a is cut off, and b is set back. */
 async function revert({ cSeesLaterLife }: { readonly cSeesLaterLife: boolean }) {
-  const [a, b, c] = await site.form(0);
+  const [a, b, c] = await site.bootstrap(0);
   if (!cSeesLaterLife) site.unplug("c");
   const later = await site.start("b", { disk: structuredClone(b.disk) });
   await site.run(1000);
@@ -41,7 +41,7 @@ test("a peer that knows a later generation stops the machine before it votes", a
 });
 
 test("a peer that has seen a later generation counts no vote of the machine, even if none of its hellos arrives", async () => {
-  const [, b, c] = await site.form(0);
+  const [, b, c] = await site.bootstrap(0);
   const later = await site.start("b", { disk: structuredClone(b.disk) });
   await site.run(1000);
   await later.close();
@@ -53,7 +53,7 @@ test("a peer that has seen a later generation counts no vote of the machine, eve
 });
 
 test("messages of an earlier generation of the same run are not accepted", async () => {
-  const [a] = await site.form(0);
+  const [a] = await site.bootstrap(0);
   const { stamp } = site.messages.findLast((each) => each.from === "b" && each.stamp) ?? {};
   await site.run(66_000);
   site.tamper = (message) => (message.from === "b" ? { ...message, stamp } : message);
@@ -72,7 +72,7 @@ test("a copy that is recognised too late reports the possible loss, at every sta
 });
 
 test("a copy that is recognised at its start reports no loss", async () => {
-  const [, b] = await site.form(1);
+  const [, b] = await site.bootstrap(1);
   const copy = structuredClone(b.disk);
   const later = await site.restart(b);
   await site.run(1000);
@@ -83,7 +83,7 @@ test("a copy that is recognised at its start reports no loss", async () => {
 });
 
 test("a machine that counts the same generations again is still recognised", async () => {
-  const [, b] = await site.form(0);
+  const [, b] = await site.bootstrap(0);
   await b.close();
   // Equal disks and equal random numbers give two processes the same run.
   const start = () => site.start("b", { disk: structuredClone(b.disk), random: () => 0.5 });
@@ -99,7 +99,7 @@ test("a machine that counts the same generations again is still recognised", asy
 });
 
 test("a peer that restarts empty again and again does not displace the record of another", async () => {
-  const [, b, c] = await site.form(0);
+  const [, b, c] = await site.bootstrap(0);
   const copy = structuredClone(b.disk);
   const later = await site.restart(b);
   await site.run(1000);
@@ -117,7 +117,7 @@ test("a peer that restarts empty again and again does not displace the record of
 test.each(["was cut off", "was stopped"])(
   "a node with lost writes that %s keeps them, however often it is started",
   async (absence) => {
-    const [a, b, c] = await site.form(0);
+    const [a, b, c] = await site.bootstrap(0);
     const copy = structuredClone(b.disk);
     site.unplug("c");
     for (let count = 0; count < 10; count += 1) await site.settle(a.call.counters.add(hit));

@@ -92,7 +92,7 @@ test.each([
   ["from the future", (cursor: string) => `${cursor}00`, "QUORATE_CURSOR_EXPIRED"],
   ["that is malformed", (cursor: string) => `${cursor}x`, "QUORATE_INPUT_INVALID"],
   ["that is empty", () => "", "QUORATE_INPUT_INVALID"],
-])("a cursor %s is refused", async (_name, spoil, code) => {
+])("a cursor %s is rejected", async (_name, spoil, code) => {
   const { cursor = "" } = await next(feedAt(leader));
   await expect(next(feedAt(follower, spoil(cursor)))).rejects.toMatchObject({ code });
 });

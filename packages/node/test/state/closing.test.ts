@@ -15,7 +15,7 @@ afterEach(() => site.close());
 
 describe("close", () => {
   test("a leader hands over its leadership, and its calls in flight succeed", async () => {
-    const [a] = await site.form(0, graceful);
+    const [a] = await site.bootstrap(0, graceful);
     const startMs = site.clock.now();
     site.tamper = (sent) => (sent.type === "appendResponse" ? undefined : sent);
     const call = a.call.counters.add(hit);
@@ -28,7 +28,7 @@ describe("close", () => {
   });
 
   test("a leader passes over a voter that has just stopped", async () => {
-    const [a, b] = await site.form(0, graceful);
+    const [a, b] = await site.bootstrap(0, graceful);
     await b.close({ timeoutMs: 0 });
     await site.run(10);
     await site.settle(a.close());
@@ -36,7 +36,7 @@ describe("close", () => {
   });
 
   test("a leader gives up when no voter takes over", async () => {
-    const [a] = await site.form(0, graceful);
+    const [a] = await site.bootstrap(0, graceful);
     site.tamper = (sent) => (sent.type === "timeoutNow" ? undefined : sent);
     const startMs = site.clock.now();
     await site.settle(a.close());
@@ -44,7 +44,7 @@ describe("close", () => {
   });
 
   test("a follower and a single member stop while time stands still", async () => {
-    const [, b] = await site.form(0, graceful);
+    const [, b] = await site.bootstrap(0, graceful);
     const single = await site.start("x", { ...graceful, voters: 3, members: listOf("x") });
     await site.settle(single.ready());
     await Promise.all([b.close(), single.close()]);
@@ -54,7 +54,7 @@ describe("close", () => {
 
 describe("beforeClose", () => {
   test("hooks make calls, and a removed hook does not run", async () => {
-    const [a, b] = await site.form(0, graceful);
+    const [a, b] = await site.bootstrap(0, graceful);
     const add = async () => void (await a.call.counters.add(hit));
     a.beforeClose(add);
     a.beforeClose(add);
@@ -64,7 +64,7 @@ describe("beforeClose", () => {
   });
 
   test("a hook that hangs is aborted after nine tenths of the time", async () => {
-    const [, b] = await site.form(0, graceful);
+    const [, b] = await site.bootstrap(0, graceful);
     const signals: AbortSignal[] = [];
     b.beforeClose((signal) => never.finally(void signals.push(signal)));
     const closed = b.close({ timeoutMs: 1000 });
@@ -77,7 +77,7 @@ describe("beforeClose", () => {
   });
 
   test("a hook can still make a call after its signal has aborted", async () => {
-    const [a, b] = await site.form(0, graceful);
+    const [a, b] = await site.bootstrap(0, graceful);
     b.beforeClose(async (signal) => {
       await new Promise((resolve) => signal.addEventListener("abort", resolve));
       await b.call.counters.add(hit);
@@ -87,14 +87,14 @@ describe("beforeClose", () => {
   });
 
   test("a second call with no time ends the wait", async () => {
-    const [, b] = await site.form(0, graceful);
+    const [, b] = await site.bootstrap(0, graceful);
     b.beforeClose(() => never);
     await Promise.all([b.close(), b.close({ timeoutMs: 0 })]);
     expect(b.raft.currentStatus().state).toBe("closed");
   });
 
   test("an error of a hook is a warning", async () => {
-    const [, b] = await site.form(0, graceful);
+    const [, b] = await site.bootstrap(0, graceful);
     b.beforeClose(() => Promise.reject(new Error("no luck")));
     await b.close();
     expect(b.events).toContainEqual(expect.objectContaining({ code: "QUORATE_CLOSE_HOOK_FAILED" }));
@@ -103,29 +103,29 @@ describe("beforeClose", () => {
 
 describe("a follower", () => {
   test("forwards a change of members, even its own removal", async () => {
-    const [a, b] = await site.form(0);
+    const [a, b] = await site.bootstrap(0);
     const changed = await site.settle(b.raft.changeMembership([{ type: "remove", id: "b" }]));
     expect(changed.configuration.voters).toEqual(["a", "c"]);
     expect(votersOf(a)).toBe("ac");
   });
 
   test("forwards a transfer, even to itself", async () => {
-    const [, b] = await site.form(0);
+    const [, b] = await site.bootstrap(0);
     expect(await site.settle(b.raft.transferLeadership("b"))).toMatchObject({ leaderId: "b" });
   });
 
-  test("passes on the conditions and the leader's refusal", async () => {
-    const [, b] = await site.form(0);
+  test("passes on the conditions and the leader's rejection", async () => {
+    const [, b] = await site.bootstrap(0);
     const change = b.raft.changeMembership([{ type: "demote", id: "c" }], { expectedIndex: 99 });
     await expect(site.settle(change)).rejects.toMatchObject({
-      code: "QUORATE_CHANGE_REFUSED",
+      code: "QUORATE_CHANGE_REJECTED",
       outcome: "none",
       details: { reason: "configurationChanged" },
     });
   });
 
   test("reports an unknown outcome if the response is lost", async () => {
-    const [, b] = await site.form(0);
+    const [, b] = await site.bootstrap(0);
     site.tamper = (sent) => (sent.type === "callResponse" ? undefined : sent);
     const change = b.raft.changeMembership([{ type: "demote", id: "c" }]);
     await expect(site.settle(change)).rejects.toMatchObject({ outcome: "unknown" });

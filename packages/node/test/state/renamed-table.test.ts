@@ -21,9 +21,9 @@ async function deploy(counters: unknown) {
 
 test("a release that has changed the stored name of a table does not become ready", async () => {
   const node = await deploy(defineState({ tables: { orders: table<number>("orders2") } }));
-  const refusal = { hint: expect.stringContaining('restore table("orders")') };
-  await expect(fleet.ready([node])).rejects.toMatchObject(refusal);
-  await expect(fleet.ready([node])).rejects.toMatchObject(refusal);
+  const rejection = { hint: expect.stringContaining('restore table("orders")') };
+  await expect(fleet.ready([node])).rejects.toMatchObject(rejection);
+  await expect(fleet.ready([node])).rejects.toMatchObject(rejection);
 });
 
 test("a release that drops the old table becomes ready", async () => {

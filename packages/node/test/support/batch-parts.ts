@@ -1,7 +1,7 @@
 // Builds batches and their parts, for tests of their bytes and of the committed state.
 
 import type { Data } from "@quorate/state";
-import { DataWriter, type OpenedSession } from "@quorate/state/internal";
+import { Encoder, type OpenedSession } from "@quorate/state/internal";
 import type { Batch } from "../../src/calls/format/batch.ts";
 import { CacheChanges, type CachedAnswer } from "../../src/calls/format/cache-changes.ts";
 import type { Fragment } from "../../src/calls/format/entries.ts";
@@ -36,7 +36,7 @@ export function sessionOf(session: number, secret = "s"): OpenedSession {
 }
 
 export function encoded(...values: readonly (Data | undefined)[]): Uint8Array {
-  const writer = new DataWriter();
+  const writer = new Encoder();
   writer.values(...values);
   return writer.take();
 }

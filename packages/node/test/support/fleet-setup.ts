@@ -16,7 +16,7 @@ export function useFleet(): void {
 
 export const ALONE = { peers: undefined, voters: undefined, transport: undefined };
 
-const withoutDisk = { storage: undefined, snapshots: undefined, formUntil: undefined };
+const withoutDisk = { storage: undefined, snapshots: undefined, bootstrapUntil: undefined };
 // `Fleet.start` has only the types of a node with a disk.
 export const EPHEMERAL = { ...withoutDisk, ephemeral: true } as unknown as InstanceOptions;
 

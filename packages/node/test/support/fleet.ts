@@ -30,7 +30,7 @@ export type Instance = Node & {
 };
 
 export const NAME = "app.internal:7100";
-/** Allows forming during the whole test. */
+/** Allows bootstrapping during the whole test. */
 export const TODAY = "2027-01-15T12:00Z";
 export const YESTERDAY = "2027-01-14T12:00Z";
 
@@ -56,7 +56,7 @@ export class Fleet {
     this.network.dns.set(NAME, numbers.map(addressOf));
   }
 
-  /** Defaults: an empty disk, the DNS name, three voters and the permission to form. */
+  /** Defaults: an empty disk, the DNS name, three voters and the permission to bootstrap. */
   async start(number: number, options: InstanceOptions = {}): Promise<Instance> {
     const { disk = memoryDisk(), sees, ...others } = options;
     const events: NodeEvent[] = [];
@@ -64,7 +64,7 @@ export class Fleet {
       cluster: "app",
       peers: NAME,
       voters: 3,
-      formUntil: TODAY,
+      bootstrapUntil: TODAY,
       state: { counters },
       storage: memoryLogStorage(disk),
       snapshots: { store: memorySnapshotStore(disk) },
@@ -88,7 +88,7 @@ export class Fleet {
   }
 
   /** Publishes and starts the instances 1, 2 and 3, and waits until they are ready. */
-  async form(options?: InstanceOptions): Promise<[Instance, Instance, Instance]> {
+  async bootstrap(options?: InstanceOptions): Promise<[Instance, Instance, Instance]> {
     this.publish([1, 2, 3]);
     const one = await this.start(1, options);
     const two = await this.start(2, options);

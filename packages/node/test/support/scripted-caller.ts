@@ -12,7 +12,7 @@ import {
   CallStart,
   encodeOutcome,
   type OpenedSession,
-  rejection,
+  rejectedOutcome,
   TABLES,
 } from "@quorate/state/internal";
 import type { ForwardedSubmission } from "../../src/calls/callers/forwarding.ts";
@@ -40,9 +40,9 @@ export function committed(outcome: CallOutcome): EncodedResult {
   return { index: 7, term: 2, replayed: false, outcome: encodeOutcome(outcome) };
 }
 
-/** Returns a refusal by Quorate itself. */
-export function refused(code: string): CallOutcome {
-  return rejection(code, "refused by the test");
+/** Returns a rejection by Quorate itself. */
+export function rejected(code: string): CallOutcome {
+  return rejectedOutcome(code, "rejected by the test");
 }
 
 export class ScriptedCaller {

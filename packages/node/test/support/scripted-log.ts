@@ -3,11 +3,11 @@
 
 import { type Engine, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { defineState, refusal, type State, type StateLimits, table } from "@quorate/state";
+import { defineState, rejection, type State, type StateLimits, table } from "@quorate/state";
 import {
   type Call,
   CallerSession,
-  type CallName,
+  type RequestId,
   type CallResult,
   decodeOutcome,
   encodeBody,
@@ -29,7 +29,7 @@ export const bank = defineState({
   commands: {
     add(tables, by: number) {
       const value = (tables.numbers.get("n") ?? 0) + by;
-      if (value < 0) return refusal("NEGATIVE");
+      if (value < 0) return rejection("NEGATIVE");
       tables.numbers.set("n", value);
       return value;
     },
@@ -198,12 +198,12 @@ export class Member {
     return attempt;
   }
 
-  send(call: Call, name: CallName = {}): Promise<Attempt> {
+  send(call: Call, name: RequestId = {}): Promise<Attempt> {
     return this.submit({ type: "call", engine: TABLES, body: encodeBody(call), ...name });
   }
 
   /** Sends a call, commits everything, and returns the result. */
-  async call(call: Call, name: CallName = {}): Promise<CallResult | undefined> {
+  async call(call: Call, name: RequestId = {}): Promise<CallResult | undefined> {
     const attempt = await this.send(call, name);
     await this.#log.commitAll();
     return attempt.result;

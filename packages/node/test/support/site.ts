@@ -80,8 +80,8 @@ export class Site {
     return process;
   }
 
-  /** Starts the founders a, b and c, and increments the counter `hits` times. */
-  async form(hits: number, options: Options = {}): Promise<[Process, Process, Process]> {
+  /** Starts the initial voters a, b and c, and increments the counter `hits` times. */
+  async bootstrap(hits: number, options: Options = {}): Promise<[Process, Process, Process]> {
     const a = await this.start("a", options);
     const b = await this.start("b", options);
     const c = await this.start("c", options);

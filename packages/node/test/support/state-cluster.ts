@@ -9,7 +9,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import type { NodeFailed, NodeWarning } from "@quorate/raft";
-import { defineState, refusal, type State, table } from "@quorate/state";
+import { defineState, rejection, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { startNode, type StartNodeOptions, type StateNode } from "../../src/index.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
@@ -19,7 +19,7 @@ export const counters = defineState({
   commands: {
     add({ counters }, { name, by }: { name: string; by: number }) {
       const value = (counters.get(name) ?? 0) + by;
-      if (value < 0) return refusal("NEGATIVE", { name });
+      if (value < 0) return rejection("NEGATIVE", { name });
       counters.set(name, value);
       return value;
     },

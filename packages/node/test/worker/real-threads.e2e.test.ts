@@ -115,7 +115,7 @@ test.each<[string, object]>([
   ["worker.hangMs", { worker: { hangMs: 0 } }],
   ["clock", { clock: systemClock }],
   ["random", { random: Math.random }],
-])("a wrong option %s is refused by its name", async (option, wrong) => {
+])("a wrong option %s is rejected by its name", async (option, wrong) => {
   const error = { code: "QUORATE_OPTIONS_INVALID", details: { option } };
   await expect(startNode({ ...optionsOf(), ...wrong })).rejects.toMatchObject(error);
 });
@@ -136,7 +136,7 @@ async function outputOf(entry: URL): Promise<string> {
   return (await promisify(execFile)(process.execPath, [...flags, "--eval", program])).stdout;
 }
 
-test("a process with flags that workers refuse starts a node, and ends after close", async () => {
+test("a process with flags that workers reject starts a node, and ends after close", async () => {
   expect(await outputOf(new URL("../../src/index.ts", import.meta.url))).toBe("closed\n");
 });
 

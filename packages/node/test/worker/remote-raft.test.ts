@@ -103,12 +103,12 @@ test("a change of membership shows in the status, the events and the explanation
   expect(types).toContain("configurationChanged");
 });
 
-test("the refusal of a follower keeps its code, hint and details", async () => {
+test("the rejection of a follower keeps its code, hint and details", async () => {
   const cluster = await ThreadedCluster.start();
   const [leaderId, follower] = cluster.roles;
-  const refusal = cluster.settle(cluster.node(follower).raft.propose(Uint8Array.of(0)));
-  await expect(refusal).rejects.toBeInstanceOf(QuorateError);
-  await expect(refusal).rejects.toMatchObject({
+  const rejection = cluster.settle(cluster.node(follower).raft.propose(Uint8Array.of(0)));
+  await expect(rejection).rejects.toBeInstanceOf(QuorateError);
+  await expect(rejection).rejects.toMatchObject({
     code: "QUORATE_NOT_LEADER",
     hint: `send the request to ${leaderId}`,
     retryable: true,
@@ -137,7 +137,7 @@ test("a learner becomes ready, and takes the vote of a leader that closes", asyn
   expect(configuration).toMatchObject({ voters: [...followers, "d"], learners: [] });
 });
 
-test("an error keeps its outcome and its causes, and loses what a port refuses", () => {
+test("an error keeps its outcome and its causes, and loses what a port rejects", () => {
   const cause = Object.assign(new RangeError("full"), { code: "ENOSPC", retry: () => {} });
   const error = new QuorateError({
     code: "QUORATE_CLOSED",

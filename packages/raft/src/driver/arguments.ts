@@ -1,24 +1,24 @@
-// The shapes of the values that a user passes to a node: adapters, and the arguments of calls.
+// The schemas of the values that a user passes to a node: adapters, and the arguments of calls.
 // They protect programs without a type checker. A wrong value is rejected before it has any effect.
 
-import { check, consistencies, idShape, shape } from "@quorate/contracts/internal";
+import { check, consistencies, idSchema, schema } from "@quorate/contracts/internal";
 import type { Configuration, MembershipChange } from "@quorate/core";
 import type { CallOptions, ChangeOptions, QueryOptions } from "../api.ts";
 
-const { count, duration, exactObject, flag, listOf, object, oneOf, optional, port, text } = shape;
+const { count, duration, exactObject, flag, listOf, object, oneOf, optional, port, text } = schema;
 
-export const storageShape: shape.Shape = port(
+export const storageSchema: schema.Schema = port(
   "a log storage",
   "load",
   "initialise",
   "write",
-  "writeNotes",
+  "writeMetadata",
   "read",
   "compact",
   "close",
 );
 
-export const snapshotStoreShape: shape.Shape = port(
+export const snapshotStoreSchema: schema.Schema = port(
   "a snapshot store",
   "load",
   "create",
@@ -26,7 +26,7 @@ export const snapshotStoreShape: shape.Shape = port(
   "close",
 );
 
-export const transportShape: shape.Shape = port(
+export const transportSchema: schema.Schema = port(
   "a transport",
   "start",
   "setPeers",
@@ -34,9 +34,9 @@ export const transportShape: shape.Shape = port(
   "close",
 );
 
-export const clockShape: shape.Shape = port("a clock", "now", "wallTime", "schedule", "defer");
+export const clockSchema: schema.Schema = port("a clock", "now", "wallTime", "schedule", "defer");
 
-export const stateMachineShape: shape.Shape = port(
+export const stateMachineSchema: schema.Schema = port(
   "a state machine",
   "apply",
   "query",
@@ -44,40 +44,40 @@ export const stateMachineShape: shape.Shape = port(
   "restore",
 );
 
-export const configurationShape: shape.Shape = object<Configuration>({
-  voters: listOf(idShape),
-  learners: listOf(idShape),
-  outgoing: optional(listOf(idShape)),
-  records: optional(listOf(object({ id: idShape }))),
+export const configurationSchema: schema.Schema = object<Configuration>({
+  voters: listOf(idSchema),
+  learners: listOf(idSchema),
+  outgoing: optional(listOf(idSchema)),
+  records: optional(listOf(object({ id: idSchema }))),
 });
 
-const fieldsOfChange: Readonly<Record<MembershipChange["type"], shape.Shape>> = {
+const fieldsOfChange: Readonly<Record<MembershipChange["type"], schema.Schema>> = {
   addLearner: object({ address: optional(text), promotes: optional(flag) }),
   promote: object({}),
   demote: object({}),
   remove: object({}),
   readmit: object({ incarnation: text }),
   move: object({ address: text }),
-  prioritize: object({ priority: shape.number }),
+  prioritize: object({ priority: schema.number }),
 };
 const anyChange = object({ type: oneOf(...Object.keys(fieldsOfChange)), id: text });
 
-export const changesShape: shape.Shape = listOf(
-  // `anyChange` has checked the type before it selects the second shape.
+export const changesSchema: schema.Schema = listOf(
+  // `anyChange` has checked the type before it selects the second schema.
   (value, path) =>
     anyChange(value, path) ?? fieldsOfChange[(value as MembershipChange).type](value, path),
 );
 
-export const leavingShape: shape.Shape = oneOf("duties", "cluster");
+export const leavingSchema: schema.Schema = oneOf("drain", "cluster");
 
 /** The options that every call has. */
-const callFields: Readonly<Record<keyof CallOptions, shape.Shape>> = {
+const callFields: Readonly<Record<keyof CallOptions, schema.Schema>> = {
   timeoutMs: optional(duration),
-  signal: optional(shape.signal),
+  signal: optional(schema.signal),
 };
 
-/** The shape of the options of each kind of call. */
-export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", shape.Shape>> = {
+/** The schema of the options of each kind of call. */
+export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", schema.Schema>> = {
   call: optional(exactObject<CallOptions>(callFields)),
   query: exactObject<QueryOptions>({
     ...callFields,
@@ -99,7 +99,7 @@ export function checkCommand(data: unknown): void {
   const hint =
     "encode the command as bytes, " +
     "for example with new TextEncoder().encode(JSON.stringify(command))";
-  check(shape.bytes, { name: "data", value: data, hint, code: "QUORATE_ARGUMENT_INVALID" });
+  check(schema.bytes, { name: "data", value: data, hint, code: "QUORATE_ARGUMENT_INVALID" });
 }
 
 /** Throws `QUORATE_ARGUMENT_INVALID` if a program calls the constructor of `RaftNode` itself. */
@@ -108,6 +108,6 @@ export function checkConstruction(options: unknown, recovered: unknown): void {
     hint: "create a node with RaftNode.start(options)",
     code: "QUORATE_ARGUMENT_INVALID",
   };
-  check(shape.anyObject, { name: "options", value: options, ...error });
-  check(object({ restored: shape.anyObject }), { name: "recovered", value: recovered, ...error });
+  check(schema.anyObject, { name: "options", value: options, ...error });
+  check(object({ restored: schema.anyObject }), { name: "recovered", value: recovered, ...error });
 }

@@ -1,5 +1,5 @@
 // The membership change and the leadership transfer that a leader has in progress. The core allows
-// one of each at a time. This file turns the core's refusals and events into the results of the
+// one of each at a time. This file turns the core's rejections and events into the results of the
 // calls.
 
 import { QuorateError } from "@quorate/contracts";
@@ -38,7 +38,7 @@ export class PendingChanges {
     if (!result.accepted) {
       if (result.reason === "notLeader") throw notLeader(raft.status());
       if (result.reason === "transferring") throw transferring(raft.status());
-      throw changeRefused(result.reason, result);
+      throw changeRejected(result.reason, result);
     }
     this.#change = new Waiting(clock.now(), options, "unknown");
     scheduleTurn();
@@ -53,7 +53,7 @@ export class PendingChanges {
     const result = raft.transferLeadership(to, clock.now());
     if (!result.accepted) {
       if (result.reason === "notLeader") throw notLeader(raft.status());
-      throw transferRefused(result.reason, to);
+      throw transferRejected(result.reason, to);
     }
     this.#transfer = new Waiting(clock.now(), options, "unknown");
     scheduleTurn();
@@ -127,38 +127,38 @@ function transferAborted(event: Extract<RaftEvent, { type: "transferAborted" }>)
   return new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, outcome, details: { to } });
 }
 
-/** The reasons for which a leader refuses a call, while it remains the leader. */
-type Refusal<Result> = Result extends { reason: infer Reason }
+/** The reasons for which a leader rejects a call, while it remains the leader. */
+type Rejection<Result> = Result extends { reason: infer Reason }
   ? Exclude<Reason, "notLeader" | "transferring">
   : never;
 
-const transferRefusals: Readonly<Record<Refusal<TransferResult>, string>> = {
+const transferRejections: Readonly<Record<Rejection<TransferResult>, string>> = {
   inProgress: "another transfer is in progress",
   alreadyLeader: "it leads already",
   notAVoter: "it is not a voter of the configuration",
   noOtherVoter: "there is no other voter",
 };
 
-function transferRefused(reason: Refusal<TransferResult>, to: NodeId | undefined): QuorateError {
+function transferRejected(reason: Rejection<TransferResult>, to: NodeId | undefined): QuorateError {
   const target = to ?? "another server";
-  const message = `leadership cannot be handed to ${target}: ${transferRefusals[reason]}`;
+  const message = `leadership cannot be handed to ${target}: ${transferRejections[reason]}`;
   const retryable = reason === "inProgress";
   return new QuorateError({
-    code: "QUORATE_TRANSFER_REFUSED",
+    code: "QUORATE_TRANSFER_REJECTED",
     message,
     retryable,
     details: { to, reason },
   });
 }
 
-type ChangeRefusal = {
+type ChangeRejection = {
   /** Continues a sentence that begins with the ids of the servers, if the core names any. */
   readonly problem: string;
   readonly hint?: string;
   readonly code?: string;
 };
 
-const changeRefusals: Readonly<Record<Refusal<ChangeResult>, ChangeRefusal>> = {
+const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection>> = {
   notYetCommitted: {
     problem: "the leader has not committed an entry of its own term yet",
     hint: "retry in a moment",
@@ -186,9 +186,9 @@ const changeRefusals: Readonly<Record<Refusal<ChangeResult>, ChangeRefusal>> = {
     code: "QUORATE_WOULD_LOSE_QUORUM",
   },
   listsTooFew: {
-    problem: "would list less than a majority of the voters, and could form a second cluster",
+    problem: "would list less than a majority of the voters, and could bootstrap a second cluster",
     hint:
-      "restart each of them with all members in its list, or with a formUntil that has passed. " +
+      "restart each of them with all members in its list, or with a bootstrapUntil that has passed. " +
       "Remove those that are gone for good, all in one change",
     code: "QUORATE_MEMBERS_OUTDATED",
   },
@@ -213,15 +213,15 @@ const changeRefusals: Readonly<Record<Refusal<ChangeResult>, ChangeRefusal>> = {
   },
 };
 
-function changeRefused(
-  reason: Refusal<ChangeResult>,
+function changeRejected(
+  reason: Rejection<ChangeResult>,
   { id, ids }: { readonly id?: NodeId; readonly ids?: readonly NodeId[] },
 ): QuorateError {
   const subject = ids?.join(", ") ?? id;
-  const { problem, hint, code } = changeRefusals[reason];
+  const { problem, hint, code } = changeRejections[reason];
   const cause = subject === undefined ? problem : `${subject} ${problem}`;
   return new QuorateError({
-    code: code ?? "QUORATE_CHANGE_REFUSED",
+    code: code ?? "QUORATE_CHANGE_REJECTED",
     message: `the membership was not changed: ${cause}`,
     hint: hint ?? "compare the change with the members that the status shows",
     retryable: ["notYetCommitted", "awaitingVoters", "changeInProgress"].includes(reason),

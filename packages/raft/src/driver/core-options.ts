@@ -37,7 +37,7 @@ type Source = Groups & {
 
 /**
  * The limits of the core that neither a node nor the configuration file offers. They only set the
- * size of the pieces in which the driver works, and no caller is refused because of them.
+ * size of the pieces in which the driver works, and no caller is rejected because of them.
  *
  * To offer `maxAppendBytes`, also change `coreOptions`, which sets it to fit the transport.
  */
@@ -57,7 +57,7 @@ export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdent
   return {
     id: nodeId,
     incarnation,
-    // With `peers`, the founders replace this before the first election.
+    // With `peers`, the initial voters replace this before the first election.
     configuration: options.configuration ?? { voters: [nodeId], learners: [] },
     random: options.random ?? Math.random,
     timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },

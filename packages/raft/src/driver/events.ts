@@ -82,8 +82,8 @@ export function toDo(hint: string): string {
 export function printProblem(event: NodeEvent): void {
   if (event.type === "nodeWarning" || event.type === "transportWarning") printWarning(event);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
-  if (event.type === "peerRefused" && event.code !== "QUORATE_PEER_MISMATCH") {
-    printWarning({ code: event.code, detail: `refused ${event.peer}: ${event.detail}` });
+  if (event.type === "peerRejected" && event.code !== "QUORATE_PEER_MISMATCH") {
+    printWarning({ code: event.code, detail: `rejected ${event.peer}: ${event.detail}` });
   }
   if (event.type === "removed") {
     const fact = `This node was removed from the cluster as of index ${event.index}.`;

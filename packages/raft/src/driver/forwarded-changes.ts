@@ -2,11 +2,11 @@
 // is sent only once: a repeated transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
-import { changesShape, configurationShape } from "./arguments.ts";
+import { changesSchema, configurationSchema } from "./arguments.ts";
 import type { PendingChanges } from "./changes.ts";
 import { decodeJson, encodeJson } from "./json.ts";
 import { callTypes, type PeerCalls } from "./peer-calls.ts";
@@ -24,16 +24,16 @@ type Failure = Pick<
 >;
 type Response<Result> = { readonly result?: Result; readonly failure?: Failure };
 
-const { anyObject, count, duration, flag, object, oneOf, optional, text } = shape;
-const requestShape = object<Request>({
+const { anyObject, count, duration, flag, object, oneOf, optional, text } = schema;
+const requestSchema = object<Request>({
   term: count,
   timeoutMs: duration,
-  changes: optional(changesShape),
+  changes: optional(changesSchema),
   expectedIndex: optional(count),
   force: optional(flag),
   to: optional(text),
 });
-const failureShape = object<Failure>({
+const failureSchema = object<Failure>({
   code: text,
   message: text,
   hint: text,
@@ -41,12 +41,12 @@ const failureShape = object<Failure>({
   outcome: oneOf("none", "unknown"),
   details: anyObject,
 });
-const changedShape = object<Changed>({
+const changedSchema = object<Changed>({
   index: count,
   term: count,
-  configuration: configurationShape,
+  configuration: configurationSchema,
 });
-const transferredShape = object<Transferred>({ leaderId: text, term: count });
+const transferredSchema = object<Transferred>({ leaderId: text, term: count });
 
 /** Both ends of the forwarding on one node: it sends as a follower, and answers as the leader. */
 export class ForwardedChanges {
@@ -63,17 +63,17 @@ export class ForwardedChanges {
   changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
     const { expectedIndex, force = false } = options;
     const task = { changes, force, ...(expectedIndex !== undefined && { expectedIndex }) };
-    return this.#send(task, changedShape, options);
+    return this.#send(task, changedSchema, options);
   }
 
   transferLeadership(to: NodeId | undefined, options: CallOptions = {}): Promise<Transferred> {
-    return this.#send({ to }, transferredShape, options);
+    return this.#send({ to }, transferredSchema, options);
   }
 
   /** Runs the request of another member. Does not reject: errors are responses too. */
   async answer(data: Uint8Array): Promise<Uint8Array> {
-    // `decodeJson` checks the shape.
-    const request = decodeJson(data.subarray(1), requestShape) as Request | undefined;
+    // `decodeJson` checks the schema.
+    const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) {
       return new Uint8Array(0);
     }
@@ -100,7 +100,7 @@ export class ForwardedChanges {
       : this.#local.changeMembership(changes, options);
   }
 
-  async #send<Result>(task: Task, expected: shape.Shape, options: CallOptions): Promise<Result> {
+  async #send<Result>(task: Task, expected: schema.Schema, options: CallOptions): Promise<Result> {
     const status = this.#raft.status();
     const { leaderId, term } = status;
     if (leaderId === undefined) {
@@ -110,9 +110,9 @@ export class ForwardedChanges {
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
     const request = Uint8Array.of(callTypes.changes, ...encodeJson({ ...task, term, timeoutMs }));
     const bytes = await this.#peers.call(leaderId, request, options);
-    const responseShape = object({ result: optional(expected), failure: optional(failureShape) });
-    // `decodeJson` checks the shape.
-    const response = decodeJson(bytes, responseShape) as Response<Result> | undefined;
+    const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
+    // `decodeJson` checks the schema.
+    const response = decodeJson(bytes, responseSchema) as Response<Result> | undefined;
     if (response?.failure !== undefined) {
       throw new QuorateError(response.failure);
     }

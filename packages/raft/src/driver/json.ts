@@ -1,6 +1,6 @@
-// JSON in the messages between members. A reader checks the shape, because any bytes may arrive.
+// JSON in the messages between members. A reader checks the schema, because any bytes may arrive.
 
-import type { shape } from "@quorate/contracts/internal";
+import type { schema } from "@quorate/contracts/internal";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -9,8 +9,8 @@ export function encodeJson(value: unknown): Uint8Array {
   return encoder.encode(JSON.stringify(value));
 }
 
-/** Returns undefined unless the bytes are JSON of the expected shape. */
-export function decodeJson(bytes: Uint8Array, expected: shape.Shape): unknown {
+/** Returns undefined unless the bytes are JSON of the expected schema. */
+export function decodeJson(bytes: Uint8Array, expected: schema.Schema): unknown {
   try {
     const value: unknown = JSON.parse(decoder.decode(bytes));
     return expected(value, "") === undefined ? value : undefined;

@@ -14,7 +14,7 @@ const TRANSFER_EVERY_MS = 60_000;
 /** The storage work of one node. */
 export class LogWork {
   /** True while the files of the state machine have no space. */
-  isMachineShortOfSpace = false;
+  isMachineDiskLow = false;
   readonly #loop: Loop;
   #writesInFlight = 0;
   #wasShort = false;
@@ -29,10 +29,10 @@ export class LogWork {
   }
 
   /**
-   * True if new commands must be refused. Elections and writes in flight use the remaining space.
+   * True if new commands must be rejected. Elections and writes in flight use the remaining space.
    */
-  get isShortOfSpace(): boolean {
-    return this.#loop.storage.isShortOfSpace === true || this.isMachineShortOfSpace;
+  get isDiskLow(): boolean {
+    return this.#loop.storage.isDiskLow === true || this.isMachineDiskLow;
   }
 
   /** Starts the operations that the core requests, without waiting for any of them. */
@@ -71,7 +71,7 @@ export class LogWork {
    */
   checkSpace(nowMs: number): void {
     const { raft, publish } = this.#loop;
-    const isShort = this.isShortOfSpace;
+    const isShort = this.isDiskLow;
     if (isShort !== this.#wasShort) publish({ type: "spaceChanged", isShort });
     this.#wasShort = isShort;
     if (!isShort || !raft.isLeader || nowMs < this.#nextTransferMs) return;

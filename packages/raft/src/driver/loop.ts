@@ -10,7 +10,7 @@ import type {
 } from "@quorate/contracts";
 import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
-import type { Notes } from "../members/identity/notes.ts";
+import type { Metadata } from "../members/identity/metadata.ts";
 
 /** Everything that happens to a node, except the calls of its methods. */
 export type Input =
@@ -27,7 +27,7 @@ export type Input =
       /** Called when the snapshot is installed, or was found to be outdated. */
       readonly onHandled: () => void;
     }
-  | { readonly type: "notesStored"; readonly notes: Notes }
+  | { readonly type: "metadataStored"; readonly metadata: Metadata }
   | { readonly type: "storageFailed"; readonly error: unknown };
 
 /** The loop as the parts of a node use it. */

@@ -9,25 +9,25 @@ import {
   type StateMachine,
   type Transport,
 } from "@quorate/contracts";
-import { check, idShape, shape } from "@quorate/contracts/internal";
+import { check, idSchema, schema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
-import { formUntilShape } from "../members/forming/form-until.ts";
+import { bootstrapUntilSchema } from "../members/bootstrap/bootstrap-until.ts";
 import { checkPeerOptions, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
-  clockShape,
-  configurationShape,
-  snapshotStoreShape,
-  stateMachineShape,
-  storageShape,
-  transportShape,
+  clockSchema,
+  configurationSchema,
+  snapshotStoreSchema,
+  stateMachineSchema,
+  storageSchema,
+  transportSchema,
 } from "./arguments.ts";
 import { checkCoreOptions, type NodeLimits, type RaftTuning } from "./core-options.ts";
 
 /** The options of `RaftNode.start`. */
 export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
-  /** The name of the cluster. Peers with another name or another cluster id are refused. */
+  /** The name of the cluster. Peers with another name or another cluster id are rejected. */
   readonly clusterName: string;
   /**
    * The name of this node. Pass it together with `configuration`, or omit both.
@@ -39,20 +39,20 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   /**
    * The servers that this node contacts at its start, with their addresses in `records`.
    *
-   * The listed voters form a cluster if all of them are empty and list the same voters. From then
-   * on the log decides who is a member, and the list may change at any start.
+   * The listed voters bootstrap a cluster if all of them are empty and list the same voters. From
+   * then on the log decides who is a member, and the list may change at any start.
    */
   readonly configuration?: Configuration | undefined;
   /**
-   * Lets empty nodes form a cluster only in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. Without it, they form a cluster only on loopback.
+   * Lets empty nodes bootstrap a cluster only in the 24 hours before this time, such as
+   * `"2027-01-15T12:00Z"`. Without it, they bootstrap a cluster only on loopback.
    *
    * A start after the loss of all volumes looks like a first start, so only you can permit it.
    * The option may stay after the time has passed.
    */
-  readonly formUntil?: string | undefined;
+  readonly bootstrapUntil?: string | undefined;
   /**
-   * True if the stores are in memory on purpose. A first start then needs no `formUntil`.
+   * True if the stores are in memory on purpose. A first start then needs no `bootstrapUntil`.
    *
    * An ephemeral node shares a cluster only with other ephemeral nodes. If most of its peers belong
    * to another cluster, it warns with `QUORATE_CLUSTER_CHANGED`. Replace it with an empty node
@@ -107,7 +107,7 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly limits?: NodeLimits;
   /** Default: the system's monotonic clock. */
   readonly clock?: Clock;
-  /** Returns milliseconds since 1970, for `formUntil`. Default: the wall time of `clock`. */
+  /** Returns milliseconds since 1970, for `bootstrapUntil`. Default: the wall time of `clock`. */
   readonly wallClock?: () => number;
   /**
    * Answers the calls that other members make with `peerCalls`. It must not reject.
@@ -122,9 +122,9 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
 /** The options of a node with any state machine. */
 export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
 
-type Fields<Name extends string> = Readonly<Record<Name, shape.Shape>>;
+type Fields<Name extends string> = Readonly<Record<Name, schema.Schema>>;
 
-const { callback, flag, is, object, optional, port, wholeNumber } = shape;
+const { callback, flag, is, object, optional, port, wholeNumber } = schema;
 
 const fromZero = optional(wholeNumber({ from: 0 }));
 const fromOne = optional(wholeNumber({ from: 1 }));
@@ -140,29 +140,29 @@ export const tuningFields: Fields<keyof SnapshotTuning> = {
 export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
   ...peersFields,
   ephemeral: optional(flag),
-  formUntil: optional(formUntilShape),
+  bootstrapUntil: optional(bootstrapUntilSchema),
   voters: fromOne,
   wallClock: optional(callback),
-  storage: storageShape,
-  snapshots: optional(object<SnapshotOptions>({ store: snapshotStoreShape, ...tuningFields })),
+  storage: storageSchema,
+  snapshots: optional(object<SnapshotOptions>({ store: snapshotStoreSchema, ...tuningFields })),
   onEvent: optional(callback),
   monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
   raft: optional(object({})),
   limits: optional(object({})),
-  clock: optional(clockShape),
+  clock: optional(clockSchema),
   random: optional(callback),
 };
 
 const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
-const durableStore = object({ snapshots: optional(snapshotStoreShape) });
+const durableStore = object({ snapshots: optional(snapshotStoreSchema) });
 
 const nodeFields = {
-  clusterName: idShape,
-  nodeId: optional(idShape),
-  configuration: optional(configurationShape),
+  clusterName: idSchema,
+  nodeId: optional(idSchema),
+  configuration: optional(configurationSchema),
   ...sharedFields,
-  transport: transportShape,
-  stateMachine: optional(stateMachineShape),
+  transport: transportSchema,
+  stateMachine: optional(stateMachineSchema),
   durableStateMachine: optional(
     (value, path) => durableMethods(value, path) ?? durableStore(value, path),
   ),

@@ -3,7 +3,7 @@
 // or duplicated.
 
 import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
-import { RecentMap, type shape } from "@quorate/contracts/internal";
+import { RecentMap, type schema } from "@quorate/contracts/internal";
 import type { NodeId, Raft } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
 import { busy, outcomeUnknown, stopped } from "../errors.ts";
@@ -25,7 +25,7 @@ type Question = {
   readonly to: NodeId;
   readonly type: number;
   readonly about?: unknown;
-  readonly expected: shape.Shape;
+  readonly expected: schema.Schema;
   readonly timeoutMs: number;
 };
 
@@ -119,7 +119,7 @@ export class PeerCalls {
 
 /**
  * Sends a question to a member: its type, and `about` as JSON. Resolves with the answer, or with
- * undefined if no JSON of the expected shape arrives in time.
+ * undefined if no JSON of the expected schema arrives in time.
  */
 export async function ask<Answer>(
   peers: Pick<PeerCalls, "call">,
@@ -127,6 +127,6 @@ export async function ask<Answer>(
 ): Promise<Answer | undefined> {
   const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
   const answer = await peers.call(to, question, { timeoutMs }).catch(() => undefined);
-  // `decodeJson` checks the shape.
+  // `decodeJson` checks the schema.
   return answer && (decodeJson(answer, expected) as Answer | undefined);
 }

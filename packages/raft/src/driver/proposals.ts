@@ -40,7 +40,7 @@ export class Proposals<Result> {
     return this.#queued.length + this.#byIndex.size;
   }
 
-  /** Passes a proposal to the core, which appends it to the log or refuses it. */
+  /** Passes a proposal to the core, which appends it to the log or rejects it. */
   submit({ data, caller }: Proposal<Result>): void {
     if (this.#isMachineBehind) {
       caller.reject(busy("unapplied proposals"));
@@ -48,7 +48,7 @@ export class Proposals<Result> {
     }
     const result = this.#raft.propose(data);
     if (!result.accepted) {
-      caller.reject(this.#refusal(result.reason, data.byteLength));
+      caller.reject(this.#rejection(result.reason, data.byteLength));
       return;
     }
     const { index, term } = result;
@@ -158,7 +158,7 @@ export class Proposals<Result> {
     if (term === unapplied.term && kind === "command") unapplied.sizeBytes -= data.byteLength;
   }
 
-  #refusal(
+  #rejection(
     reason: "notLeader" | "transferring" | "busy" | "tooLarge",
     sizeBytes: number,
   ): QuorateError {

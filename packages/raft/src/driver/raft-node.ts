@@ -16,7 +16,7 @@ import {
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, isRaftMessage, shape } from "@quorate/contracts/internal";
+import { checkArgument, isRaftMessage, schema } from "@quorate/contracts/internal";
 import {
   type Entry,
   type EntryId,
@@ -47,7 +47,7 @@ import {
   stopped,
   storageFull,
 } from "../errors.ts";
-import { parseFormUntil } from "../members/forming/form-until.ts";
+import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
 import { Members } from "../members/members.ts";
@@ -55,10 +55,10 @@ import { checkDiscovery } from "../members/peers/peer-options.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessWarnings } from "../monitor/slowness-warnings.ts";
 import {
-  changesShape,
+  changesSchema,
   checkCommand,
   checkConstruction,
-  leavingShape,
+  leavingSchema,
   optionsOf,
 } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
@@ -144,8 +144,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "snapshotReceived":
         this.#snapshots?.onReceived(input.snapshot, input.onHandled);
         break;
-      case "notesStored":
-        this.#members.onNotesStored(input.notes);
+      case "metadataStored":
+        this.#members.onMetadataStored(input.metadata);
         break;
       case "transportEvent":
         this.#members.onTransportEvent(input.event, this.#loop.clock.now());
@@ -287,7 +287,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       checkCommand(data);
       checkArgument(optionsOf.call, "options", options);
       this.#beginCall(options);
-      if (this.#log.isShortOfSpace && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
+      if (this.#log.isDiskLow && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
     } catch (error) {
       this.#writes?.failed(error);
       return Promise.reject(error);
@@ -350,14 +350,14 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    *
    * Nothing has changed after `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
    * `QUORATE_CHANGE_IN_PROGRESS`, `QUORATE_WOULD_LOSE_QUORUM`, `QUORATE_MEMBERS_OUTDATED` and
-   * `QUORATE_CHANGE_REFUSED`. After an error with `outcome: "unknown"`, the change may still
+   * `QUORATE_CHANGE_REJECTED`. After an error with `outcome: "unknown"`, the change may still
    * commit.
    */
   async changeMembership(
     changes: readonly MembershipChange[],
     options: ChangeOptions = {},
   ): Promise<Changed> {
-    checkArgument(changesShape, "changes", changes);
+    checkArgument(changesSchema, "changes", changes);
     checkArgument(optionsOf.change, "options", options);
     this.#beginCall(options);
     const route = this.#routeOfChanges();
@@ -366,16 +366,16 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /**
    * Transfers the leadership to `to`, or to the voter with the most complete log. Resolves with the
-   * next leader. Proposals are refused meanwhile. Thesis 3.10.
+   * next leader. Proposals are rejected meanwhile. Thesis 3.10.
    *
-   * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER` or `QUORATE_TRANSFER_REFUSED`.
+   * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER` or `QUORATE_TRANSFER_REJECTED`.
    *
    * Rejects with `QUORATE_TRANSFER_ABORTED` if the target has not taken over within an election
    * timeout plus its measured delays. This node then continues to lead. If the target was already
    * told to start an election, it may still take over, so the outcome is `unknown`.
    */
   async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
-    checkArgument(shape.optional(shape.text), "to", to);
+    checkArgument(schema.optional(schema.text), "to", to);
     checkArgument(optionsOf.call, "options", options);
     this.#beginCall(options);
     const route = this.#routeOfChanges();
@@ -383,14 +383,14 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   /**
-   * Announces that this node leaves, which cannot be undone. With `duties`, the node hands over its
+   * Announces that this node leaves, which cannot be undone. With `drain`, the node hands over its
    * leadership and, with the option `voters`, its vote. With `cluster`, it is then also removed.
    *
    * Resolves when that is done, when no other node can take over, or when this node stops. The
    * promise has no time limit and never rejects. `close` of `startNode` uses this method.
    */
   leave(step: Leaving): Promise<void> {
-    checkArgument(leavingShape, "step", step);
+    checkArgument(leavingSchema, "step", step);
     let complete = Promise.resolve();
     this.#resume(() => {
       complete = this.#members.leave(step, this.#loop.clock.now());
@@ -433,13 +433,13 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /**
    * Reports whether the disk is too full for the state machine's own files. While it is, this node
-   * acts as if its log were short of space: a leader refuses commands, and hands over.
+   * acts as if its log were short of space: a leader rejects commands, and hands over.
    *
    * @internal
    */
   reportSpace({ isShort }: { readonly isShort: boolean }): void {
     this.#resume(() => {
-      this.#log.isMachineShortOfSpace = isShort;
+      this.#log.isMachineDiskLow = isShort;
     });
   }
 
@@ -459,7 +459,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       isLeaving: this.#members.isLeaving,
       incarnation: this.#identity.incarnation,
       state: this.#state,
-      isShortOfSpace: this.#log.isShortOfSpace,
+      isDiskLow: this.#log.isDiskLow,
       incomingSnapshot: this.#snapshots?.incoming,
     };
   }
@@ -482,7 +482,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /** Explains why there is no leader, or why writes do not commit. */
   explain(): string {
     if (this.#state !== "running") return this.#stoppedError("none").message;
-    return explainRunningNode(this.#loop, this.#members, this.#log.isShortOfSpace);
+    return explainRunningNode(this.#loop, this.#members, this.#log.isDiskLow);
   }
 
   /** Brings the state up to date, and throws if the node has stopped or the call is aborted. */
@@ -567,7 +567,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   ) {
     checkConstruction(options, recovered);
     const { snapshots = {}, monitor, random = secureRandom } = options;
-    const { identity, restored, lastApplied, snapshotBytes, notes } = recovered;
+    const { identity, restored, lastApplied, snapshotBytes, metadata } = recovered;
     this.#options = options;
     this.#identity = identity;
     this.#raft = new Raft(coreOptions(options, identity), restored);
@@ -585,8 +585,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#changes = new PendingChanges(loop);
     this.#members = new Members(loop, {
       incarnation: identity.incarnation,
-      notes,
-      formUntilMs: parseFormUntil(options.formUntil),
+      metadata,
+      bootstrapUntilMs: parseBootstrapUntil(options.bootstrapUntil),
       deployment: options,
       voters: options.voters,
       isReceivingSnapshot: () => this.#snapshots?.isReceiving === true,

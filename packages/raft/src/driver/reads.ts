@@ -122,7 +122,7 @@ export class PendingReads<Query, Answer> {
   }
 
   #linearizable(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
-    this.#refuseBeyondLimit();
+    this.#rejectBeyondLimit();
     const readId = this.#requestConfirmation(options);
     const read = this.#pending(query, "linearizable", options);
     this.#unconfirmed.set(readId, read);
@@ -170,18 +170,18 @@ export class PendingReads<Query, Answer> {
       if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs)) {
         return this.#afterHeartbeat(query, options);
       }
-      this.#refuseIfOlder(maxAgeMs);
+      this.#rejectIfOlder(maxAgeMs);
       if (!isBusy && last.index >= index) return this.#replica.answer(query, "stale");
     }
     return this.#waitFor(index, query, options).then((answered) => {
-      this.#refuseIfOlder(maxAgeMs);
+      this.#rejectIfOlder(maxAgeMs);
       return answered;
     });
   }
 
   /** Answers when the state machine has applied `index` and the caller's `minIndex`. */
   #waitFor(index: number, query: Query, options: QueryOptions): Promise<Queried<Answer>> {
-    this.#refuseBeyondLimit();
+    this.#rejectBeyondLimit();
     const read = this.#pending(query, options.consistency ?? "stale", options);
     this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
     return read.caller.promise;
@@ -206,7 +206,7 @@ export class PendingReads<Query, Answer> {
       const answered = await this.#linearizable(query, { ...options, forward: true, timeoutMs });
       return { ...answered, consistency: "stale" };
     } catch (error) {
-      if (options.signal?.aborted !== true) this.#refuseIfOlder(options.maxAgeMs);
+      if (options.signal?.aborted !== true) this.#rejectIfOlder(options.maxAgeMs);
       throw error;
     }
   }
@@ -251,7 +251,7 @@ export class PendingReads<Query, Answer> {
     this.#loop.scheduleTurn();
   }
 
-  #refuseIfOlder(maxAgeMs: number | undefined): void {
+  #rejectIfOlder(maxAgeMs: number | undefined): void {
     if (maxAgeMs === undefined) return;
     const { raft, clock } = this.#loop;
     const { id, stateAgeMs = Number.POSITIVE_INFINITY } = raft.status(clock.now());
@@ -264,7 +264,7 @@ export class PendingReads<Query, Answer> {
   }
 
   /** The core counts only the unconfirmed reads. This check counts the confirmed reads too. */
-  #refuseBeyondLimit(): void {
+  #rejectBeyondLimit(): void {
     if (this.size >= this.#loop.raft.options.limits.maxPendingReads) throw busy("reads");
   }
 }

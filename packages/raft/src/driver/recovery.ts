@@ -13,7 +13,7 @@ import {
 import { afterPredecessor, inEmptyContext } from "@quorate/contracts/internal";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import { copyOfMember, storeOutdated, writesLost } from "../errors.ts";
-import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
+import { clusterIdInMetadata, type Metadata, parseMetadata } from "../members/identity/metadata.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
 import { printProblem } from "./events.ts";
@@ -28,8 +28,8 @@ export type Recovered = {
   readonly lastApplied: EntryId;
   /** The size of the latest snapshot, or 0 if there is none. */
   readonly snapshotBytes: number;
-  /** The notes, including the run that this start added. Already on disk. */
-  readonly notes: Notes;
+  /** The metadata, including the run that this start added. Already on disk. */
+  readonly metadata: Metadata;
 };
 
 type Machine = DurableStateMachine<never, unknown, unknown>;
@@ -40,17 +40,17 @@ export async function recover(options: AnyNodeOptions, machine: Machine): Promis
   checkSavedTerm(stored);
   const snapshot = machine.snapshots && (await loadWhenFree(machine.snapshots, options));
   const identity = await claimIdentity(stored, snapshot, options);
-  const notes = await recordNewRun({ stored, snapshot, identity }, options);
+  const metadata = await recordNewRun({ stored, snapshot, identity }, options);
   checkNoGap(stored.log.base.index, snapshot?.index ?? 0);
   if (snapshot === undefined) {
     const { hardState, log, configurations } = stored;
     const restored = { hardState, log, configurations, applied: 0 };
-    return { identity, restored, lastApplied: log.base, snapshotBytes: 0, notes };
+    return { identity, restored, lastApplied: log.base, snapshotBytes: 0, metadata };
   }
   const restored = await alignLogWithSnapshot(options.storage, stored, snapshot);
   await inEmptyContext(() => machine.install(snapshot));
   const { index, term, sizeBytes } = snapshot;
-  return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
+  return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, metadata };
 }
 
 function loadWhenFree<Content>(
@@ -73,25 +73,26 @@ type Loaded = {
   readonly identity: StoreIdentity;
 };
 
-/** Adds this run to the notes and writes them. Throws if the notes forbid a start. */
-async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<Notes> {
+/** Adds this run to the metadata and writes them. Throws if the metadata forbids a start. */
+async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<Metadata> {
   const { stored, snapshot, identity } = loaded;
   const { storage, random = secureRandom } = options;
-  const previous = parseNotes(stored.notes);
-  if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
+  const previous = parseMetadata(stored.metadata);
+  if (previous?.rejection !== undefined) throw storeOutdated(previous.rejection);
   if (previous?.originalAt !== undefined) throw copyOfMember(previous.originalAt);
   if (previous?.lostWrites !== undefined) throw writesLost(previous.lostWrites);
   // An empty store gets a new id at each start. It may have adopted the id of a cluster that is
-  // gone, or may be a clone. If it formed a cluster with that id, two clusters would have one id.
+  // gone, or may be a clone. If it bootstrapped a cluster with that id, two clusters would have one
+  // id.
   const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
   const history = withNewRun(previous?.history, random);
   const promiseMs = await outlastEarlierPromise(options, identity, previous?.promiseMs);
   const { incarnation } = identity;
-  const notes = { peers: [], ...previous, clusterId, incarnation, history, promiseMs };
+  const metadata = { peers: [], ...previous, clusterId, incarnation, history, promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
-  await storage.writeNotes(JSON.stringify(notes));
-  return notes;
+  await storage.writeMetadata(JSON.stringify(metadata));
+  return metadata;
 }
 
 /**
@@ -130,10 +131,10 @@ export function clusterIdOf(
   snapshot: StoredSnapshot | undefined,
 ): string | undefined {
   if (stored.log.lastIndex === 0 && snapshot === undefined) return undefined;
-  const clusterId = clusterIdInNotes(stored);
+  const clusterId = clusterIdInMetadata(stored);
   if (clusterId === undefined) {
     const message =
-      "corrupt store: it has data, but its notes with the cluster id are missing, " +
+      "corrupt store: it has data, but its metadata with the cluster id are missing, " +
       "or belong to another store";
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }

@@ -56,7 +56,7 @@ export async function repeat<T>(
       if (clock.now() >= startMs + attemptMs) {
         attemptMs = Math.min(2 * attemptMs, MAX_ATTEMPT_MS);
       }
-      // The first refusal may name the leader, which can be asked at once.
+      // The first rejection may name the leader, which can be asked at once.
       const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
       const pauseMs = hasNewLeader ? 0 : pauseMsAfter(tries);
       const isLast =

@@ -83,7 +83,7 @@ type MemberProblems = {
 export function explainRunningNode(
   loop: Loop,
   members: MemberProblems,
-  isShortOfSpace: boolean,
+  isDiskLow: boolean,
 ): string {
   const { raft, clock } = loop;
   const { id } = raft.options;
@@ -93,6 +93,6 @@ export function explainRunningNode(
   const lines = [raft.explain(clock.now())];
   for (const { detail, hint } of warnings) lines.push(`${detail}.`, toDo(hint));
   const explanation = lines.join("\n");
-  if (!isShortOfSpace) return explanation;
+  if (!isDiskLow) return explanation;
   return `${explanation}; ${storageFull(id).message}`;
 }

@@ -1,7 +1,7 @@
 // Keeps a promise not to vote across a restart with other settings. Thesis 6.4.1.
 //
 // A leader answers lease reads for as long as its followers have promised not to vote. After a
-// restart, the core refuses votes for the promise of its present settings. If the previous run
+// restart, the core rejects votes for the promise of its present settings. If the previous run
 // promised more, the node could help to elect a second leader while the first still answers reads.
 
 import { type StoreIdentity, systemClock } from "@quorate/contracts";

@@ -6,8 +6,8 @@
 //
 // 1. Introduce. The node sends each peer a "hello" with its cluster id, the version of its store
 //    and its address. It sends another hello whenever one of them changes.
-// 2. Form or join. An empty node adopts the cluster id of a leader. If all founders are empty, they
-//    hold a first election, and the id of the winner becomes the cluster id.
+// 2. Form or join. An empty node adopts the cluster id of a leader. If all initial voters are
+//    empty, they hold a first election, and the id of the winner becomes the cluster id.
 // 3. Exchange messages. Each message carries a "stamp", a number that links it to a hello. The
 //    receiver admits the message only if it has checked that hello (`takeAdmitted` below).
 // 4. Leave. The node announces its departure, transfers its leadership, and waits until the
@@ -18,7 +18,7 @@
 //
 //   hellos/     the exchange of hellos, and the admission of messages
 //   identity/   the cluster id, the history of the store, and the detection of older copies
-//   forming/    the rules by which empty nodes form a cluster or join one
+//   bootstrapping/    the rules by which empty nodes bootstrap a cluster or join one
 //   forks/      the suspension of a node that meets a copy of itself, or a second cluster
 //   peers/      the addresses of peers, and their discovery through DNS
 //   changes/    adding, promoting and removing members; readiness and departure
@@ -41,7 +41,7 @@ import { RETRY_MS } from "./hellos/hello-timer.ts";
 import { type Received, WaitingMessages } from "./hellos/waiting-messages.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
-import { Notebook, type Notes } from "./identity/notes.ts";
+import { Notebook, type Metadata } from "./identity/metadata.ts";
 import { currentRun, stampOf } from "./identity/store-history.ts";
 import { isPromise, Succession } from "./identity/succession.ts";
 import { peerAddressIn } from "./peers/addresses.ts";
@@ -52,8 +52,8 @@ import { Duplicates } from "./problems/duplicates.ts";
 import { Problems } from "./problems/problems.ts";
 
 export type MembersOptions = IdentityOptions & {
-  /** The notes, including the run that this start added. Already on disk. */
-  readonly notes: Notes;
+  /** The metadata, including the run that this start added. Already on disk. */
+  readonly metadata: Metadata;
   readonly deployment: DeploymentOptions;
   readonly voters: number | undefined;
 };
@@ -100,8 +100,8 @@ export class Members {
 
   constructor(loop: Loop, options: MembersOptions) {
     const { raft } = loop;
-    const { notes, voters } = options;
-    const notebook = new Notebook(loop, notes);
+    const { metadata, voters } = options;
+    const notebook = new Notebook(loop, metadata);
     const { nodeId, peerAddress } = options.deployment;
     const peers = new PeerRegistry(loop, nodeId === undefined ? peerAddressIn : peerAddress);
     const onChange = () => this.#reviewSoon();
@@ -109,7 +109,7 @@ export class Members {
     const contacts = new Contacts((id) => peers.isMember(id));
     const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
     const clusterId = () => this.clusterId;
-    const run = currentRun(notes.history);
+    const run = currentRun(metadata.history);
     const localNode = { raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
     const departure = new Departure(localNode, peers);
     const changes = new AutomaticChanges(localNode, departure);
@@ -141,7 +141,7 @@ export class Members {
       succession: this.#succession,
       suspension: this.#suspension,
     });
-    loop.raft.allowForming(false);
+    loop.raft.allowBootstrap(false);
   }
 
   /**
@@ -312,14 +312,14 @@ export class Members {
     this.#departure.end();
   }
 
-  /** Begins a last write of the notes. Closing the storage waits for it. */
+  /** Begins a last write of the metadata. Closing the storage waits for it. */
   close(): void {
-    const notes = withCommittedIndex(this.#notebook.latest, this.#loop.raft);
-    if (notes !== this.#notebook.latest) this.#notebook.changeAtOnce(notes);
+    const metadata = withCommittedIndex(this.#notebook.latest, this.#loop.raft);
+    if (metadata !== this.#notebook.latest) this.#notebook.changeAtOnce(metadata);
   }
 
-  onNotesStored(notes: Notes): void {
-    this.#notebook.onStored(notes);
+  onMetadataStored(metadata: Metadata): void {
+    this.#notebook.onStored(metadata);
     this.#reviewSoon();
   }
 
@@ -358,7 +358,7 @@ export class Members {
       this.#hasTakenPart = true;
       this.#admitted.push(message);
     } else if (admission !== "needsDisk") {
-      // A hello requests the sender's hello, or tells the sender why it is refused.
+      // A hello requests the sender's hello, or tells the sender why it is rejected.
       this.#peers.keep(message.from, nowMs)?.helloTimer.sendSoon(nowMs);
       this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
     }
@@ -385,7 +385,7 @@ export class Members {
     this.#reviewAtMs = Number.POSITIVE_INFINITY;
     identity.review(nowMs);
     this.#suspension.review(nowMs);
-    raft.reportFounders(identity.foundersByMember());
+    raft.reportInitialVoters(identity.initialVotersByMember());
     const isSearching = this.#searchWithoutLeader(nowMs);
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
     const hasPassingWarnings = this.#problems.review(nowMs, { leaderlessMs });
@@ -412,7 +412,7 @@ export class Members {
    * time.
    *
    * The peers of a node with data may have lost their disks. They must learn that data exists
-   * before they form a new cluster. An empty node needs recent replies to decide what to do.
+   * before they bootstrap a new cluster. An empty node needs recent replies to decide what to do.
    */
   #searchWithoutLeader(nowMs: number): boolean {
     const { hasData } = this.#identity;
@@ -429,12 +429,12 @@ export class Members {
   #discoveryMode(): DiscoveryMode {
     const mayBeForked = this.warnings.some(({ code }) => FORK_CODES.includes(code));
     if (this.#leaderlessSinceMs !== undefined || mayBeForked) return "searching";
-    return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
+    return this.#loop.raft.isLeader && this.#identity.mayBootstrapThroughDns ? "guarding" : "idle";
   }
 
   /**
    * Proposes the changed addresses of members. Returns true while an address in the log is
-   * outdated, so that a refused proposal is repeated in the next review.
+   * outdated, so that a rejected proposal is repeated in the next review.
    */
   #proposeAddressChanges(): boolean {
     const { raft } = this.#loop;

@@ -53,8 +53,8 @@ export type ElectionCompleted = {
   readonly asked: readonly NodeId[];
   /** The first majority. It includes the winner unless its disk was slower than the others. */
   readonly votes: readonly NodeId[];
-  /** The latest refusal of each voter, even if that voter granted its vote later. */
-  readonly refusals: readonly { readonly from: NodeId; readonly reason: string }[];
+  /** The latest rejection of each voter, even if that voter granted its vote later. */
+  readonly rejections: readonly { readonly from: NodeId; readonly reason: string }[];
   /** When the connection to the previous leader closed. Absent if a heartbeat was overdue first. */
   readonly disconnectedAtMs?: number | undefined;
   readonly startedAtMs: number;
@@ -83,7 +83,7 @@ const JITTER_MS = 50;
 
 type Campaign = {
   readonly startedMs: number;
-  readonly refusals: Map<NodeId, string>;
+  readonly rejections: Map<NodeId, string>;
   /** The voters that had no leader either when they responded to the first attempt. */
   readonly witnesses: Set<NodeId>;
   rounds: number;
@@ -199,7 +199,7 @@ export class Elections {
   /** Returns the summary if this is the first commit after a won election. */
   onCommit(nowMs: number, wallClock: () => number): ElectionCompleted | undefined {
     if (this.#campaign?.victory === undefined) return undefined;
-    const { startedMs, rounds, refusals, witnesses, victory } = this.#campaign;
+    const { startedMs, rounds, rejections, witnesses, victory } = this.#campaign;
     const offsetMs = wallClock() - nowMs;
     const wallTimeOf = (atMs: number): number => Math.round(offsetMs + atMs);
     const disconnectedMs = this.#disconnectedMs;
@@ -218,7 +218,7 @@ export class Elections {
       rounds,
       asked: [...this.#asked].toSorted(),
       votes: victory.votes,
-      refusals: [...refusals].map(([from, reason]) => ({ from, reason })),
+      rejections: [...rejections].map(([from, reason]) => ({ from, reason })),
       disconnectedAtMs: disconnectedMs === undefined ? undefined : wallTimeOf(disconnectedMs),
       startedAtMs: wallTimeOf(startedMs),
       wonAtMs: wallTimeOf(victory.atMs),
@@ -261,8 +261,8 @@ export class Elections {
 
   #onVote({ from, reason }: Extract<NodeEvent, { type: "voteReceived" }>): void {
     if (this.#campaign === undefined) return;
-    const { rounds, refusals, witnesses } = this.#campaign;
-    if (reason !== undefined) refusals.set(from, reason);
+    const { rounds, rejections, witnesses } = this.#campaign;
+    if (reason !== undefined) rejections.set(from, reason);
     if (rounds === 1 && reason !== "hearsLeader") witnesses.add(from);
   }
 
@@ -272,7 +272,7 @@ export class Elections {
     }
     this.#campaign ??= {
       startedMs: nowMs,
-      refusals: new Map(),
+      rejections: new Map(),
       witnesses: new Set([this.id]),
       rounds: 0,
       isPreVote: false,

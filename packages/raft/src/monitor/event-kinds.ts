@@ -5,7 +5,7 @@ import type { ElectionCompleted } from "./elections.ts";
 
 /** An event of the program around a node, such as a server. `detail` is its description. */
 export type Notice = {
-  readonly type: "joining" | "joined" | "noLeader" | "removed" | "originRefused";
+  readonly type: "joining" | "joined" | "noLeader" | "removed" | "originRejected";
   readonly detail: string;
 };
 
@@ -30,7 +30,7 @@ type Kind<Event> = {
   readonly describe: (event: Event) => string;
 };
 
-const refusals = {
+const rejections = {
   olderTerm: "the candidate's term is older",
   logBehind: "the candidate's log is behind",
   alreadyVoted: "the vote went to another candidate",
@@ -77,10 +77,10 @@ const kinds: {
     sampling: "once",
     describe: (event) => `granted ${event.to} its ${vote(event)}`,
   },
-  voteRefused: {
+  voteRejected: {
     level: "debug",
     sampling: "once",
-    describe: (event) => `refused ${event.to} its ${vote(event)}: ${refusals[event.reason]}`,
+    describe: (event) => `rejected ${event.to} its ${vote(event)}: ${rejections[event.reason]}`,
   },
   voteReceived: { level: "debug", sampling: "once", describe: describeVote },
   electionWon: {
@@ -132,7 +132,7 @@ const kinds: {
     describe: (event) =>
       `${event.leaderId} replaced the entries ${event.fromIndex} to ${event.lastIndex}`,
   },
-  appendRefused: {
+  appendRejected: {
     level: "debug",
     sampling: "minutely",
     describe: (event) =>
@@ -189,10 +189,10 @@ const kinds: {
     sampling: "once",
     describe: (event) => aboutPeer(event.peer, coded(event)),
   },
-  peerRefused: {
+  peerRejected: {
     level: "warn",
     sampling: "once",
-    describe: (event) => `refused ${event.peer} from ${event.from}: ${coded(event)}`,
+    describe: (event) => `rejected ${event.peer} from ${event.from}: ${coded(event)}`,
   },
   brokerConnected: {
     level: "info",
@@ -235,7 +235,7 @@ const kinds: {
   joining: { level: "info", sampling: "always", describe: detail },
   joined: { level: "info", sampling: "always", describe: detail },
   noLeader: { level: "warn", sampling: "always", describe: detail },
-  originRefused: { level: "warn", sampling: "always", describe: detail },
+  originRejected: { level: "warn", sampling: "always", describe: detail },
 };
 
 /** Returns the kind of an event. Transports of other authors may emit types that are not listed. */
@@ -251,8 +251,8 @@ export function aboutPeer(peer: string, error: string): string {
 }
 
 function describeVote(event: Extract<NodeEvent, { type: "voteReceived" }>): string {
-  const text = `${event.from} ${event.granted ? "granted" : "refused"} its ${vote(event)}`;
-  return event.reason === undefined ? text : `${text}: ${refusals[event.reason]}`;
+  const text = `${event.from} ${event.granted ? "granted" : "rejected"} its ${vote(event)}`;
+  return event.reason === undefined ? text : `${text}: ${rejections[event.reason]}`;
 }
 
 /** Explains an election in one line. */

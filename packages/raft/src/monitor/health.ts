@@ -6,8 +6,8 @@ import type { IncomingSnapshot, NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError } from "./links.ts";
 import type { NodeMonitor } from "./monitor.ts";
-import { type MonitoredNode, nodeShape } from "./monitored-node.ts";
-import { type Problem, refusing } from "./problem.ts";
+import { type MonitoredNode, nodeSchema } from "./monitored-node.ts";
+import { type Problem, rejecting } from "./problem.ts";
 import { slownessProblems } from "./slowness.ts";
 
 /**
@@ -40,14 +40,16 @@ export type Health = {
   readonly tolerates?: number | undefined;
 };
 
-/** A leader that commits nothing for this long counts as refusing writes, because they time out. */
+/**
+ * A leader that commits nothing for this long counts as rejecting writes, because they time out.
+ */
 const MAX_COMMIT_WAIT_MS = 3000;
 export const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
 /** Returns the current health of a node. It sends no messages. */
 export function healthOf<More = unknown>(node: MonitoredNode<More>): Health & More {
-  checkArgument(nodeShape, "node", node);
+  checkArgument(nodeSchema, "node", node);
   const status = node.raft.currentStatus();
   const { voters, learners, outgoing = voters } = status.configuration;
   const ids = new Set([...voters, ...outgoing, ...learners]);
@@ -148,10 +150,10 @@ function* nodeProblems(monitor: NodeMonitor, status: NodeStatus): Generator<Prob
   for (const { hint, detail, ...warning } of status.warnings) {
     yield { ...warning, detail: `${detail}. To do: ${hint}` };
   }
-  if (status.isShortOfSpace) yield refusing("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
+  if (status.isDiskLow) yield rejecting("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
     const detail = `no entry was committed for ${monitor.commitWaitMs} ms`;
-    yield refusing("QUORATE_COMMIT_STALLED", detail);
+    yield rejecting("QUORATE_COMMIT_STALLED", detail);
   }
   for (const { id: peer, matchIndex } of status.peers) {
     if (matchIndex === status.lastIndex || !monitor.hasDroppedLargeMessage(peer)) continue;

@@ -20,7 +20,7 @@ export type BrokerStatus = {
   readonly lastError?: LinkError | undefined;
 };
 
-/** Bounds the table of peers, because remote hosts choose the ids under which they are refused. */
+/** Bounds the table of peers, because remote hosts choose the ids under which they are rejected. */
 const MAX_PEERS = 256;
 /** Transports report repeated drops only at intervals, so one report counts for this long. */
 const DROP_COUNTS_MS = 60_000;
@@ -51,8 +51,8 @@ export class Links {
       case "peerUnreachable":
         this.peers.set(event.peer, { lastError: errorOf(event, wallMs) });
         break;
-      case "peerRefused":
-        this.onPeerRefused(event.peer, errorOf(event, wallMs));
+      case "peerRejected":
+        this.onPeerRejected(event.peer, errorOf(event, wallMs));
         break;
       case "messagesDropped":
         if (event.reason === "tooLarge" && event.lane === "append") {
@@ -78,10 +78,10 @@ export class Links {
     }
   }
 
-  onPeerRefused(id: NodeId, error: LinkError): void {
+  onPeerRejected(id: NodeId, error: LinkError): void {
     const isBroken = this.peers.get(id)?.lastError?.current === true;
     if (isBroken || this.peers.size >= MAX_PEERS) return;
-    // Any host can claim this id, so the refusal does not mark the connection as broken.
+    // Any host can claim this id, so the rejection does not mark the connection as broken.
     this.peers.set(id, { lastError: { ...error, current: false } });
   }
 }

@@ -1,11 +1,11 @@
 // The metrics of a node for Prometheus: their names, their help texts, and the functions that read
 // them. Nothing is computed until a registry collects them.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf } from "./health.ts";
 import type { Histogram } from "./histogram.ts";
-import { type Labels, type MetricTable, type MonitoredNode, nodeShape } from "./monitored-node.ts";
+import { type Labels, type MetricTable, type MonitoredNode, nodeSchema } from "./monitored-node.ts";
 
 /** The value of one series. Undefined omits the series. */
 type Value = number | boolean | Histogram | undefined;
@@ -33,7 +33,7 @@ export type MetricValues = {
 
 /** Returns all current metrics as plain data. `more` adds metrics of your own. */
 export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly MetricValues[] {
-  checkArgument(nodeShape, "node", node);
+  checkArgument(nodeSchema, "node", node);
   return collectors(node, more).map((collector) => collector.get());
 }
 
@@ -49,8 +49,8 @@ export function registerMetrics(
   registry: { registerMetric(metric: never): void },
   more: MetricTable = {},
 ): void {
-  checkArgument(nodeShape, "node", node);
-  checkArgument(shape.port("a registry", "registerMetric"), "registry", registry);
+  checkArgument(nodeSchema, "node", node);
+  checkArgument(schema.port("a registry", "registerMetric"), "registry", registry);
   // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.
   for (const collector of collectors(node, more)) registry.registerMetric(collector as never);
 }
@@ -130,7 +130,7 @@ function raftMetrics({ raft }: MonitoredNode): OwnMetrics {
     quorate_commit_index: ["The last committed entry", () => now().commitIndex],
     quorate_applied_index: ["The last applied entry", () => now().lastApplied],
     quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],
-    quorate_disk_full: ["1 while the disk is too full for writes", () => now().isShortOfSpace],
+    quorate_disk_full: ["1 while the disk is too full for writes", () => now().isDiskLow],
     quorate_incoming_snapshot_bytes: [
       "Size of the snapshot that this node receives",
       () => now().incomingSnapshot?.sizeBytes ?? 0,
@@ -173,13 +173,13 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     const codes = new Set(raft.currentStatus().warnings.map(({ code }) => code));
     return Array.from(codes, (code) => [{ code }, 1]);
   };
-  const refuses = () => healthOf(node).problems.some(({ refusesWrites }) => refusesWrites === true);
+  const rejects = () => healthOf(node).problems.some(({ rejectsWrites }) => rejectsWrites === true);
   return {
     quorate_tolerated_failures: [
       "Leader: voters that may still fail",
       () => healthOf(node).tolerates,
     ],
-    quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
+    quorate_writes_rejected: ["1 while this node would reject writes as the leader", rejects],
     quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
     quorate_membership_warning: ["1 for the code of a lasting problem of the members", warnings],
     quorate_broker_connected: [

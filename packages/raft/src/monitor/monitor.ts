@@ -13,7 +13,7 @@
 //   elections.ts                         the summary of an election
 
 import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
 import { optionRules } from "@quorate/core/internal";
 import type { NodeEvent } from "../api.ts";
@@ -98,7 +98,10 @@ export class NodeMonitor {
 
   constructor(options: MonitorOptions) {
     checkArgument(
-      shape.object({ id: shape.optional(shape.text), wallClock: shape.optional(shape.callback) }),
+      schema.object({
+        id: schema.optional(schema.text),
+        wallClock: schema.optional(schema.callback),
+      }),
       "options",
       options,
     );

@@ -1,6 +1,6 @@
 // The parts of a node from which its health and its metrics are computed.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
@@ -37,7 +37,7 @@ export type MetricTable = Readonly<
   >
 >;
 
-export const nodeShape: shape.Shape = shape.object({
-  raft: shape.port("a RaftNode", "currentStatus"),
-  monitor: shape.object({}),
+export const nodeSchema: schema.Schema = schema.object({
+  raft: schema.port("a RaftNode", "currentStatus"),
+  monitor: schema.object({}),
 });

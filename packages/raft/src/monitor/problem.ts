@@ -8,11 +8,11 @@ export type Problem = {
   readonly detail: string;
   readonly peer?: NodeId;
   /** True if some or all writes fail while this node leads. */
-  readonly refusesWrites?: boolean;
-  /** True if the node would form a new cluster, but some founders do not respond. */
-  readonly lacksFounders?: boolean;
+  readonly rejectsWrites?: boolean;
+  /** True if the node would bootstrap a new cluster, but some initial voters do not respond. */
+  readonly lacksInitialVoters?: boolean;
 };
 
-export function refusing(code: string, detail: string): Problem {
-  return { code, detail, refusesWrites: true };
+export function rejecting(code: string, detail: string): Problem {
+  return { code, detail, rejectsWrites: true };
 }

@@ -8,7 +8,7 @@
 // adapters.
 //
 // Both write the identity last. No node starts from data without an identity, so a partly written
-// store is refused. With the identity first, a node could start without its entries or its vote.
+// store is rejected. With the identity first, a node could start without its entries or its vote.
 
 import {
   type LogStorage,
@@ -20,7 +20,7 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import { alreadyInitialised } from "@quorate/contracts/adapter-kit";
-import { checkArgument, idShape, shape } from "@quorate/contracts/internal";
+import { checkArgument, idSchema, schema } from "@quorate/contracts/internal";
 import {
   type Configuration,
   decodeConfiguration,
@@ -29,10 +29,10 @@ import {
   type EntryId,
   type NodeId,
 } from "@quorate/core";
-import type { Notes } from "../members/identity/notes.ts";
+import type { Metadata } from "../members/identity/metadata.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
-import { configurationShape, snapshotStoreShape, storageShape } from "../driver/arguments.ts";
+import { configurationSchema, snapshotStoreSchema, storageSchema } from "../driver/arguments.ts";
 import { clusterIdOf, isBlank, logAfterSnapshot, checkNoGap, termAt } from "../driver/recovery.ts";
 import { chunksOf } from "../snapshots/bytes.ts";
 
@@ -63,7 +63,7 @@ export type ClusterData = {
 };
 
 /** The only member of a new cluster. */
-export type Founder = {
+export type InitialVoter = {
   /** May be the name of the old cluster. The new cluster has a new id in any case. */
   readonly clusterName: string;
   readonly nodeId: NodeId;
@@ -74,7 +74,7 @@ export type Founder = {
 };
 
 /** The only member of a new cluster, and the commands with which the cluster begins. */
-export type NewCluster = Founder & {
+export type NewCluster = InitialVoter & {
   /**
    * The first commands of the new cluster. Tables, locks and SQLite need `[restoreCommand()]` of
    * `@quorate/node`, which raises the fencing tokens. A state machine of your own may need none.
@@ -84,17 +84,20 @@ export type NewCluster = Founder & {
 
 const BATCH_BYTES = 1024 * 1024;
 
-const storesShape = shape.object<Stores>({ storage: storageShape, snapshots: snapshotStoreShape });
+const storesSchema = schema.object<Stores>({
+  storage: storageSchema,
+  snapshots: snapshotStoreSchema,
+});
 
 /**
  * Reads the data of a stopped server. The `stores` must not be loaded yet. Loading them may repair
- * the damage of a crash, so pass a copy if the original must not change.
+ * the corruption of a crash, so pass a copy if the original must not change.
  *
- * Rejects with `QUORATE_LOG_CORRUPT` if the store is damaged, with `QUORATE_ARGUMENT_INVALID` if it
- * is empty, and with `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters.
+ * Rejects with `QUORATE_LOG_CORRUPT` if the store is corrupted, with `QUORATE_ARGUMENT_INVALID` if
+ * it is empty, and with `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters.
  */
 export async function readClusterData(stores: Stores): Promise<ClusterData> {
-  checkArgument(storesShape, "stores", stores);
+  checkArgument(storesSchema, "stores", stores);
   const { storage, snapshots } = stores;
   const stored = await storage.load();
   const snapshot = await snapshots.load();
@@ -123,9 +126,12 @@ export async function readClusterData(stores: Stores): Promise<ClusterData> {
 
 /** Returns the data for a new cluster that consists of a snapshot alone. */
 export function clusterDataFromSnapshot(source: SnapshotSource): ClusterData {
-  const snapshotShape = shape.object({ clusterId: shape.text, configuration: configurationShape });
+  const snapshotSchema = schema.object({
+    clusterId: schema.text,
+    configuration: configurationSchema,
+  });
   checkArgument(
-    shape.object({ snapshot: snapshotShape, chunks: shape.callback }),
+    schema.object({ snapshot: snapshotSchema, chunks: schema.callback }),
     "source",
     source,
   );
@@ -157,9 +163,9 @@ export async function writeNewCluster(
   cluster: NewCluster,
   stores: Stores,
 ): Promise<EntryId & { readonly clusterId: string }> {
-  checkArgument(shape.object({ entries: shape.callback }), "data", data);
-  checkArgument(newClusterShape(), "cluster", cluster);
-  checkArgument(storesShape, "stores", stores);
+  checkArgument(schema.object({ entries: schema.callback }), "data", data);
+  checkArgument(newClusterSchema(), "cluster", cluster);
+  checkArgument(storesSchema, "stores", stores);
   const { storage } = stores;
   const { clusterName, nodeId, address, commands, random = secureRandom } = cluster;
   const incarnation = randomId(random);
@@ -167,7 +173,7 @@ export async function writeNewCluster(
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   const history = withNewRun(undefined, random);
   const clusterId = randomId(random);
-  const notes: Notes = { clusterId, incarnation, history, peers: [] };
+  const metadata: Metadata = { clusterId, incarnation, history, peers: [] };
   await loadFresh(stores);
   if (data.source !== undefined) {
     await writeSnapshot(stores.snapshots, data.source, clusterId);
@@ -189,7 +195,7 @@ export async function writeNewCluster(
     return { index: index + 1 + offset, term, kind: "command", data: command };
   });
   await storage.write({ hardState, entries: [configurationEntry, ...commandEntries] });
-  await storage.writeNotes(JSON.stringify(notes));
+  await storage.writeMetadata(JSON.stringify(metadata));
   await storage.initialise({ clusterName, nodeId, incarnation });
   return { clusterId, index, term };
 }
@@ -209,10 +215,10 @@ export async function copyStores(stores: {
   readonly from: Stores & { readonly stored: StoredState };
   readonly to: Stores;
 }): Promise<void> {
-  checkArgument(shape.object({ from: storesShape, to: storesShape }), "stores", stores);
+  checkArgument(schema.object({ from: storesSchema, to: storesSchema }), "stores", stores);
   const { from, to } = stores;
-  checkArgument(shape.anyObject, "stores.from.stored", from.stored);
-  const { identity, hardState, log, notes } = from.stored;
+  checkArgument(schema.anyObject, "stores.from.stored", from.stored);
+  const { identity, hardState, log, metadata } = from.stored;
   const snapshot = await from.snapshots.load();
   if (identity === undefined) throw unusedStore();
   const clusterId = clusterIdOf(from.stored, snapshot);
@@ -225,7 +231,7 @@ export async function copyStores(stores: {
   for await (const entries of entriesOf(from.storage, log.base.index + 1, log.lastIndex)) {
     await to.storage.write({ entries });
   }
-  if (notes !== undefined) await to.storage.writeNotes(notes);
+  if (metadata !== undefined) await to.storage.writeMetadata(metadata);
   await to.storage.initialise(identity);
 }
 
@@ -296,12 +302,12 @@ function emptyStore({ nodeId }: StoreIdentity): QuorateError {
 
 async function* noEntries(): AsyncIterable<readonly Entry[]> {}
 
-function newClusterShape(): shape.Shape {
-  const { bytes, callback, listOf, object, optional, text } = shape;
+function newClusterSchema(): schema.Schema {
+  const { bytes, callback, listOf, object, optional, text } = schema;
   const rest = {
     address: optional(text),
     commands: listOf(bytes),
     random: optional(callback),
   };
-  return object<NewCluster>({ clusterName: idShape, nodeId: idShape, ...rest });
+  return object<NewCluster>({ clusterName: idSchema, nodeId: idSchema, ...rest });
 }

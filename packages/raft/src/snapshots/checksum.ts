@@ -37,8 +37,8 @@ export class ChecksumReader {
 
   /**
    * Reads a chunk. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if bytes are missing, or if the checksum
-   * differs from the stored checksum. The peer could not detect such damage, because the checksum
-   * that it receives is computed from the damaged bytes.
+   * differs from the stored checksum. The peer could not detect such corruption, because the
+   * checksum that it receives is computed from the corrupted bytes.
    */
   async read(range: ByteRange): Promise<ChunkContent> {
     // A transfer that starts again computes a new checksum. A read of the first attempt may have
@@ -92,7 +92,7 @@ export class ChecksumReader {
     const { index, sizeBytes } = this.#reader.snapshot;
     return new QuorateError({
       code: "QUORATE_SNAPSHOT_CORRUPT",
-      message: `the snapshot at index ${index}, of ${sizeBytes} bytes, is damaged: ${problem}`,
+      message: `the snapshot at index ${index}, of ${sizeBytes} bytes, is corrupted: ${problem}`,
       hint: "check the disk, and move this member's directory aside: it then copies the state",
     });
   }

@@ -22,8 +22,10 @@ import { SnapshotWindow } from "./window.ts";
 /** The room that a message needs around a chunk. */
 const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
 const MAX_CHUNK_BYTES = 256 * 1024;
-/** The pause before the next transfer, after the store has reported damage that it can repair. */
-const RETRY_AFTER_DAMAGE_MS = 5000;
+/**
+ * The pause before the next transfer, after the store has reported corruption that it can repair.
+ */
+const RETRY_AFTER_CORRUPTION_MS = 5000;
 /** How often the sender checks whether a silent peer has returned. */
 const RECHECK_MS = 250;
 
@@ -211,7 +213,7 @@ export class SnapshotSender {
     } else if (code === "QUORATE_SNAPSHOT_CORRUPT" && isQuorateError(error) && error.retryable) {
       // The warning makes the state machine repair its snapshot.
       this.#end(transfer.peer, transfer);
-      this.#pausedUntilMs = clock.now() + RETRY_AFTER_DAMAGE_MS;
+      this.#pausedUntilMs = clock.now() + RETRY_AFTER_CORRUPTION_MS;
       publish({ type: "nodeWarning", code, detail: error.message, hint: error.hint });
       scheduleTurn();
     } else {

@@ -14,8 +14,8 @@ import {
   type StoredSnapshot,
   systemClock,
 } from "@quorate/contracts";
-import { applyBatch, checkArgument, shape } from "@quorate/contracts/internal";
-import { clockShape, snapshotStoreShape, stateMachineShape } from "../driver/arguments.ts";
+import { applyBatch, checkArgument, schema } from "@quorate/contracts/internal";
+import { clockSchema, snapshotStoreSchema, stateMachineSchema } from "../driver/arguments.ts";
 import type { RaftNodeOptions } from "../driver/options.ts";
 import { chunksOf, restoreFailed, SLICE_BYTES, SnapshotSlices } from "./bytes.ts";
 
@@ -50,9 +50,9 @@ export type SnapshotParts = {
   readonly clock: Clock;
 };
 
-const partsShape = shape.object<SnapshotParts>({
-  store: shape.optional(snapshotStoreShape),
-  clock: clockShape,
+const partsSchema = schema.object<SnapshotParts>({
+  store: schema.optional(snapshotStoreSchema),
+  clock: clockSchema,
 });
 
 /**
@@ -65,8 +65,8 @@ export function withSnapshots<Query, Answer, Result>(
   machine: StreamingStateMachine<Query, Answer, Result>,
   parts: SnapshotParts,
 ): DurableStateMachine<Query, Answer, Result> {
-  checkArgument(stateMachineShape, "machine", machine);
-  checkArgument(partsShape, "parts", parts);
+  checkArgument(stateMachineSchema, "machine", machine);
+  checkArgument(partsSchema, "parts", parts);
   return new SnapshottingMachine(machine, parts);
 }
 
@@ -74,7 +74,7 @@ export function withSnapshots<Query, Answer, Result>(
 export function asStreaming<Query, Answer, Result>(
   machine: StateMachine<Query, Answer, Result>,
 ): StreamingStateMachine<Query, Answer, Result> {
-  checkArgument(stateMachineShape, "machine", machine);
+  checkArgument(stateMachineSchema, "machine", machine);
   return {
     apply: (batch) => applyBatch(machine, batch),
     query: (query) => machine.query(query),
@@ -97,7 +97,7 @@ export function durableMachineOf<Query, Answer, Result>(
 ): DurableStateMachine<Query, Answer, Result> {
   const { stateMachine, durableStateMachine, snapshots, clock = systemClock } = options;
   if (durableStateMachine !== undefined) return durableStateMachine;
-  // `checkNodeOptions` has refused options without a machine.
+  // `checkNodeOptions` has rejected options without a machine.
   const machine = asStreaming(stateMachine as StateMachine<Query, Answer, Result>);
   return withSnapshots(machine, { store: snapshots?.store, clock });
 }

@@ -157,7 +157,7 @@ describe("a start that fails", () => {
     expect(error).toMatchObject({ suppressed: [other] });
   });
 
-  test("with the transport of another node, is refused", async () => {
+  test("with the transport of another node, is rejected", async () => {
     cluster = new TestCluster(2);
     await expect(
       cluster.start("n1", { transport: cluster.network.transport("n2") }),

@@ -67,7 +67,7 @@ test("the option onEvent receives the events of the start", async () => {
 });
 
 describe("a store belongs to one node of one cluster", () => {
-  test("P56 another cluster name is refused", async () => {
+  test("P56 another cluster name is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     await expect(cluster.start("n1", { clusterName: "other" })).rejects.toMatchObject({
@@ -77,7 +77,7 @@ describe("a store belongs to one node of one cluster", () => {
     });
   });
 
-  test("another node id is refused", async () => {
+  test("another node id is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const swapped = cluster.start("n1", {
@@ -87,18 +87,18 @@ describe("a store belongs to one node of one cluster", () => {
     await expect(swapped).rejects.toMatchObject({ code: "QUORATE_NODE_MISMATCH" });
   });
 
-  test("a store with data but without its cluster id is refused", async () => {
+  test("a store with data but without its cluster id is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const disk = cluster.disks.get("n1");
-    if (disk !== undefined) disk.notes = undefined;
+    if (disk !== undefined) disk.metadata = undefined;
     await expect(cluster.start("n1")).rejects.toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       message: expect.stringContaining("cluster id"),
     });
   });
 
-  test("a log without an identity is refused", async () => {
+  test("a log without an identity is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const disk = cluster.disks.get("n1");
@@ -106,7 +106,7 @@ describe("a store belongs to one node of one cluster", () => {
     await expect(cluster.start("n1")).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
   });
 
-  test("a log with entries of a later term than the stored one is refused: its vote was lost", async () => {
+  test("a log with entries of a later term than the stored one is rejected: its vote was lost", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const disk = cluster.disks.get("n1");
@@ -132,7 +132,7 @@ describe("a failure stops the node", () => {
       storage: {
         ...wrapped,
         initialise: (identity) => storage.initialise(identity),
-        writeNotes: (notes) => storage.writeNotes(notes),
+        writeMetadata: (metadata) => storage.writeMetadata(metadata),
         read: (range) => storage.read(range),
         compact: (base) => storage.compact(base),
       },

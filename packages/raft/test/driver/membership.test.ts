@@ -5,14 +5,14 @@ import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts"
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-const founders = { voters: ["n1", "n2", "n3"], learners: [] };
+const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** Starts three founders, and the node n4, which is not a member yet. */
+/** Starts three initial voters, and the node n4, which is not a member yet. */
 async function withSpareNode(): Promise<{ readonly leaderId: string; readonly machine: WordList }> {
   cluster = new TestCluster(4);
   const machine = new WordList();
-  for (const id of ["n1", "n2", "n3"]) await cluster.start(id, { configuration: founders });
-  await cluster.start("n4", { configuration: founders, stateMachine: machine });
+  for (const id of ["n1", "n2", "n3"]) await cluster.start(id, { configuration: initialVoters });
+  await cluster.start("n4", { configuration: initialVoters, stateMachine: machine });
   const leaderId = await cluster.elect();
   await cluster.clock.run(60);
   return { leaderId, machine };
@@ -48,27 +48,27 @@ test("a leader that removes itself learns that the change is done, and another o
   expect(await cluster.elect()).not.toBe(leaderId);
 });
 
-test("all nodes restart with the members of the log, whatever the cluster was formed with", async () => {
+test("all nodes restart with the members of the log, whatever the cluster was bootstrapped with", async () => {
   const { leaderId } = await withSpareNode();
   const changed = cluster.node(leaderId).changeMembership([{ type: "addLearner", id: "n4" }]);
   await cluster.clock.run(100);
   await changed;
   for (const id of cluster.ids) await cluster.node(id).close();
-  for (const id of cluster.ids) await cluster.start(id, { configuration: founders });
+  for (const id of cluster.ids) await cluster.start(id, { configuration: initialVoters });
   for (const id of cluster.ids) {
     expect(cluster.node(id).currentStatus().configuration).toMatchObject({
-      ...founders,
+      ...initialVoters,
       learners: ["n4"],
     });
   }
 });
 
-test("a refusal has a reason, and an undecided change has an unknown outcome", async () => {
+test("a rejection has a reason, and an undecided change has an unknown outcome", async () => {
   const { leaderId } = await withSpareNode();
   const leader = cluster.node(leaderId);
   expect(await rejectionOf(leader.changeMembership([{ type: "promote", id: "n4" }]))).toMatchObject(
     {
-      code: "QUORATE_CHANGE_REFUSED",
+      code: "QUORATE_CHANGE_REJECTED",
       message: "the membership was not changed: n4 is not a learner",
     },
   );

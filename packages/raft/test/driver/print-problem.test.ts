@@ -10,20 +10,20 @@ test.each(["call b", "call b."])("the hint %j is printed with one full stop", (h
   expect(warn).toHaveBeenCalledWith("QUORATE_BUSY: a is busy. To do: call b.");
 });
 
-test("a refused server and a warning of the transport are printed with their remedies", () => {
+test("a rejected server and a warning of the transport are printed with their remedies", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  const refused = { type: "peerRefused", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
-  printProblem({ ...refused, code: "QUORATE_SECRET_MISMATCH" });
+  const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
+  printProblem({ ...rejected, code: "QUORATE_SECRET_MISMATCH" });
   printProblem({ type: "transportWarning", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" });
   expect(warn.mock.calls.flat()).toEqual([
-    expect.stringMatching(/^QUORATE_SECRET_MISMATCH: refused b: no. To do: Give all nodes/),
+    expect.stringMatching(/^QUORATE_SECRET_MISMATCH: rejected b: no. To do: Give all nodes/),
     expect.stringMatching(/^QUORATE_CERTIFICATE_EXPIRING: soon. To do: Replace the/),
   ]);
 });
 
 test("a connection for the previous owner of an address is not printed", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  const refused = { type: "peerRefused", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
-  printProblem({ ...refused, code: "QUORATE_PEER_MISMATCH" });
+  const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
+  printProblem({ ...rejected, code: "QUORATE_PEER_MISMATCH" });
   expect(warn).not.toHaveBeenCalled();
 });

@@ -1,4 +1,4 @@
-// Every proposal ends: as committed, as refused, as dropped, or with an unknown outcome.
+// Every proposal ends: as committed, as rejected, as dropped, or with an unknown outcome.
 import type { CommittedCommand, LogStorage } from "@quorate/contracts";
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
@@ -22,21 +22,21 @@ test("a proposal resolves with the state machine's result and its position, and 
   }
 });
 
-test("a follower refuses and names the leader", async () => {
+test("a follower rejects and names the leader", async () => {
   cluster = await TestCluster.started(3);
   const leader = await cluster.elect();
   await cluster.clock.run(60);
   const follower = cluster.node(cluster.ids.find((id) => id !== leader) ?? "");
-  const refusal = {
+  const rejection = {
     code: "QUORATE_NOT_LEADER",
     outcome: "none",
     details: { leaderId: leader, term: 1 },
   };
-  await expect(follower.propose(word("x"))).rejects.toMatchObject(refusal);
-  await expect(follower.query("all")).rejects.toMatchObject(refusal);
+  await expect(follower.propose(word("x"))).rejects.toMatchObject(rejection);
+  await expect(follower.query("all")).rejects.toMatchObject(rejection);
 });
 
-test("without a known leader a proposal is refused at once", async () => {
+test("without a known leader a proposal is rejected at once", async () => {
   cluster = await TestCluster.started(3);
   await expect(cluster.node("n1").propose(word("x"))).rejects.toMatchObject({
     code: "QUORATE_NO_LEADER",
@@ -101,7 +101,7 @@ test("a call that is aborted before it begins has no effect", async () => {
   expect(leader.currentStatus().lastIndex).toBe(1);
 });
 
-test("commands over the size limit and floods beyond the byte limit are refused", async () => {
+test("commands over the size limit and floods beyond the byte limit are rejected", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) {
     await cluster.start(id, { limits: { maxCommandBytes: 100, maxUncommittedBytes: 1_000 } });
@@ -138,7 +138,7 @@ test("the proposals during a disk write share the next write, and one message to
     supports: disk.supports,
     load: () => disk.load(),
     initialise: (identity) => disk.initialise(identity),
-    writeNotes: (notes) => disk.writeNotes(notes),
+    writeMetadata: (notes) => disk.writeMetadata(notes),
     read: (range) => disk.read(range),
     compact: (base) => disk.compact(base),
     close: () => disk.close(),
@@ -180,7 +180,7 @@ test("committed entries are applied after the writes and messages of their turn 
     supports: disk.supports,
     load: () => disk.load(),
     initialise: (identity) => disk.initialise(identity),
-    writeNotes: (notes) => disk.writeNotes(notes),
+    writeMetadata: (notes) => disk.writeMetadata(notes),
     read: (range) => disk.read(range),
     compact: (base) => disk.compact(base),
     close: () => disk.close(),
@@ -227,8 +227,8 @@ test("a proposal that waits behind a hung disk write ends without effect", async
     load: () => disk.load(),
     close: () => disk.close(),
   };
-  const others: Pick<LogStorage, "read" | "compact" | "writeNotes"> = {
-    writeNotes: (notes) => disk.writeNotes(notes),
+  const others: Pick<LogStorage, "read" | "compact" | "writeMetadata"> = {
+    writeMetadata: (notes) => disk.writeMetadata(notes),
     read: (range) => disk.read(range),
     compact: (base) => disk.compact(base),
   };

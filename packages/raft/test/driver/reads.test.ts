@@ -1,4 +1,4 @@
-// The state that a query sees at each consistency level, and the cases in which it is refused.
+// The state that a query sees at each consistency level, and the cases in which it is rejected.
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
 
@@ -248,7 +248,7 @@ test("the age of a stale read is measured at its answer, even if the read had to
   });
 });
 
-test("a stale read can refuse a state that may be too old", async () => {
+test("a stale read can reject a state that may be too old", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);

@@ -63,7 +63,7 @@ async function timeoutsOfAttempts(share: number): Promise<readonly number[]> {
   return timeouts;
 }
 
-test("refusals do not extend the timeout of an attempt", async () => {
+test("rejections do not extend the timeout of an attempt", async () => {
   expect(new Set(await timeoutsOfAttempts(0))).toEqual(new Set([500]));
 });
 
@@ -74,8 +74,8 @@ test("timeouts double the timeout of an attempt, up to a limit", async () => {
 test("an abort ends the pause between two attempts", async () => {
   const clock = new VirtualClock();
   const controller = new AbortController();
-  const refuse = () => Promise.reject(failure("unknown", true));
-  const ended = rejectionOf(repeat({ ...options, clock, signal: controller.signal }, refuse));
+  const reject = () => Promise.reject(failure("unknown", true));
+  const ended = rejectionOf(repeat({ ...options, clock, signal: controller.signal }, reject));
   await clock.run(100);
   controller.abort();
   expect(await ended).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown" });

@@ -173,7 +173,7 @@ describe("while a batch is applied", () => {
     ]);
   });
 
-  test("the leader refuses proposals when too many wait, and accepts them afterwards", async () => {
+  test("the leader rejects proposals when too many wait, and accepts them afterwards", async () => {
     const { leader } = await startThree({
       limits: { maxUncommittedBytes: 2_000, maxCommandBytes: 1_000 },
     });
@@ -342,7 +342,7 @@ test.each<[string, (durable: TestOptions) => TestOptions]>([
       snapshots: { store: memorySnapshotStore() },
     }),
   ],
-])("a start is refused: %s", async (message, optionsOf) => {
+])("a start is rejected: %s", async (message, optionsOf) => {
   cluster = new TestCluster(1);
   const parts = { store: undefined, clock: cluster.clock };
   const options = optionsOf({ durableStateMachine: withSnapshots(new SlowWords(), parts) });

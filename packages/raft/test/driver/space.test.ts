@@ -1,4 +1,4 @@
-// A leader with a nearly full disk refuses new commands. Reads and elections still work.
+// A leader with a nearly full disk rejects new commands. Reads and elections still work.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -17,12 +17,12 @@ function storageOf(id: string): LogStorage {
   const disk = cluster.storage(id);
   return {
     supports: { ...disk.supports, reservesSpace: true },
-    get isShortOfSpace() {
+    get isDiskLow() {
       return short.has(id);
     },
     load: () => disk.load(),
     initialise: (identity) => disk.initialise(identity),
-    writeNotes: (notes) => disk.writeNotes(notes),
+    writeMetadata: (metadata) => disk.writeMetadata(metadata),
     write: (write) => disk.write(write),
     read: (range) => disk.read(range),
     compact: (base) => disk.compact(base),
@@ -57,16 +57,16 @@ test("a leader whose state machine is short of space hands over, until it has sp
 
   node.reportSpace({ isShort: true });
 
-  const refusal = await rejectionOf(node.propose(word("no room")));
-  expect(refusal).toMatchObject({ code: "QUORATE_STORAGE_FULL", outcome: "none" });
+  const rejection = await rejectionOf(node.propose(word("no room")));
+  expect(rejection).toMatchObject({ code: "QUORATE_STORAGE_FULL", outcome: "none" });
   expect(node.explain()).toContain("hardly any space left");
   await cluster.clock.run(500);
   expect(await cluster.elect()).not.toBe(leaderId);
   node.reportSpace({ isShort: false });
-  expect(node.currentStatus().isShortOfSpace).toBe(false);
+  expect(node.currentStatus().isDiskLow).toBe(false);
 });
 
-test("a leader that is short of space refuses commands without effect, and hands over", async () => {
+test("a leader that is short of space rejects commands without effect, and hands over", async () => {
   const leaderId = await startAll();
   const events = eventsOf(cluster.node(leaderId));
   short.add(leaderId);
@@ -77,7 +77,7 @@ test("a leader that is short of space refuses commands without effect, and hands
     hint: expect.stringContaining("free space"),
   });
   expect(cluster.node(leaderId).explain()).toContain("hardly any space left");
-  expect(cluster.node(leaderId).currentStatus().isShortOfSpace).toBe(true);
+  expect(cluster.node(leaderId).currentStatus().isDiskLow).toBe(true);
   await cluster.clock.run(500);
   const next = await cluster.elect();
   expect(next).not.toBe(leaderId);

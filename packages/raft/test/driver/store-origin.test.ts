@@ -12,7 +12,7 @@ import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
 
 type Disk = MemoryDisk | undefined;
 
-const founder = { clusterName: "words", nodeId: "n1", commands: [] };
+const initialVoter = { clusterName: "words", nodeId: "n1", commands: [] };
 
 function storesOn(log: Disk, snapshots = log): Stores {
   return { storage: memoryLogStorage(log), snapshots: memorySnapshotStore(snapshots) };
@@ -53,7 +53,7 @@ async function copy(from: Stores, to: Stores): Promise<void> {
 }
 
 async function restore(from: Stores, to: Stores) {
-  return writeNewCluster(await readClusterData(from), founder, to);
+  return writeNewCluster(await readClusterData(from), initialVoter, to);
 }
 
 describe("the snapshot of another cluster with the same name", () => {
@@ -68,7 +68,7 @@ describe("the snapshot of another cluster with the same name", () => {
     { log: "a shorter log", words: 2 },
     { log: "a log that begins after it", words: 35 },
   ])("beside $log", ({ words }) => {
-    test.each(Object.entries(uses))("is refused by %s", async (_, use) => {
+    test.each(Object.entries(uses))("is rejected by %s", async (_, use) => {
       const cluster = newCluster(1);
       const own = await stoppedNode(cluster, words);
       const other = await stoppedNode(cluster, 12);
@@ -82,29 +82,32 @@ describe("the snapshot of another cluster with the same name", () => {
     });
   });
 
-  test.each(Object.entries(uses))("is refused by %s even with its own notes", async (_, use) => {
-    const cluster = newCluster(1);
-    const own = await stoppedNode(cluster, 12);
-    const other = await stoppedNode(cluster, 12);
-    const { notes = "" } = await memoryLogStorage(structuredClone(other.disk)).load();
-    const storage = memoryLogStorage(own.disk);
-    await storage.load();
-    await storage.writeNotes(notes);
-    await storage.close();
-    expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
-      code: "QUORATE_LOG_CORRUPT",
-      message: expect.stringContaining("another store"),
-    });
-  });
+  test.each(Object.entries(uses))(
+    "is rejected by %s even with its own metadata",
+    async (_, use) => {
+      const cluster = newCluster(1);
+      const own = await stoppedNode(cluster, 12);
+      const other = await stoppedNode(cluster, 12);
+      const { metadata = "" } = await memoryLogStorage(structuredClone(other.disk)).load();
+      const storage = memoryLogStorage(own.disk);
+      await storage.load();
+      await storage.writeMetadata(metadata);
+      await storage.close();
+      expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
+        code: "QUORATE_LOG_CORRUPT",
+        message: expect.stringContaining("another store"),
+      });
+    },
+  );
 
-  test.each(Object.entries(uses))("beside an empty log is refused by %s", async (_, use) => {
+  test.each(Object.entries(uses))("beside an empty log is rejected by %s", async (_, use) => {
     const cluster = newCluster(1);
     const other = await stoppedNode(cluster, 12);
     const disk = memoryDisk();
     const configuration = { voters: ["n1", "n2"], learners: [] };
     await (await cluster.start("n1", { storage: memoryLogStorage(disk), configuration })).close();
-    const refusal = await rejectionOf(use(cluster, storesOn(disk, other.disk)));
-    expect(refusal).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+    const rejection = await rejectionOf(use(cluster, storesOn(disk, other.disk)));
+    expect(rejection).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   });
 });
 
@@ -128,7 +131,7 @@ test("a new cluster has its new id in the snapshot too", async () => {
   const old = await stoppedNode(cluster, 12);
   const disk = memoryDisk();
   const beginning = await readClusterData(storesOn(old.disk));
-  const { clusterId } = await writeNewCluster(beginning, founder, storesOn(disk));
+  const { clusterId } = await writeNewCluster(beginning, initialVoter, storesOn(disk));
   expect(beginning.clusterId).toBe(old.clusterId);
   expect(clusterId).not.toBe(old.clusterId);
   expect(await storesOn(disk).snapshots.load()).toMatchObject({ clusterId });
@@ -157,7 +160,7 @@ function recordedStores(disk: MemoryDisk, copies: MemoryDisk[]): Stores {
     initialise: recorded(storage.initialise.bind(storage)),
     write: recorded(storage.write.bind(storage)),
     compact: recorded(storage.compact.bind(storage)),
-    writeNotes: recorded(storage.writeNotes.bind(storage)),
+    writeMetadata: recorded(storage.writeMetadata.bind(storage)),
   };
   return { storage: { ...storage, ...changes }, snapshots };
 }
@@ -173,19 +176,19 @@ describe.each([
     await fill(storesOn(disk), recordedStores(memoryDisk(), copies));
     // Before the first change of the log, the target may still be untouched.
     for (const partial of copies.slice(1)) {
-      const refusal = await rejectionOf(start(cluster, storesOn(partial)));
-      expect(refusal).toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
+      const rejection = await rejectionOf(start(cluster, storesOn(partial)));
+      expect(rejection).toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
       const repeated = await rejectionOf(fill(storesOn(disk), storesOn(partial)));
       expect(repeated).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
     }
     expect(copies.length).toBeGreaterThan(3);
   });
 
-  test("refuses a target that has a snapshot", async () => {
+  test("rejects a target that has a snapshot", async () => {
     const cluster = newCluster(1);
     const { disk } = await stoppedNode(cluster, 2);
     const other = await stoppedNode(cluster, 12);
-    const refusal = await rejectionOf(fill(storesOn(disk), storesOn(memoryDisk(), other.disk)));
-    expect(refusal).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
+    const rejection = await rejectionOf(fill(storesOn(disk), storesOn(memoryDisk(), other.disk)));
+    expect(rejection).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
   });
 });

@@ -82,8 +82,8 @@ test.each([
 
 test("an added node that is promised a vote gets it without being asked for", async () => {
   cluster = new TestCluster(4);
-  const founders = { voters: ["n1", "n2", "n3"], learners: [] };
-  for (const id of cluster.ids) await cluster.start(id, { configuration: founders });
+  const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
+  for (const id of cluster.ids) await cluster.start(id, { configuration: initialVoters });
   const leader = cluster.node(await cluster.elect());
   const added = leader.changeMembership([
     { type: "addLearner", id: "n4", address: "host:1", promotes: true },

@@ -50,14 +50,14 @@ test.each(["n1", "n2"])(
   },
 );
 
-test("a follower that cannot reach its idle leader refuses a read of limited age", async () => {
+test("a follower that cannot reach its idle leader rejects a read of limited age", async () => {
   const cluster = await idleCluster();
   cluster.isolate("n2");
-  const refusal = rejectionOf(
+  const rejection = rejectionOf(
     cluster.node("n2").query("all", { consistency: "stale", maxAgeMs: 100 }),
   );
   await cluster.clock.run(330);
-  expect(await refusal).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
+  expect(await rejection).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
 });
 
 test("an idle leader that was paused reports its role again when a majority has responded", async () => {

@@ -16,7 +16,7 @@ test("leadership goes to the chosen node, and the caller learns when it has arri
   expect(cluster.node(target).currentStatus().role).toBe("leader");
 });
 
-test("proposals during a transfer are refused without effect", async () => {
+test("proposals during a transfer are rejected without effect", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   cluster.isolate(id);
@@ -30,7 +30,7 @@ test("proposals during a transfer are refused without effect", async () => {
   expect(await aborted).toMatchObject({ outcome: expect.stringMatching(/none|unknown/) });
 });
 
-test("a change of members during a transfer is refused with the name of the next leader", async () => {
+test("a change of members during a transfer is rejected with the name of the next leader", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const target = cluster.ids.find((other) => other !== id) ?? "";
@@ -46,13 +46,13 @@ test("a change of members during a transfer is refused with the name of the next
   await transferred;
 });
 
-test("an impossible transfer is refused with the reason", async () => {
+test("an impossible transfer is rejected with the reason", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";
   await cluster.clock.run(60);
   expect(await rejectionOf(cluster.node(id).transferLeadership("n9"))).toMatchObject({
-    code: "QUORATE_TRANSFER_REFUSED",
+    code: "QUORATE_TRANSFER_REJECTED",
     message: "leadership cannot be handed to n9: it is not a voter of the configuration",
   });
   expect(await rejectionOf(cluster.node(other).transferLeadership())).toMatchObject({

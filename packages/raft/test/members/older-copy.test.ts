@@ -1,5 +1,5 @@
 // A store that was replaced by an older copy of itself: a restored backup, or a virtual machine
-// that was set back. The copy is not damaged, but it has forgotten its node's later votes and
+// that was set back. The copy is not corrupted, but it has forgotten its node's later votes and
 // entries.
 import { memoryDisk } from "@quorate/memory";
 import { afterEach, describe, expect, test } from "vitest";

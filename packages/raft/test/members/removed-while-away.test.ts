@@ -1,4 +1,4 @@
-// A member that is removed while it is cut off or down. The others refuse its messages afterwards.
+// A member that is removed while it is cut off or down. The others reject its messages afterwards.
 import { afterEach, expect, test, vi } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
 import { TestCluster } from "../support/cluster.ts";

@@ -1,4 +1,4 @@
-// The data of a cluster's last server continues in a new cluster, which refuses the old members.
+// The data of a cluster's last server continues in a new cluster, which rejects the old members.
 import type { StoredSnapshot } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import {
@@ -23,7 +23,7 @@ function storesOn(disk: MemoryDisk | undefined): Stores {
   return { storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) };
 }
 
-const founderOf = (nodeId: string) => ({ clusterName: "words-2", nodeId, commands: [] });
+const initialVoterOf = (nodeId: string) => ({ clusterName: "words-2", nodeId, commands: [] });
 
 async function write(node: TestNode, count: number): Promise<void> {
   for (let at = 0; at < count; at += 1) {
@@ -77,9 +77,12 @@ test.each([
     const target = memoryDisk();
     const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
     expect(beginning.configuration.voters.toSorted()).toEqual(cluster.ids);
-    const founder = { ...founderOf(id), address: "host:1" };
-    const formed = await writeNewCluster(beginning, founder, storesOn(target));
-    expect(formed).toMatchObject({ index: beginning.last.index + 1, term: beginning.term + 1 });
+    const initialVoter = { ...initialVoterOf(id), address: "host:1" };
+    const bootstrapped = await writeNewCluster(beginning, initialVoter, storesOn(target));
+    expect(bootstrapped).toMatchObject({
+      index: beginning.last.index + 1,
+      term: beginning.term + 1,
+    });
     expect(cluster.disks.get(id), "the old disk").toEqual(before);
     expect((await restart(id, target)).words).toEqual(all(25));
     const { configuration } = cluster.node(id).currentStatus();
@@ -102,15 +105,15 @@ test("an entry that no majority ever had takes effect in the new cluster", async
   expect(await lost).toMatchObject({ outcome: "unknown" });
   const target = memoryDisk();
   const beginning = await readClusterData(storesOn(cluster.disks.get(leader)));
-  await writeNewCluster(beginning, founderOf(leader), storesOn(target));
+  await writeNewCluster(beginning, initialVoterOf(leader), storesOn(target));
   expect((await restart(leader, target)).words).toEqual(["never committed"]);
 });
 
-test("the new store is refused to the old cluster, and members of the old one to the new cluster", async () => {
+test("the new store is rejected to the old cluster, and members of the old one to the new cluster", async () => {
   const id = await survivorOf(3);
   const target = memoryDisk();
   const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
-  await writeNewCluster(beginning, founderOf(id), storesOn(target));
+  await writeNewCluster(beginning, initialVoterOf(id), storesOn(target));
   const asOld = cluster.start(id, { storage: memoryLogStorage(target) });
   expect(await rejectionOf(asOld)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   await restart(id, target);
@@ -126,29 +129,33 @@ test("a new cluster begins from a snapshot alone", async () => {
   cluster = new TestCluster(1);
   const bytes = word(all(4).join("\n"));
   const configuration = { voters: ["a", "b"], learners: [] };
-  const facts = { clusterId: "c1", index: 40, term: 7, configuration, sizeBytes: bytes.length };
+  const details = { clusterId: "c1", index: 40, term: 7, configuration, sizeBytes: bytes.length };
   const target = memoryDisk();
   const chunks = async function* (): AsyncIterable<Uint8Array> {
     yield bytes;
   };
   const begin = (snapshot: StoredSnapshot, disk: MemoryDisk): ReturnType<typeof writeNewCluster> =>
-    writeNewCluster(clusterDataFromSnapshot({ snapshot, chunks }), founderOf("n1"), storesOn(disk));
-  const rotten = await rejectionOf(begin({ ...facts, checksum: crc32(bytes) + 1 }, memoryDisk()));
+    writeNewCluster(
+      clusterDataFromSnapshot({ snapshot, chunks }),
+      initialVoterOf("n1"),
+      storesOn(disk),
+    );
+  const rotten = await rejectionOf(begin({ ...details, checksum: crc32(bytes) + 1 }, memoryDisk()));
   expect(rotten).toMatchObject({ code: "QUORATE_SNAPSHOT_CORRUPT" });
-  expect(await begin({ ...facts, checksum: crc32(bytes) }, target)).toMatchObject({
+  expect(await begin({ ...details, checksum: crc32(bytes) }, target)).toMatchObject({
     index: 41,
     term: 8,
   });
   expect((await restart("n1", target)).words).toEqual(all(4));
 });
 
-test("an unused source store and a used target store are refused", async () => {
+test("an unused source store and a used target store are rejected", async () => {
   const id = await survivorOf(1);
   expect(await rejectionOf(readClusterData(storesOn(memoryDisk())))).toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
     hint: "name the data directory of a member",
   });
   const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
-  const onto = writeNewCluster(beginning, founderOf(id), storesOn(cluster.disks.get("n3")));
+  const onto = writeNewCluster(beginning, initialVoterOf(id), storesOn(cluster.disks.get("n3")));
   expect(await rejectionOf(onto)).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
 });

@@ -1,5 +1,5 @@
-// The snapshots and the log are stored independently. One store may be slow, full or damaged while
-// the other store works.
+// The snapshots and the log are stored independently. One store may be slow, full or corrupted
+// while the other store works.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -57,7 +57,7 @@ test("a node that stopped after it stored a snapshot, and before it stored its t
   expect((await node.query("all", { consistency: "stale" })).answer).toEqual(["a"]);
 });
 
-test("a snapshot without a log is refused, and the store stays without an identity", async () => {
+test("a snapshot without a log is rejected, and the store stays without an identity", async () => {
   const id = await leftBehind();
   const disk = { ...memoryDisk(), snapshot: cluster.disks.get(await cluster.elect())?.snapshot };
   cluster.disks.set(id, disk);
@@ -68,14 +68,14 @@ test("a snapshot without a log is refused, and the store stays without an identi
   expect(disk.identity).toBeUndefined();
 });
 
-test("a node whose disk damages a received snapshot stops instead of rejecting its repetitions forever", async () => {
+test("a node whose disk corrupts a received snapshot stops instead of rejecting its repetitions forever", async () => {
   const id = await leftBehind();
   const inner = memorySnapshotStore(cluster.disks.get(id));
   const store: SnapshotStore = {
     load: () => inner.load(),
     create: (position) => inner.create(position),
     openLatest: () =>
-      Promise.reject(new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "damaged" })),
+      Promise.reject(new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "corrupted" })),
     close: () => inner.close(),
   };
   const node = await start(id, { snapshots: { store } });

@@ -176,7 +176,7 @@ test("a state machine that throws while it is asked for its state stops the node
   }
 });
 
-test("a snapshot that the disk refuses releases the state and deletes the written bytes", async () => {
+test("a snapshot that the disk rejects releases the state and deletes the written bytes", async () => {
   const machine = new LargeState(20);
   cluster = new TestCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
@@ -186,13 +186,13 @@ test("a snapshot that the disk refuses releases the state and deletes the writte
     writer.abort = async () => void machine.done.push("aborted");
     return writer;
   };
-  const refusing = {
+  const rejecting = {
     load: () => store.load(),
     create,
     openLatest: () => store.openLatest(),
     close: () => store.close(),
   };
-  await cluster.start("n1", { stateMachine: machine, snapshots: { store: refusing } });
+  await cluster.start("n1", { stateMachine: machine, snapshots: { store: rejecting } });
   const leader = cluster.node(await cluster.elect());
   const taken = rejectionOf(leader.takeSnapshot());
   await cluster.clock.run(5);

@@ -13,7 +13,7 @@ type Settings = {
   readonly everyEntries?: number;
   readonly retainEntries?: number;
   readonly pinnedBytes?: number;
-  readonly founders?: readonly string[];
+  readonly initialVoters?: readonly string[];
   readonly transport?: (id: string) => Transport;
   /** Wraps the node's snapshot store. */
   readonly decorate?: (store: SnapshotStore) => SnapshotStore;
@@ -22,13 +22,13 @@ type Settings = {
 /** Starts a node with a new state machine and the snapshots of its disk. */
 async function start(id: string, settings: Settings = {}): Promise<TestNode> {
   const { everyEntries = 20, retainEntries = 5, pinnedBytes = 2 ** 30 } = settings;
-  const { founders = cluster.ids, decorate = (store) => store } = settings;
+  const { initialVoters = cluster.ids, decorate = (store) => store } = settings;
   const store = decorate(memorySnapshotStore(cluster.disks.get(id)));
   const machine = new WordList();
   machines.set(id, machine);
   return cluster.start(id, {
     stateMachine: machine,
-    configuration: { voters: founders, learners: [] },
+    configuration: { voters: initialVoters, learners: [] },
     snapshots: { store, everyEntries, retainEntries, pinnedBytes },
     ...(settings.transport && { transport: settings.transport(id) }),
   });
@@ -224,22 +224,22 @@ test("a node reports the snapshot that it receives until it is installed", async
 
 test("P51 a new member that joins by snapshot learns the configuration with it", async () => {
   cluster = new TestCluster(4);
-  const founders = ["n1", "n2", "n3"];
-  for (const id of founders) await start(id, { founders });
+  const initialVoters = ["n1", "n2", "n3"];
+  for (const id of initialVoters) await start(id, { initialVoters });
   const leader = cluster.node(await cluster.elect());
   await write(leader, 100);
-  await start("n4", { founders });
+  await start("n4", { initialVoters });
   const added = leader.changeMembership([{ type: "addLearner", id: "n4" }]);
   await cluster.clock.run(1_500);
   await added;
   expect(machines.get("n4")?.words).toHaveLength(100);
   expect(cluster.node("n4").currentStatus().configuration).toMatchObject({
-    voters: founders,
+    voters: initialVoters,
     learners: ["n4"],
   });
 });
 
-test("a snapshot can be requested, and is refused after the node was closed", async () => {
+test("a snapshot can be requested, and is rejected after the node was closed", async () => {
   const leader = await startAll(1, { everyEntries: 1_000, retainEntries: 2 });
   await write(leader, 30);
   expect(await leader.takeSnapshot()).toEqual({ index: 31, term: 1 });
@@ -249,7 +249,7 @@ test("a snapshot can be requested, and is refused after the node was closed", as
   expect(await rejectionOf(leader.takeSnapshot())).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
-test("a log that begins after its snapshots end is refused", async () => {
+test("a log that begins after its snapshots end is rejected", async () => {
   const leader = await startAll(1);
   await write(leader, 60);
   await leader.close();

@@ -99,7 +99,7 @@ test("install ends a running persist before it restores", async () => {
   expect(await persisted).toMatchObject({ code: "QUORATE_SNAPSHOT_STALE" });
 });
 
-test("a persist that the store refuses releases the state, although it read no piece", async () => {
+test("a persist that the store rejects releases the state, although it read no piece", async () => {
   const { machine, store, done } = await largeState();
   await receive(store, 5);
   await rejectionOf(machine.persist(positionAt(1)));

@@ -27,7 +27,10 @@ function withoutChecksum(reader: SnapshotReader): SnapshotReader {
 }
 
 /** A reader that changes a byte of some reads, and reports no error. */
-function damaged(reader: SnapshotReader, isHit: (offsetBytes: number) => boolean): SnapshotReader {
+function corrupted(
+  reader: SnapshotReader,
+  isHit: (offsetBytes: number) => boolean,
+): SnapshotReader {
   const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
     const data = await reader.read(offsetBytes, lengthBytes);
     return isHit(offsetBytes) ? data.map((byte, at) => (at === 0 ? byte ^ 1 : byte)) : data;
@@ -232,7 +235,10 @@ test.each([1, 4])("a transport that queues %i chunks drops few", async (queueChu
 });
 
 test.each<[string, (reader: SnapshotReader) => SnapshotReader]>([
-  ["has a changed byte", (reader) => damaged(reader, (offsetBytes) => offsetBytes === CHUNK_BYTES)],
+  [
+    "has a changed byte",
+    (reader) => corrupted(reader, (offsetBytes) => offsetBytes === CHUNK_BYTES),
+  ],
   ["is too short", (reader) => ({ ...reader, read: async () => new Uint8Array(0) })],
 ])("a sender whose snapshot %s fails, and nothing is installed", async (_, reader) => {
   const link = await SnapshotLink.started({ reader });

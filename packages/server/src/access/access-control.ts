@@ -44,11 +44,11 @@ export type Audit = (result: string, stage: Stage) => void;
 export type Remote = {
   readonly address?: string;
   /** Checks the client's certificate now. Absent if the port does not request certificates. */
-  readonly certificate?: () => { readonly refusal: string } | { readonly name: string };
+  readonly certificate?: () => { readonly rejection: string } | { readonly name: string };
 };
 
-/** Why a client is refused. `detail` has no final full stop. */
-export type ClientRefusal = { readonly code: string; readonly detail: string };
+/** Why a client is rejected. `detail` has no final full stop. */
+export type ClientRejection = { readonly code: string; readonly detail: string };
 
 /** A leaky bucket: the counts of requests and bytes decrease at the rates of their limits. */
 type Usage = { requests: number; bytes: number; atMs: number; watches: number };
@@ -141,7 +141,7 @@ export class AccessControl {
     token: string | undefined,
     remote: Remote = {},
     headers?: Headers,
-  ): Caller | ClientRefusal {
+  ): Caller | ClientRejection {
     const hash = token === undefined || this.isOpen ? undefined : hashToken(token);
     const credentials = { token, hash, remote, headers };
     const account = this.lookUp(credentials);
@@ -149,15 +149,15 @@ export class AccessControl {
   }
 
   /** Returns the account that the current rules give to these credentials. */
-  lookUp({ hash, remote }: Credentials): Account | ClientRefusal {
+  lookUp({ hash, remote }: Credentials): Account | ClientRejection {
     if (this.isOpen) return this.#anonymous;
     if (hash !== undefined) {
       return this.#tokens.get(hash) ?? unauthenticated("the token is unknown, or was revoked");
     }
     const certificate = remote.certificate?.();
     if (certificate === undefined) return unauthenticated("the client sent no token");
-    if ("refusal" in certificate) {
-      return unauthenticated(`the client sent no token, and ${certificate.refusal}`);
+    if ("rejection" in certificate) {
+      return unauthenticated(`the client sent no token, and ${certificate.rejection}`);
     }
     const account = this.#certificates.get(certificate.name);
     return (
@@ -182,7 +182,7 @@ export class Caller {
     this.permissions =
       authorization === undefined
         ? undefined
-        : new Permissions({ authorization, clock, onDefect, caller: () => this.#facts() });
+        : new Permissions({ authorization, clock, onDefect, caller: () => this.#details() });
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
@@ -200,9 +200,10 @@ export class Caller {
   }
 
   /**
-   * Applies the current rules. Returns a refusal if the token or certificate is no longer accepted.
+   * Applies the current rules. Returns a rejection if the token or certificate is no longer
+   * accepted.
    */
-  refresh(): ClientRefusal | undefined {
+  refresh(): ClientRejection | undefined {
     const account = this.control.lookUp(this.#credentials);
     if ("code" in account) return account;
     this.#account = account;
@@ -306,7 +307,7 @@ export class Caller {
     });
   }
 
-  #facts() {
+  #details() {
     const { name, role } = this.#account;
     const { token, remote, headers = new Headers() } = this.#credentials;
     return { name, role, token, headers, address: remote.address };
@@ -333,6 +334,6 @@ function noUsage(): Usage {
   return { requests: 0, bytes: 0, atMs: 0, watches: 0 };
 }
 
-function unauthenticated(detail: string): ClientRefusal {
+function unauthenticated(detail: string): ClientRejection {
   return { code: "QUORATE_UNAUTHENTICATED", detail };
 }

@@ -3,14 +3,14 @@
 
 /** A denied request keeps this many characters, so that it cannot flood the log. */
 const SHORT_LENGTH = 1024;
-/** The built-in routes refuse a larger body. Only a route of the application can read more. */
+/** The built-in routes reject a larger body. Only a route of the application can read more. */
 const MAX_BODY_BYTES = 1024 * 1024;
 
 /**
  * How far a request has come. Its error cannot tell that, because a route of the application may
  * throw any code after an effect.
  *
- * - `denied`: its role or the option `authorize` has refused it, so nothing has run.
+ * - `denied`: its role or the option `authorize` has rejected it, so nothing has run.
  * - `permitted`: it has passed these checks.
  * - `written`: its route has also begun a write that may have changed the cluster.
  */

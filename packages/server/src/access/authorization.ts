@@ -2,13 +2,13 @@
 
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { inEmptyContext, shape } from "@quorate/contracts/internal";
+import { inEmptyContext, schema } from "@quorate/contracts/internal";
 import { type Call, changesPath, emptyQuery, rowsPath } from "@quorate/state/internal";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 
-/** The facts that a node has about the sender of a request. */
-export type CallerFacts = {
+/** The details that a node has about the sender of a request. */
+export type CallerDetails = {
   /** The name of the sender's token or certificate in `access`, or `anonymous` with open access. */
   readonly name: string;
   /** The `token` of the client. With open access, the node has not checked it. */
@@ -45,22 +45,22 @@ export type Authorization<U extends User = User> = {
    * Returns the user behind a request or a connection, or undefined for `QUORATE_UNAUTHENTICATED`.
    * Each user has its own idempotency keys. Default: `{ id: caller.name }`.
    */
-  identify?(caller: CallerFacts): U | undefined | Promise<U | undefined>;
+  identify?(caller: CallerDetails): U | undefined | Promise<U | undefined>;
   /** Returns true to allow the action. Otherwise it fails with `QUORATE_FORBIDDEN`. */
   allow(action: Action & { readonly user: U; readonly role: Role }): boolean | Promise<boolean>;
 };
 
-export const authorizationShape: shape.Shape = shape.exactObject<Authorization>({
-  identify: shape.optional(shape.callback),
-  allow: shape.callback,
+export const authorizationSchema: schema.Schema = schema.exactObject<Authorization>({
+  identify: schema.optional(schema.callback),
+  allow: schema.callback,
 });
 
 type PermissionParts = {
   readonly authorization: Authorization;
   readonly clock: Clock;
   readonly onDefect: (error: unknown) => void;
-  /** Returns the current facts. The rules of access can change while a connection is open. */
-  readonly caller: () => CallerFacts & { readonly role: Role };
+  /** Returns the current details. The rules of access can change while a connection is open. */
+  readonly caller: () => CallerDetails & { readonly role: Role };
 };
 
 /** How long a decision holds for a connection or a watch that stays open. */
@@ -100,8 +100,8 @@ export class Permissions {
       const decisions: unknown[] = await this.#ask(() => Promise.all(actions.map(decide)));
       // Only `true` allows an action. A mistake, such as returning a record, must not open the
       // service.
-      const refused = actions.find((_action, position) => decisions[position] !== true);
-      if (refused !== undefined) throw forbidden(refused);
+      const rejected = actions.find((_action, position) => decisions[position] !== true);
+      if (rejected !== undefined) throw forbidden(rejected);
       return user;
     } finally {
       for (const release of releases) release();
@@ -113,11 +113,11 @@ export class Permissions {
     const { clock } = this.#parts;
     let cancelTimer: (() => void) | undefined;
     let isOver = false;
-    const onRefused = (error: unknown): void => {
+    const onRejected = (error: unknown): void => {
       if (!isOver) onFailure(error);
     };
     const check = (): void => {
-      this.require(actions).then(scheduleCheck, onRefused);
+      this.require(actions).then(scheduleCheck, onRejected);
     };
     const scheduleCheck = (): void => {
       if (!isOver) cancelTimer = clock.schedule(clock.now() + VALID_MS, check);
@@ -131,10 +131,10 @@ export class Permissions {
 
   async #identify(): Promise<User> {
     const { authorization, caller } = this.#parts;
-    const facts = caller();
-    if (authorization.identify === undefined) return { id: facts.name };
+    const details = caller();
+    if (authorization.identify === undefined) return { id: details.name };
     const user = await this.#ask(async () => {
-      const found = (await authorization.identify?.(facts)) ?? undefined;
+      const found = (await authorization.identify?.(details)) ?? undefined;
       if (found === undefined || typeof found.id === "string") return found;
       throw new TypeError("authorize.identify must return undefined or an object with a string id");
     });

@@ -2,7 +2,7 @@
 
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { isLoopback } from "../sockets/addresses.ts";
 
 /** All roles, the weakest first. */
@@ -22,7 +22,7 @@ export type AccessLimits = {
   readonly requestsPerSecond?: number;
   /**
    * Bytes of requests and responses. A response that exceeds the limit is still sent completely,
-   * and the following requests are then refused for longer.
+   * and the following requests are then rejected for longer.
    */
   readonly bytesPerSecond?: number;
   /** Open watches and event streams. */
@@ -64,17 +64,17 @@ export function createToken(): { readonly token: string; readonly hash: string }
  * not for passwords.
  */
 export function hashToken(token: string): string {
-  checkArgument(shape.string, "token", token);
+  checkArgument(schema.string, "token", token);
   return `sha256:${hash("sha256", token)}`;
 }
 
-const { flag, listOf, object, oneOf, optional, text, wholeNumber } = shape;
+const { flag, listOf, object, oneOf, optional, text, wholeNumber } = schema;
 const count = optional(wholeNumber({ from: 1 }));
 const limits = optional(
   only<AccessLimits>({ requestsPerSecond: count, bytesPerSecond: count, maxWatches: count }),
 );
 const grant = { name: text, role: oneOf(...roles), limits };
-const tokenHash = shape.is(
+const tokenHash = schema.is(
   "sha256: and 64 hexadecimal digits",
   (value) => typeof value === "string" && /^sha256:[0-9a-f]{64}$/.test(value),
 );
@@ -137,8 +137,8 @@ export function invalidAccess(message: string, hint: string): QuorateError {
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }
 
-/** Refuses unknown properties, so that a misspelled limit is not ignored. */
-function only<T>(properties: Parameters<typeof object<T>>[0]): shape.Shape {
+/** Rejects unknown properties, so that a misspelled limit is not ignored. */
+function only<T>(properties: Parameters<typeof object<T>>[0]): schema.Schema {
   const known = Object.keys(properties);
   return (value, path) => {
     const given = typeof value === "object" && value !== null ? Object.keys(value) : [];

@@ -2,7 +2,7 @@
 // that they share. Tests connect to it through channels in memory.
 
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
-import { refusalFrame } from "@quorate/connection/internal";
+import { rejectionFrame } from "@quorate/connection/internal";
 import type { Remote } from "../access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./connection.ts";
 import { type AddressOf, NodeAnswers, type ServedNode } from "../node/node-answers.ts";
@@ -41,7 +41,7 @@ export class ClientPort {
       const detail = this.#isClosing
         ? "the node is closing"
         : `the node has ${maxConnections} busy clients`;
-      channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterName: "", nodeId: "" }));
+      channel.write(rejectionFrame({ code: "QUORATE_BUSY", detail, clusterName: "", nodeId: "" }));
       channel.end();
       return { onData: () => {}, onDrain: () => {}, onClose: () => {} };
     }
@@ -86,7 +86,7 @@ export class ClientPort {
   #makeRoom(): boolean {
     const idle = [...this.#connections].filter(({ isIdle }) => isIdle);
     const [oldest] = idle.toSorted((a, b) => a.usedAtMs - b.usedAtMs);
-    oldest?.refuse({
+    oldest?.reject({
       code: "QUORATE_BUSY",
       detail: "the connection was idle, and another client needed its place",
     });

@@ -23,12 +23,12 @@ import {
   chooseVersion,
   Liveness,
   maxHandshakeBytes,
-  refusalFrame,
+  rejectionFrame,
 } from "@quorate/connection/internal";
 import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import { encodeFailure, isBundleRequest } from "@quorate/state/internal";
-import type { AccessControl, Caller, ClientRefusal, Remote } from "../access/access-control.ts";
+import type { AccessControl, Caller, ClientRejection, Remote } from "../access/access-control.ts";
 import type { Permissions } from "../access/authorization.ts";
 import { permitted, watchAs } from "./permitted-requests.ts";
 import type { ClientLimits } from "./limits.ts";
@@ -46,7 +46,7 @@ import type { Watch } from "../node/watches.ts";
  * A client that was disconnected because its token or certificate is no longer accepted. `client`
  * is its address.
  */
-export type DisconnectedClient = ClientRefusal & { readonly client: string };
+export type DisconnectedClient = ClientRejection & { readonly client: string };
 
 /** The parts that a connection shares with its port, and the callbacks for its events. */
 export type ConnectionParts = {
@@ -92,7 +92,7 @@ export class ClientConnection {
   #expectedClusterId: string | undefined;
   #sentClusterId: string | undefined;
   #inFlight = 0;
-  /** Settles when all commands so far are allowed or refused. */
+  /** Settles when all commands so far are allowed or rejected. */
   #decided: Promise<unknown> = Promise.resolve();
   /** True while the socket's buffer is full, because the client reads too slowly. */
   #isFull = false;
@@ -130,7 +130,7 @@ export class ClientConnection {
       this.#reader.push(bytes);
       this.#liveness.onData();
     } catch (error) {
-      this.#refuseError(error);
+      this.#rejectError(error);
     }
   }
 
@@ -155,8 +155,8 @@ export class ClientConnection {
    */
   checkClient(): void {
     if (this.#state === "greeting" || this.#state === "ended") return;
-    const refusal = this.#caller?.refresh() ?? certificateRefusal(this.#parts);
-    if (refusal !== undefined) this.#disconnect(refusal);
+    const rejection = this.#caller?.refresh() ?? certificateRejection(this.#parts);
+    if (rejection !== undefined) this.#disconnect(rejection);
     this.#checkUser();
   }
 
@@ -164,12 +164,12 @@ export class ClientConnection {
    * Sends the reason to the client, and closes the connection. Only an identified client receives
    * the names of the cluster and the node.
    */
-  refuse(refusal: ClientRefusal): void {
+  reject(rejection: ClientRejection): void {
     if (this.#state === "ended") return;
     this.#stop();
     const { clusterName, nodeId } =
       this.#caller === undefined ? { clusterName: "", nodeId: "" } : this.#parts;
-    this.#channel.write(refusalFrame({ ...refusal, clusterName, nodeId }));
+    this.#channel.write(rejectionFrame({ ...rejection, clusterName, nodeId }));
     this.#channel.end();
   }
 
@@ -196,13 +196,18 @@ export class ClientConnection {
    * with its newest token. On the old connection, all its requests would fail.
    */
   #checkUser(): void {
-    this.#caller?.permissions?.user().catch((error: unknown) => this.#disconnect(refusalOf(error)));
+    this.#caller?.permissions
+      ?.user()
+      .catch((error: unknown) => this.#disconnect(rejectionOf(error)));
   }
 
-  #disconnect(refusal: ClientRefusal): void {
+  #disconnect(rejection: ClientRejection): void {
     if (this.#state === "ended") return;
-    this.refuse(refusal);
-    this.#parts.onDisconnected?.({ client: this.#parts.remote.address ?? "a client", ...refusal });
+    this.reject(rejection);
+    this.#parts.onDisconnected?.({
+      client: this.#parts.remote.address ?? "a client",
+      ...rejection,
+    });
   }
 
   #onFrame(type: FrameType, payload: Uint8Array): void {
@@ -225,12 +230,12 @@ export class ClientConnection {
     const version = chooseVersion(versions);
     if (version === undefined) {
       const detail = `the node supports none of the client's versions: ${versions.join(", ")}`;
-      this.refuse({ code: "QUORATE_VERSION_MISMATCH", detail });
+      this.reject({ code: "QUORATE_VERSION_MISMATCH", detail });
       return;
     }
-    const caller = certificateRefusal(this.#parts) ?? access.identify(token, remote);
+    const caller = certificateRejection(this.#parts) ?? access.identify(token, remote);
     if ("code" in caller) {
-      this.refuse(caller);
+      this.reject(caller);
       return;
     }
     if (caller.permissions === undefined) {
@@ -241,7 +246,7 @@ export class ClientConnection {
     this.#reader.limits = {};
     caller.permissions.user().then(
       () => this.#welcome(caller, version),
-      (error: unknown) => this.#refuseError(error),
+      (error: unknown) => this.#rejectError(error),
     );
   }
 
@@ -282,7 +287,7 @@ export class ClientConnection {
       }
       this.#updateReading();
     } catch (error) {
-      this.#refuseError(error);
+      this.#rejectError(error);
     }
   }
 
@@ -316,7 +321,7 @@ export class ClientConnection {
     }
     const expectedClusterId = this.#expectedClusterId;
     try {
-      // A bundle is not counted. If the client has a limit, `checkRole` refuses the bundle, and the
+      // A bundle is not counted. If the client has a limit, `checkRole` rejects the bundle, and the
       // client sends its calls one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
@@ -435,8 +440,8 @@ export class ClientConnection {
     this.#channel.end();
   }
 
-  #refuseError(error: unknown): void {
-    this.refuse(refusalOf(error));
+  #rejectError(error: unknown): void {
+    this.reject(rejectionOf(error));
   }
 
   #stop(): void {
@@ -452,19 +457,19 @@ export class ClientConnection {
   }
 }
 
-function refusalOf(error: unknown): ClientRefusal {
+function rejectionOf(error: unknown): ClientRejection {
   return { code: codeOf(error) ?? "QUORATE_DECODE_FAILED", detail: messageOf(error) };
 }
 
 function ignore(): void {}
 
 /** With open access, a port that has authorities requires a certificate of every client. */
-function certificateRefusal({ access, remote }: ConnectionParts): ClientRefusal | undefined {
+function certificateRejection({ access, remote }: ConnectionParts): ClientRejection | undefined {
   const certificate = access.isOpen ? remote.certificate?.() : undefined;
-  if (certificate === undefined || !("refusal" in certificate)) return undefined;
+  if (certificate === undefined || !("rejection" in certificate)) return undefined;
   return {
-    code: "QUORATE_CERTIFICATE_REFUSED",
-    detail: `the client is not served: ${certificate.refusal}`,
+    code: "QUORATE_CERTIFICATE_REJECTED",
+    detail: `the client is not served: ${certificate.rejection}`,
   };
 }
 

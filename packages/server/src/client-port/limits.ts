@@ -1,13 +1,13 @@
 // The limits of the client port.
 
 import { maxContentBytes, maxFrameBytes } from "@quorate/client/internal";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 
 /** Limits of a client port. */
 export type ClientLimits = {
   /**
    * Open connections. Beyond this limit, a new connection replaces the connection that has been
-   * idle longest. It is refused if all are busy. Default 1024.
+   * idle longest. It is rejected if all are busy. Default 1024.
    */
   readonly maxConnections: number;
   /** Requests in flight on one connection. Further requests are read later. Default 1024. */
@@ -60,11 +60,11 @@ export const defaultClientLimits: ClientLimits = {
   silenceMs: 30_000,
 };
 
-const { object, optional, wholeNumber } = shape;
+const { object, optional, wholeNumber } = schema;
 const count = optional(wholeNumber({ from: 1 }));
 
 /** Checks the option `client.limits`. */
-export const clientLimits: shape.Shape = object({
+export const clientLimits: schema.Schema = object({
   ...Object.fromEntries(Object.keys(defaultClientLimits).map((name) => [name, count])),
   maxRequestBytes: optional(wholeNumber({ from: 1, to: maxContentBytes })),
   maxFrameBytes: optional(wholeNumber({ from: 1, to: 2 ** 32 - 1 })),

@@ -40,8 +40,8 @@ export type HttpOptions = {
   readonly hostRules?: HostRules;
   /** Default: open access. */
   readonly access?: AccessControl;
-  /** Called for each request that is refused because of the origin of its page. */
-  readonly onOriginRefused?: (origin: string) => void;
+  /** Called for each request that is rejected because of the origin of its page. */
+  readonly onOriginRejected?: (origin: string) => void;
 };
 
 export type HttpApp = {
@@ -56,11 +56,11 @@ export type HttpApp = {
 export function createHttpApp(service: Service, options: HttpOptions = {}): HttpApp {
   const {
     routes: ownRoutes = new Hono(),
-    hostRules = { hosts: [], refusesOtherHosts: false },
+    hostRules = { hosts: [], rejectsOtherHosts: false },
     access = new AccessControl(),
-    onOriginRefused = () => {},
+    onOriginRejected = () => {},
   } = options;
-  const siteRules = { hostRules, onOriginRefused };
+  const siteRules = { hostRules, onOriginRejected };
   const publicRoutes = [probeRoutes(service), pageRoutes()];
   const builtInRoutes = [
     callRoutes(),

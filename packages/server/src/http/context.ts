@@ -30,8 +30,8 @@ export type ServiceEnv = {
   };
 };
 
-/** The facts in the headers of a successful response. */
-export type AnswerFacts = {
+/** The details in the headers of a successful response. */
+export type AnswerDetails = {
   /** The cluster whose log has this position. Undefined while the node belongs to no cluster. */
   readonly clusterId: string | undefined;
   readonly position: LogPosition;
@@ -46,8 +46,8 @@ export type RequestScope = {
   readonly caller: Caller;
   /** The watches and feeds of the response. They are authorized again while it is open. */
   readonly streamedActions: Action[];
-  /** The facts of the latest call or query. */
-  facts: AnswerFacts | undefined;
+  /** The details of the latest call or query. */
+  details: AnswerDetails | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
   /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
@@ -66,7 +66,7 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     service,
     caller,
     streamedActions: [],
-    facts: undefined,
+    details: undefined,
     isAdminRoute: false,
     start: hasKey ? service.node.machine.layer.noteStart() : undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
@@ -101,8 +101,8 @@ export function scopeOf(c: Context | undefined): RequestScope {
  * could write to one cluster what it has read from another.
  */
 export function checkRequestCluster(c: Context): void {
-  const { service, facts } = scopeOf(c);
-  checkCluster(service.node.raft, expectedClusterOf(c.req.raw) ?? facts?.clusterId);
+  const { service, details } = scopeOf(c);
+  checkCluster(service.node.raft, expectedClusterOf(c.req.raw) ?? details?.clusterId);
 }
 
 /** Returns true if the client no longer waits for the response. */

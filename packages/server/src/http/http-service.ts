@@ -23,10 +23,10 @@ import { ChangeStreams } from "./streams/change-streams.ts";
 import { EventFeed } from "./streams/event-feed.ts";
 import { EventStreams } from "./streams/event-streams.ts";
 
-export type HttpServiceOptions = Omit<HttpOptions, "nodeRoutes" | "onOriginRefused"> & {
+export type HttpServiceOptions = Omit<HttpOptions, "nodeRoutes" | "onOriginRejected"> & {
   readonly metrics?: MetricTable | undefined;
   readonly version?: string | undefined;
-  readonly describeRefusal?: Service["describeRefusal"] | undefined;
+  readonly describeRejection?: Service["describeRejection"] | undefined;
   readonly onDefect: (error: unknown) => void;
   readonly onNotice?: ((notice: Notice) => void) | undefined;
 };
@@ -43,7 +43,7 @@ export function startHttpService<S extends State>(
   options: HttpServiceOptions,
 ): HttpService {
   const { raft, machine, addresses } = node;
-  const { onDefect, onNotice: reportNotice = printRefusedOrigin } = options;
+  const { onDefect, onNotice: reportNotice = printRejectedOrigin } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
     reportNotice(notice);
@@ -67,7 +67,7 @@ export function startHttpService<S extends State>(
     changes: new ChangeStreams({ node, watches: events, clock, maxStreams }),
     explain: () => membership.explain(),
     committedMsAgo: (index) => membership.commits.msSince(index, clock.now()),
-    describeRefusal: options.describeRefusal ?? (() => undefined),
+    describeRejection: options.describeRejection ?? (() => undefined),
     isDraining: () => draining !== undefined,
     onDefect,
   };
@@ -86,7 +86,7 @@ export function startHttpService<S extends State>(
       usageRoutes(service),
       statusPartRoutes(node, minute),
     ],
-    onOriginRefused: originReporter(clock, onNotice),
+    onOriginRejected: originReporter(clock, onNotice),
   });
 
   const handOver = async (): Promise<void> => {
@@ -109,6 +109,6 @@ function withoutScheme(address = ""): string | undefined {
   return url === null ? undefined : url.host + url.pathname.replace(/\/+$/, "");
 }
 
-function printRefusedOrigin({ type, detail }: Notice): void {
-  if (type === "originRefused") console.warn(detail);
+function printRejectedOrigin({ type, detail }: Notice): void {
+  if (type === "originRejected") console.warn(detail);
 }

@@ -20,7 +20,7 @@ export { decimal, optional } from "./requests/schemas.ts";
 export { validateHeaders, validateJson, validateQuery } from "./requests/validators.ts";
 export type { JsonValue } from "../json/json-value.ts";
 
-export { isRequestError, refusalMembers, requestError } from "./responses/problem.ts";
+export { isRequestError, rejectionMembers, requestError } from "./responses/problem.ts";
 export { answerSchema, changeMembers } from "./responses/schemas.ts";
 
 export type { ListedMember } from "./routes/member-list.ts";

@@ -3,5 +3,5 @@
 
 export { isDeeperThan } from "../json/json-value.ts";
 export { checkRequestCluster, scopeOf } from "./context.ts";
-export { readBytes, refuseContentCoding } from "./requests/body.ts";
+export { readBytes, rejectContentCoding } from "./requests/body.ts";
 export { describeProblem } from "./responses/problem-catalogue.ts";

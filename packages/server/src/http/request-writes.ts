@@ -42,12 +42,12 @@ export class RequestWrites {
     });
   }
 
-  /** Records that a tracked write has resolved with a refusal, which has no effect. */
-  onRefused(): void {
+  /** Records that a tracked write has resolved with a rejection, which has no effect. */
+  onRejected(): void {
     this.#count -= 1;
   }
 
-  /** Refuses all later writes. Call it before a response reports that the request had no effect. */
+  /** Rejects all later writes. Call it before a response reports that the request had no effect. */
   close(): void {
     this.#isClosed = true;
   }

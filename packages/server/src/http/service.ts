@@ -17,8 +17,8 @@ export type Service = {
   explain(): string | undefined;
   /** Returns how many ms ago the entry at this index was committed. Only a leader records that. */
   committedMsAgo(index: number): number | undefined;
-  /** Explains the refusal of a command to people. Returns undefined for an unknown code. */
-  describeRefusal(code: string, facts: unknown): string | undefined;
+  /** Explains the rejection of a command to people. Returns undefined for an unknown code. */
+  describeRejection(code: string, details: unknown): string | undefined;
   /** Returns true once the node has begun to shut down. */
   isDraining(): boolean;
   /** Reports an error that is a defect of the service. */

@@ -2,13 +2,13 @@
 // take the idempotency key, the consistency level and the user from the context of the request.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, needsLeader, shape } from "@quorate/contracts/internal";
+import { checkArgument, needsLeader, schema } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import {
   type AnswerOf,
   batchCaller,
   type Call,
-  type CallName,
+  type RequestId,
   type CallResult,
   checkState,
   commandCallers,
@@ -30,8 +30,8 @@ import {
 } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
-import { type AnswerFacts, checkRequestCluster, hasClientLeft, scopeOf } from "./context.ts";
-import { callNameOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
+import { type AnswerDetails, checkRequestCluster, hasClientLeft, scopeOf } from "./context.ts";
+import { requestIdOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
 import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
 import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
@@ -55,7 +55,7 @@ type RouteCaller<Input, Result> = undefined extends Input
   ? ((c: Context) => Result) & ((input: Input, c: Context) => Result)
   : (input: Input, c: Context) => Result;
 
-const bodyShape = shape.object({});
+const bodySchema = schema.object({});
 
 /**
  * Returns the commands and queries of a state as typed functions for Hono handlers. Throws
@@ -66,7 +66,7 @@ const bodyShape = shape.object({});
  * app.post("/hits", async (c) => answer(c, { hits: await call.counters.add("hits", c) }));
  */
 export function callersOf<S extends State>(state: S): StateCallers<S> {
-  checkArgument(shape.anyObject, "state", state);
+  checkArgument(schema.anyObject, "state", state);
   checkState(state);
   const callers: Record<"call" | "read", unknown> = {
     call: commandCallers(state, withContextLast(callCommand)),
@@ -75,16 +75,16 @@ export function callersOf<S extends State>(state: S): StateCallers<S> {
   return callers as StateCallers<S>; // the same names, with a context in place of options
 }
 
-/** Runs a command once for each `Idempotency-Key`. Rejects if the command refuses or fails. */
+/** Runs a command once for each `Idempotency-Key`. Rejects if the command rejects or fails. */
 export async function callCommand(c: Context, call: Call): Promise<unknown> {
   const result = await runRequest(c, call);
-  if (result.type === "refused") throw explainRefusal(scopeOf(c).service, errorOf(result));
+  if (result.type === "rejected") throw explainRejection(scopeOf(c).service, errorOf(result));
   return result.answer;
 }
 
 /**
  * Runs 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each command has its own
- * result, so a refused command does not undo the others. Rejects if the batch as a whole fails.
+ * result, so a rejected command does not undo the others. Rejects if the batch as a whole fails.
  */
 export async function callBatch(
   c: Context,
@@ -96,7 +96,7 @@ export async function callBatch(
   const results: readonly PromiseSettledResult<unknown>[] = await submit(() => calls as []);
   return results.map((result) =>
     result.status === "rejected"
-      ? { ...result, reason: explainRefusal(service, result.reason) }
+      ? { ...result, reason: explainRejection(service, result.reason) }
       : result,
   );
 }
@@ -113,7 +113,7 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const result = await countedQuery(raft, call, options);
   const { index, term, consistency } = result;
   const ageMs = needsLeader[consistency] ? undefined : raft.currentStatus().stateAgeMs;
-  scope.facts = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
+  scope.details = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
   return result.answer;
 }
 
@@ -127,15 +127,15 @@ export function answer(
   status: ContentfulStatusCode = 200,
   headers: Readonly<Record<string, string>> = {},
 ): Response {
-  checkArgument(bodyShape, "body", body);
-  const facts = latestFacts(c);
-  const { index, term } = facts.position;
-  return jsonAnswer(c, { ...body, index, term }, { facts, status, headers });
+  checkArgument(bodySchema, "body", body);
+  const details = latestDetails(c);
+  const { index, term } = details.position;
+  return jsonAnswer(c, { ...body, index, term }, { details, status, headers });
 }
 
 /** Responds with 204 and the headers `Raft-Index` and `Raft-Term` of the latest call or query. */
 export function emptyAnswer(c: Context): Response {
-  const headers = headersOf(latestFacts(c));
+  const headers = headersOf(latestDetails(c));
   return c.body(null, 204, headers);
 }
 
@@ -203,7 +203,7 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
   const { node } = scope.service;
   const { permissions } = scope.caller;
   const calls = "path" in call ? [call] : call;
-  let name: CallName = callNameOf(c) ?? {};
+  let name: RequestId = requestIdOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
   let result: CallResult;
   let stage: Stage = "denied";
@@ -221,14 +221,14 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
       const request = encodeCall(call, { ...name, beganMs: start?.beganMs });
       const proposal = await scope.writes.track(() => node.runRequest(request, { hasLeft }));
       result = proposal.result;
-      if (result.type === "refused") scope.writes.onRefused();
+      if (result.type === "rejected") scope.writes.onRejected();
     } while (start?.correctBy(result) === true);
   } catch (error) {
     audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
     throw error;
   }
-  audit?.(result.type === "refused" ? result.code : "ok", stage);
-  scope.facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
+  audit?.(result.type === "rejected" ? result.code : "ok", stage);
+  scope.details = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
   if (result.replayed) c.header("idempotency-replayed", "true");
   return result;
 }
@@ -240,22 +240,22 @@ async function permitStream(c: Context, actions: readonly Action[]): Promise<voi
   streamedActions.push(...actions);
 }
 
-function latestFacts(c: Context): AnswerFacts {
-  const { facts } = scopeOf(c);
-  if (facts !== undefined) return facts;
+function latestDetails(c: Context): AnswerDetails {
+  const { details } = scopeOf(c);
+  if (details !== undefined) return details;
   throw new Error(
     `the route ${routePath(c)} uses answer or emptyAnswer before any call or query has ended, ` +
       "so there is no index to report: await the call first, or respond with c.json",
   );
 }
 
-/** Turns the facts of a command's refusal into details, which become members of the problem. */
-function explainRefusal(service: Service, error: QuorateError): QuorateError {
-  if (!("refusal" in error.details)) return error;
+/** Turns the details of a command's rejection into details, which become members of the problem. */
+function explainRejection(service: Service, error: QuorateError): QuorateError {
+  if (!("rejection" in error.details)) return error;
   const { code, message, retryable, outcome } = error;
-  const facts = error.details["refusal"];
-  const details = typeof facts === "object" ? { ...facts } : {};
-  const described = service.describeRefusal(code, facts);
+  const given = error.details["rejection"];
+  const details = typeof given === "object" ? { ...given } : {};
+  const described = service.describeRejection(code, given);
   if (described !== undefined) {
     return new QuorateError({ code, message: described, hint: "", outcome, details });
   }

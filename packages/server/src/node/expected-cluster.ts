@@ -1,6 +1,6 @@
-// Refuses the requests of a caller that began with another cluster, before they have an effect.
+// Rejects the requests of a caller that began with another cluster, before they have an effect.
 //
-// A restored or newly formed cluster repeats the sessions, indexes and revisions of the old
+// A restored or newly bootstrapped cluster repeats the sessions, indexes and revisions of the old
 // cluster. Without this check, the caller would use values that now belong to other callers.
 
 import { clusterChanged, clusterIdHeader } from "@quorate/client/internal";

@@ -127,7 +127,7 @@ export class MembershipMonitor {
     if (clock.now() - this.#leaderlessSinceMs < LEADERLESS_MS) return;
     // Times and terms change constantly. Remove them, so that each reason is reported only once.
     const detail = node.explain();
-    const reason = detail.replaceAll(/\d+ ms|term \d+|"formUntil": "[^"]+"/g, "");
+    const reason = detail.replaceAll(/\d+ ms|term \d+|"bootstrapUntil": "[^"]+"/g, "");
     if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= MAX_REASONS) return;
     this.#reportedReasons.add(reason);
     onNotice({ type: "noLeader", detail });
@@ -176,5 +176,5 @@ function isInLog({ id, configuration, configurationIndex }: NodeStatus): boolean
 }
 
 function isAboutLeader({ code }: { readonly code: string }): boolean {
-  return code === "QUORATE_NOT_FORMED" || code === "QUORATE_NO_LEADER";
+  return code === "QUORATE_NOT_BOOTSTRAPPED" || code === "QUORATE_NO_LEADER";
 }

@@ -148,7 +148,7 @@ export class NodeAnswers {
         request.type === "write"
           ? (await this.#node.runRequest(request.request, { hasLeft })).result
           : await this.#resultOf(request);
-      audit?.(result.type === "refused" ? result.code : "ok", stage);
+      audit?.(result.type === "rejected" ? result.code : "ok", stage);
       return encodeResult(result);
     } catch (error) {
       audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
@@ -178,7 +178,7 @@ export class NodeAnswers {
     return watch;
   }
 
-  /** Encodes an error, with the facts that a client needs to continue at another node. */
+  /** Encodes an error, with the details that a client needs to continue at another node. */
   #failure(error: unknown): Uint8Array {
     const { state, id } = this.#node.raft.currentStatus();
     if (state !== "running") return encodeFailure(stopped(id, error));

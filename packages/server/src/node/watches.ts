@@ -95,7 +95,7 @@ export class OpenWatches {
     return { resume, end };
   }
 
-  /** Ends all watches and refuses new watches, so that their clients continue at another node. */
+  /** Ends all watches and rejects new watches, so that their clients continue at another node. */
   close(): void {
     this.#isClosed = true;
     this.#watches.failAll(serverClosing());

@@ -1,20 +1,20 @@
 // TLS for either port: the node's certificate, a limit on unfinished handshakes, and the
 // certificates of clients.
 //
-// A client's certificate is checked after the handshake, so that a refused client receives the
+// A client's certificate is checked after the handshake, so that a rejected client receives the
 // reason. It is checked again while the connection is open.
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
 import { createCredentials, PeerTrust } from "@quorate/connection/certificates/internal";
 import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { Remote } from "../access/access-control.ts";
 
-const { object, optional, text } = shape;
+const { object, optional, text } = schema;
 
 /** Checks the option `tls` of a port. */
-export const tlsShape: shape.Shape = optional(
+export const tlsSchema: schema.Schema = optional(
   object<CertificateSet>({ ca: optional(text), cert: text, key: text }),
 );
 
@@ -106,9 +106,9 @@ export class PortTls<S extends Server> {
     const address = addressOf(socket);
     if (trust === undefined || !(socket instanceof TLSSocket)) return { address };
     const certificate: Remote["certificate"] = () => {
-      const refusal = trust.refusalOf(socket);
+      const rejection = trust.rejectionOf(socket);
       const presented = trust.certificateOf(socket);
-      if (refusal !== undefined || presented === undefined) return { refusal: refusal ?? "" };
+      if (rejection !== undefined || presented === undefined) return { rejection: rejection ?? "" };
       // Node escapes line breaks within the values of a subject, so a value cannot forge a line.
       // Contrary to its type, the subject may be missing.
       const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));

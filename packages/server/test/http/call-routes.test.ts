@@ -72,7 +72,7 @@ test("a watch sends the answer, and each later one", async () => {
   expect(await next()).toMatchObject({ answer: 2 });
 });
 
-test("a refusal is a problem with the code and the facts of the command", async () => {
+test("a rejection is a problem with the code and the details of the command", async () => {
   const reply = await send("POST", "/v1/call/counters/add", { name: "hits", by: -1 });
   expect(reply).toMatchObject({
     status: 422,
@@ -112,7 +112,7 @@ test.each([
 });
 
 test.each([{ "raft-retry": "true" }, { "idempotency-key": "k", "raft-retry": "yes" }])(
-  "the headers %j are refused",
+  "the headers %j are rejected",
   async (headers) => {
     const reply = await send("POST", "/v1/call/counters/add", hit, headers);
     expect(reply).toMatchObject({ status: 400, json: { field: "Raft-Retry" } });

@@ -383,7 +383,7 @@ test.each([
   expect(problem).toMatchObject({ status, outcome: "unknown", retryable: false });
 });
 
-test("the problem of a client beyond its rate limit has the facts of the cluster", async () => {
+test("the problem of a client beyond its rate limit has the details of the cluster", async () => {
   const ask = await start({ access: { tokens, limits: { bytesPerSecond: 1 } } });
   await (await ask("read", "GET /v1/status")).text();
   const problem = await (await ask("read", "GET /v1/status")).json();

@@ -20,7 +20,7 @@ import { Cluster, hit, type Shop, shop } from "../support/cluster.ts";
 import { singleMember } from "../support/single-member.ts";
 
 const write = (c: Context) => call.counters.add(hit, c);
-const refusedWrite = (c: Context) => call.counters.add({ name: "hits", by: -9 }, c);
+const rejectedWrite = (c: Context) => call.counters.add({ name: "hits", by: -9 }, c);
 const batch = (c: Context) => callBatch(c, [{ path: "counters.add", input: hit }]);
 const ignore = (): void => {};
 
@@ -80,11 +80,11 @@ describe.each([
 });
 
 test.each([
-  ["a refused command", (c: Context) => refusedWrite(c).catch(ignore), none],
+  ["a rejected command", (c: Context) => rejectedWrite(c).catch(ignore), none],
   ["a query", (c: Context) => read.counters.get("hits", c), none],
   [
-    "a write and a refusal",
-    (c: Context) => Promise.allSettled([write(c), refusedWrite(c)]),
+    "a write and a rejection",
+    (c: Context) => Promise.allSettled([write(c), rejectedWrite(c)]),
     unknown,
   ],
 ])("an error after %s has the outcome of the whole request", async (_kind, work, expected) => {
@@ -116,7 +116,7 @@ test("a write without the context counts for its own request, and for no other",
       failingAfter(() => node.batch((plan) => [plan.counters.add(hit)])),
     )
     .post(
-      "/refused",
+      "/rejected",
       failingAfter(() => node.call.counters.add({ ...hit, by: -9 }).catch(ignore)),
     )
     .post(
@@ -125,7 +125,7 @@ test("a write without the context counts for its own request, and for no other",
     );
   const { node, post }: Awaited<ReturnType<typeof start>> = await start({ routes });
   const problems = [];
-  for (const path of ["/write", "/write", "/batch", "/refused", "/beside"]) {
+  for (const path of ["/write", "/write", "/batch", "/rejected", "/beside"]) {
     problems.push(await (await post(path)).json());
   }
   expect(problems).toMatchObject([unknown, unknown, unknown, none, none]);
@@ -148,7 +148,7 @@ test("a job counts for the request that has started it", async () => {
   expect(await response.json()).toMatchObject(unknown);
 });
 
-test("a node that does not lead refuses parallel calls with the outcome none", async () => {
+test("a node that does not lead rejects parallel calls with the outcome none", async () => {
   const node = await startNode({
     cluster: "counting",
     id: "a",
@@ -188,7 +188,7 @@ test.each([
 test.each([
   ["a problem", retryable()],
   ["Hono's timeout", undefined],
-])("a write that would begin after %s is refused", async (_kind, error) => {
+])("a write that would begin after %s is rejected", async (_kind, error) => {
   const answered = Promise.withResolvers<void>();
   const written = Promise.withResolvers<unknown>();
   const routes = new Hono().use(timeout(1, new HTTPException(408))).post("/own", async (c) => {

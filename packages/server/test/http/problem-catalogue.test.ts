@@ -19,8 +19,8 @@ test("an error of a package without an entry is a failure of the server", () => 
   expect(describeProblem("QUORATE_LOG_CORRUPT")).toMatchObject({ status: 500 });
 });
 
-test.each(["SOLD_OUT", "toString"])("%s, a code of an application, is a refusal", (code) => {
-  expect(describeProblem(code)).toMatchObject({ status: 422, title: "The request was refused" });
+test.each(["SOLD_OUT", "toString"])("%s, a code of an application, is a rejection", (code) => {
+  expect(describeProblem(code)).toMatchObject({ status: 422, title: "The request was rejected" });
 });
 
 test("a problem type is a URI made of the code", () => {

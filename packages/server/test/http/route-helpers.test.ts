@@ -95,7 +95,7 @@ test("Hono can read the body after validateJson", async () => {
   expect((await post(routes)).json).toEqual([{ a: 1 }, '{"a":1}', 7]);
 });
 
-test("isRequestError gives onError the code and the facts of a refusal", async () => {
+test("isRequestError gives onError the code and the details of a rejection", async () => {
   const routes = route(async (c) => c.json(await call.counters.add({ ...hit, by: -1 }, c)));
   routes.onError((error, c) => c.json(isRequestError(error) && [error.code, error.details]));
   expect((await post(routes)).json).toEqual(["NEGATIVE", { name: "hits" }]);

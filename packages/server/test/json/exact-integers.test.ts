@@ -11,7 +11,7 @@ test.each([
   ['{"a": [1, 1152921504606846976]}', 10],
   ['["\\\\\\"9007199254740993", 9007199254740993]', 25],
   [`1${"0".repeat(400)}`, 0],
-])("%j is refused at position %i", (json, position) => {
+])("%j is rejected at position %i", (json, position) => {
   expect(findInexactInteger(json)?.position).toBe(position);
 });
 

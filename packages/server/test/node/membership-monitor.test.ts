@@ -15,7 +15,7 @@ beforeEach(() => {
   network = memoryNetwork();
 });
 
-type Options = Pick<Parameters<typeof startNode>[0], "formUntil" | "members">;
+type Options = Pick<Parameters<typeof startNode>[0], "bootstrapUntil" | "members">;
 
 async function start(id: string, listed: readonly string[], options: Options = {}) {
   const node = await startNode({
@@ -46,7 +46,7 @@ async function start(id: string, listed: readonly string[], options: Options = {
   return { raft: node.raft, monitor, notices };
 }
 
-test("founders that form a cluster report nothing", async () => {
+test("initial voters that bootstrap a cluster report nothing", async () => {
   const a = await start("a", ["a", "b"]);
   const b = await start("b", ["a", "b"]);
   await clock.run(4000);
@@ -77,7 +77,7 @@ test("the command that adds a node has --http even if the options have no such a
   expect(b.monitor.explain()).toMatch(/members add b --peer b:7101 --http HOST:PORT$/);
 });
 
-test("a founder reports the missing founders after three seconds, and only once", async () => {
+test("an initial voter reports the missing initial voters after three seconds, and only once", async () => {
   const a = await start("a", ["a", "b"]);
   await clock.run(2500);
   expect(a.notices).toEqual([]);
@@ -86,9 +86,11 @@ test("a founder reports the missing founders after three seconds, and only once"
   expect(a.notices).toEqual([{ type: "noLeader", detail }]);
 });
 
-test("a node that may not form a cluster reports it once, although the suggested time moves", async () => {
-  const a = await start("a", ["a"], { formUntil: "2000-01-01T00:00Z" });
+test("a node that may not bootstrap a cluster reports it once, although the suggested time moves", async () => {
+  const a = await start("a", ["a"], { bootstrapUntil: "2000-01-01T00:00Z" });
   await clock.run(8000);
-  const detail = expect.stringMatching(/formUntil has passed.*set "formUntil": "2027-01-15T/s);
+  const detail = expect.stringMatching(
+    /bootstrapUntil has passed.*set "bootstrapUntil": "2027-01-15T/s,
+  );
   expect(a.notices).toEqual([{ type: "noLeader", detail }]);
 });

@@ -13,7 +13,7 @@ import {
 } from "@quorate/memory";
 import { restoreCommand, startNode, type StateNode } from "@quorate/node";
 import { readClusterData, writeNewCluster } from "@quorate/raft";
-import { defineState, refusal, type StateLimits, table } from "@quorate/state";
+import { defineState, rejection, type StateLimits, table } from "@quorate/state";
 import { Hono } from "hono";
 import { ClientPort } from "../../src/client-port/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
@@ -30,7 +30,7 @@ const counters = defineState({
   commands: {
     add({ counters: own }, { name, by }: { name: string; by: number }) {
       const value = (own.get(name) ?? 0) + by;
-      if (value < 0) return refusal("NEGATIVE", { name });
+      if (value < 0) return rejection("NEGATIVE", { name });
       own.set(name, value);
       return value;
     },

@@ -9,7 +9,7 @@ import {
   MessageWriter,
 } from "@quorate/client/internal";
 import { FrameReader } from "@quorate/connection";
-import { readRefusal } from "@quorate/connection/internal";
+import { readRejection } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state/internal";
 import type { Cluster } from "./cluster.ts";
@@ -31,7 +31,7 @@ export const watch: ClientRequest = { type: "watch", call, minIndex: 0 };
 
 /** A connection of a test to one member. */
 export class RawClient {
-  /** Codes of refusals and failures. */
+  /** Codes of rejections and failures. */
   readonly codes: string[] = [];
   answers = 0;
   isClosed = false;
@@ -39,9 +39,9 @@ export class RawClient {
   /** The member's end. */
   readonly far: End;
   readonly #reader = new FrameReader(
-    { welcome: 1024, refusal: 1024, answers: 2 ** 24, alive: 0 },
+    { welcome: 1024, rejection: 1024, answers: 2 ** 24, alive: 0 },
     (type, payload) => {
-      if (type === "refusal") this.codes.push(readRefusal(payload).code);
+      if (type === "rejection") this.codes.push(readRejection(payload).code);
       if (type === "answers") this.#readAnswers(new MessageReader(payload));
     },
   );

@@ -1,7 +1,7 @@
 // The options of `simulateApplication`, and the values that a program receives.
 
 import type { Clock, Random } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { NodeLimits } from "@quorate/raft";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
@@ -117,18 +117,18 @@ export type AnyApplication = CommonOptions & {
   readonly settle?: Settling<State>;
 };
 
-const { optional } = shape;
-const optionsShape = shape.object({
-  main: shape.callback,
-  state: optional(shape.anyObject),
-  releases: optional(shape.listOf(shape.anyObject)),
-  stateLimits: optional(shape.anyObject),
-  limits: optional(shape.anyObject),
-  onCommandFailed: optional(shape.callback),
+const { optional } = schema;
+const optionsSchema = schema.object({
+  main: schema.callback,
+  state: optional(schema.anyObject),
+  releases: optional(schema.listOf(schema.anyObject)),
+  stateLimits: optional(schema.anyObject),
+  limits: optional(schema.anyObject),
+  onCommandFailed: optional(schema.callback),
   settle: optional(
-    shape.object({
-      release: optional(shape.wholeNumber({ from: 0 })),
-      check: shape.callback,
+    schema.object({
+      release: optional(schema.wholeNumber({ from: 0 })),
+      check: schema.callback,
     }),
   ),
 });
@@ -139,7 +139,7 @@ const optionsShape = shape.object({
  */
 export function checkApplication(options: unknown): AnyApplication {
   const hint = "pass { seed, state, main } or { seed, releases, main }";
-  check(optionsShape, { name: "", value: options, hint });
+  check(optionsSchema, { name: "", value: options, hint });
   // `check` has verified these fields. `expandOptions` validates the others.
   const { state, ...given } = options as Omit<AnyApplication, "releases"> & {
     readonly state?: State;

@@ -81,7 +81,7 @@ export type SnapshotSeen = SnapshotImage & { readonly appliedIndex: number };
 export type CheckerContext = {
   readonly nodes: readonly ObservedNode[];
   /** The initial configuration of the cluster. */
-  readonly founders: Configuration;
+  readonly initialVoters: Configuration;
   /** The committed entries of one cluster id, by index. */
   readonly committed: ReadonlyMap<number, CommittedEntry>;
   /** Virtual time in ms. */
@@ -122,12 +122,12 @@ export type Hooks = {
   /** The command of a client arrives at a node. */
   onAttempt: (command: ClientCommand) => void;
   onAcknowledged: (command: ClientCommand, position: EntryId) => void;
-  /** A client's command was refused with the guarantee that it has no effect. */
-  onRefused: (command: ClientCommand) => void;
+  /** A client's command was rejected with the guarantee that it has no effect. */
+  onRejected: (command: ClientCommand) => void;
 };
 
 export type Observer = {
-  readonly [Name in keyof Hooks]?: (...facts: Parameters<Hooks[Name]>) => void;
+  readonly [Name in keyof Hooks]?: (...details: Parameters<Hooks[Name]>) => void;
 };
 
 /** Maps the name of each property to a function that creates its checker for one run. */

@@ -11,16 +11,16 @@ const REMEMBERED_CONFIGURATIONS = 10;
 type Response = { readonly atMs: number; readonly incarnation: string | undefined };
 
 export const clientCheckers: Checkers = {
-  // An acknowledged write is committed exactly once, at the acknowledged position. A refused write
+  // An acknowledged write is committed exactly once, at the acknowledged position. A rejected write
   // is never committed.
   "acknowledged writes": ({ committed, report }) => {
     const committedAt = new Map<Uint8Array, number>();
-    const refused = new Map<Uint8Array, ClientCommand>();
+    const rejected = new Map<Uint8Array, ClientCommand>();
     const describe = ({ operation, client }: ClientCommand): string =>
       `operation ${operation} of client ${client}`;
     const expectNotBoth = (command: ClientCommand | undefined, index: number | undefined): void => {
       if (command === undefined || index === undefined) return;
-      report(`${describe(command)} was refused as having no effect, but is committed at ${index}`);
+      report(`${describe(command)} was rejected as having no effect, but is committed at ${index}`);
     };
     return {
       onCommit: (_node, { index, data, kind }) => {
@@ -29,7 +29,7 @@ export const clientCheckers: Checkers = {
         if (earlier !== index) {
           report(`one command is committed twice: at index ${earlier} and at index ${index}`);
         }
-        expectNotBoth(refused.get(data), index);
+        expectNotBoth(rejected.get(data), index);
       },
       onAcknowledged: (command, { index, term }) => {
         const entry = committed.get(index)?.entry;
@@ -39,8 +39,8 @@ export const clientCheckers: Checkers = {
             "but is not the committed entry at that index",
         );
       },
-      onRefused: (command) => {
-        refused.set(command.data, command);
+      onRejected: (command) => {
+        rejected.set(command.data, command);
         expectNotBoth(command, committedAt.get(command.data));
       },
     };
@@ -74,7 +74,7 @@ export const clientCheckers: Checkers = {
         }
         if (expired < index) {
           report(
-            `${what} was refused at index ${expired} because its session had expired, ` +
+            `${what} was rejected at index ${expired} because its session had expired, ` +
               `but ${id} answered it at index ${index}`,
           );
         }

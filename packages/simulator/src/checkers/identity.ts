@@ -28,19 +28,19 @@ export const identityCheckers: Checkers = {
     };
   },
 
-  // A newly formed cluster has an id that no earlier cluster had. Otherwise, clients of an earlier
-  // cluster could continue their sessions in the new cluster.
+  // A newly bootstrapped cluster has an id that no earlier cluster had. Otherwise, clients of an
+  // earlier cluster could continue their sessions in the new cluster.
   "new cluster id": ({ report }) => {
     /** The first leadership of each cluster id. */
     const firstLeaders = new Map<string, string>();
     return {
       onTurn: (node, status) => {
         const { id, clusterId, incarnation, log } = node;
-        const hasFormed = isElected(node, status) && log.termAt(1) === status.term;
-        if (!hasFormed) return;
+        const hasBootstrapped = isElected(node, status) && log.termAt(1) === status.term;
+        if (!hasBootstrapped) return;
         const leadership = `${id} ${incarnation} ${status.term}`;
         if (getOrInsert(firstLeaders, clusterId, leadership) === leadership) return;
-        report(`${id} formed a cluster with the id ${clusterId} of an earlier cluster`);
+        report(`${id} bootstrapped a cluster with the id ${clusterId} of an earlier cluster`);
       },
     };
   },

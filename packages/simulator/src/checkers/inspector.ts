@@ -43,7 +43,7 @@ const toAllClusters = new Set<keyof Hooks>(["onStart", "onCrash", "onWipe"]);
 /** Reports that a property does not hold, and why. */
 export type Report = (property: string, finding: string) => void;
 
-type Facts = Omit<CheckerContext, "committed" | "report">;
+type Details = Omit<CheckerContext, "committed" | "report">;
 
 /** The committed log of one cluster id, and all observers of its nodes. */
 type History = {
@@ -59,7 +59,7 @@ type History = {
 export class Inspector {
   /** The number of committed entries, in all cluster ids together. */
   committedEntries = 0;
-  readonly #facts: Facts;
+  readonly #details: Details;
   readonly #report: Report;
   /** The checkers that all cluster ids share, by property. */
   readonly #shared = new Map<string, Observer>();
@@ -75,8 +75,8 @@ export class Inspector {
   };
 
   /** `others` receive the same observations as the checkers. */
-  constructor(facts: Facts, report: Report, others: readonly Observer[] = []) {
-    this.#facts = facts;
+  constructor(details: Details, report: Report, others: readonly Observer[] = []) {
+    this.#details = details;
     this.#report = report;
     this.#others = others;
   }
@@ -84,17 +84,17 @@ export class Inspector {
   /** Calls a hook on all observers of the cluster that the hook's first argument belongs to. */
   readonly notify = <Name extends keyof Hooks>(
     name: Name,
-    ...facts: Parameters<Hooks[Name]>
+    ...details: Parameters<Hooks[Name]>
   ): void => {
-    const history = this.#historyOf(facts[0].clusterId);
+    const history = this.#historyOf(details[0].clusterId);
     history.hooks[name] ??= history.all.flatMap((observer) => observer[name] ?? []);
     // The list under `name` was collected from the hooks of that name.
     const hooks = history.hooks[name] as NonNullable<Observer[Name]>[];
-    for (const hook of hooks) hook(...facts);
+    for (const hook of hooks) hook(...details);
     if (!toAllClusters.has(name)) return;
     for (const other of this.#histories.values()) {
       if (other === history) continue;
-      for (const observer of other.own) observer[name]?.(...facts);
+      for (const observer of other.own) observer[name]?.(...details);
     }
   };
 
@@ -116,7 +116,7 @@ export class Inspector {
     const own: Observer[] = [];
     const properties = Object.entries(checkers).map(([property, make]) => {
       const report = (finding: string) => this.#report(property, finding);
-      const checker = this.#shared.get(property) ?? make({ ...this.#facts, committed, report });
+      const checker = this.#shared.get(property) ?? make({ ...this.#details, committed, report });
       if (ofOneCluster.has(property)) own.push(checker);
       else this.#shared.set(property, checker);
       return checker;

@@ -55,7 +55,7 @@ export const serverCheckers: Checkers = {
           if (role !== "leader" || entry.term !== term) continue;
           const after = configurationOf(entry);
           const [from, to] = [before, after].map(describeConfiguration);
-          // The first entry only records the incarnations of the founders.
+          // The first entry only records the incarnations of the initial voters.
           if (entry.index === 1 && from === to) continue;
           const change =
             `${id} changed the configuration from ${from} (index ${beforeIndex}) ` +
@@ -75,7 +75,7 @@ export const serverCheckers: Checkers = {
 
   // A snapshot has the term, the configuration and the state of its index, and is equal on all
   // servers. It is durable before the log discards the entries that it covers. Thesis chapter 5.
-  "true snapshots": ({ committed, founders, report }) => {
+  "true snapshots": ({ committed, initialVoters, report }) => {
     const contents = new Map<number, { readonly content: Uint8Array; readonly id: NodeId }>();
     const lastOfKind = (kind: Entry["kind"], upTo: number): Entry | undefined => {
       let index = upTo;
@@ -95,7 +95,7 @@ export const serverCheckers: Checkers = {
           report(`${what} holds the state of index ${appliedIndex}`);
         }
         const change = lastOfKind("configuration", index);
-        const expected = change === undefined ? founders : configurationOf(change);
+        const expected = change === undefined ? initialVoters : configurationOf(change);
         if (!isSameConfiguration(configuration, expected)) {
           const [stated, actual] = [configuration, expected].map(describeConfiguration);
           report(`${what} has the configuration ${stated}, but at its index it was ${actual}`);

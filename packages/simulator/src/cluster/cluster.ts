@@ -35,7 +35,7 @@ export class Cluster implements MachineContext {
   readonly network: Network;
   readonly rollout: Rollout;
   /** The initial configuration. */
-  readonly founders: Configuration;
+  readonly initialVoters: Configuration;
   readonly machines: readonly Machine[];
   readonly lives: Lives;
   readonly lists: MemberLists;
@@ -54,23 +54,23 @@ export class Cluster implements MachineContext {
     this.stateMachine = code.stateMachine;
     this.network = new Network(world, random.fork(), 10 * maxMs);
     this.rollout = new Rollout(code.builds, world.reached);
-    this.founders = { voters: ids.slice(0, settings.startsAlone ? 1 : nodes), learners: [] };
+    this.initialVoters = { voters: ids.slice(0, settings.startsAlone ? 1 : nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));
     this.lives = new Lives(world, this.machines, this.report);
     this.lists = new MemberLists(this, random.fork());
-    const facts = {
+    const details = {
       nodes: this.machines,
-      founders: this.founders,
+      initialVoters: this.initialVoters,
       nowMs: () => world.nowMs,
       fastestClockRate: 1 + faults.clockDrift,
     };
     const counters = [
       countLeaderships(world.reached),
       countLogChanges(world.reached),
-      countReads(world.reached, facts),
+      countReads(world.reached, details),
       countSettings(world.reached),
     ];
-    this.inspector = new Inspector(facts, this.report, [...counters, this.rollout, this.lives]);
+    this.inspector = new Inspector(details, this.report, [...counters, this.rollout, this.lives]);
   }
 
   /** A leader of the current cluster id. A deposed leader that has not stepped down also counts. */

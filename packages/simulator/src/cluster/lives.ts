@@ -23,8 +23,8 @@ type Life = {
 export class Lives {
   /** Undefined until a first entry is committed, and after all disks were emptied. */
   current: Life | undefined;
-  /** The virtual time of the first commit after the operator allowed forming, in ms. */
-  formedMs = 0;
+  /** The virtual time of the first commit after the operator allowed bootstrapping, in ms. */
+  bootstrappedMs = 0;
   /** The nodes that have been outside the cluster since the operator last wrote their list. */
   readonly outsiders: Set<NodeId> = new Set();
   readonly #world: World;
@@ -87,7 +87,7 @@ export class Lives {
     }
     if (entry.kind !== "configuration" || this.#ended.has(clusterId)) return;
     if (clusterId !== current?.clusterId) {
-      this.#onFormed(id, clusterId, entry);
+      this.#onBootstrapped(id, clusterId, entry);
       return;
     }
     if (entry.index <= current.configurationIndex) return;
@@ -102,21 +102,21 @@ export class Lives {
     }
   }
 
-  #onFormed(leader: NodeId, clusterId: string, entry: Entry): void {
+  #onBootstrapped(leader: NodeId, clusterId: string, entry: Entry): void {
     const previous = this.current;
-    const founders = configurationOf(entry);
+    const initialVoters = configurationOf(entry);
     if (previous === undefined) {
-      this.formedMs = this.#world.nowMs;
+      this.bootstrappedMs = this.#world.nowMs;
     } else {
-      this.#world.reached.clustersFormedAgain += 1;
+      this.#world.reached.clustersBootstrappedAgain += 1;
       this.#end(previous, leader);
     }
-    this.begin(clusterId, founders, entry.index);
+    this.begin(clusterId, initialVoters, entry.index);
   }
 
   #end({ clusterId, isLost }: Life, successor: NodeId): void {
     if (!isLost) {
-      const finding = `${successor} formed a cluster beside ${clusterId}, which has a majority`;
+      const finding = `${successor} bootstrapped a cluster beside ${clusterId}, which has a majority`;
       this.#report("one cluster at a time", finding);
     }
     // Acknowledgements from the lost disks may still be in flight, and commit existing entries.

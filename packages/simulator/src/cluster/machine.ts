@@ -25,7 +25,7 @@ import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import type { Lives } from "./lives.ts";
 import type { MemberLists } from "./member-lists.ts";
-import { classifyFailedStart, hasClonedStore, mayBeOutdated, mayBeOutvoted } from "./refusals.ts";
+import { classifyFailedStart, hasClonedStore, mayBeOutdated, mayBeOutvoted } from "./rejections.ts";
 import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 
 const CLUSTER_NAME = "simulated";
@@ -43,7 +43,7 @@ export type MachineContext = {
   readonly world: World;
   readonly network: Network;
   readonly rollout: Rollout;
-  readonly founders: Configuration;
+  readonly initialVoters: Configuration;
   readonly machines: readonly ObservedNode[];
   readonly lives: Lives;
   readonly lists: MemberLists;
@@ -62,7 +62,7 @@ export type Boot = {
   /** Undefined until the node has started. */
   node?: SimulatedNode<unknown, unknown, unknown>;
   hasStartFailed?: true;
-  /** Set if the node may stop, because of an injected error or a store that it must refuse. */
+  /** Set if the node may stop, because of an injected error or a store that it must reject. */
   mayStop?: true;
   /** Set if the node stopped because most servers in its list belong to another cluster. */
   isOutvoted?: true;
@@ -100,8 +100,8 @@ export class Machine implements ObservedNode {
   constructor(id: NodeId, cluster: MachineContext, random: SeededRandom) {
     this.id = id;
     this.disk = new Disk(cluster.world, random.fork());
-    this.list = cluster.founders;
-    this.configurationBefore = cluster.founders;
+    this.list = cluster.initialVoters;
+    this.configurationBefore = cluster.initialVoters;
     this.#cluster = cluster;
     this.#random = random.fork();
   }
@@ -139,15 +139,15 @@ export class Machine implements ObservedNode {
     return this.#boot?.process.isAlive ? this.#boot : undefined;
   }
 
-  /** True if the machine cannot restart, because it is retired or its disk is damaged. */
+  /** True if the machine cannot restart, because it is retired or its disk is corrupted. */
   get isLost(): boolean {
-    return this.isRetired || this.disk.isDamaged;
+    return this.isRetired || this.disk.isCorrupted;
   }
 
-  /** True if its disk is damaged, outdated, or belongs to another member or cluster. */
+  /** True if its disk is corrupted, outdated, or belongs to another member or cluster. */
   get needsEmptyDisk(): boolean {
-    const { isDamaged, isOutdated } = this.disk;
-    return isDamaged || isOutdated || hasClonedStore(this) || this.#cluster.lives.isForeign(this);
+    const { isCorrupted, isOutdated } = this.disk;
+    return isCorrupted || isOutdated || hasClonedStore(this) || this.#cluster.lives.isForeign(this);
   }
 
   get mayStart(): boolean {
@@ -178,7 +178,7 @@ export class Machine implements ObservedNode {
   inspect(): void {
     const { running, disk } = this;
     if (running?.node?.currentStatus().state !== "failed") return;
-    if (running.mayStop || disk.failure !== undefined || disk.isDamaged) return;
+    if (running.mayStop || disk.failure !== undefined || disk.isCorrupted) return;
     const { failure } = running.stateMachine;
     const stack = failure instanceof Error ? `\n${rootCauseOf(failure).stack}` : "";
     this.#cluster.report("unexpected stop", `${running.node.explain()}${stack}`);
@@ -368,7 +368,7 @@ export class Machine implements ObservedNode {
       clusterName,
       nodeId: this.id,
       configuration: this.list,
-      formUntil: lists.formUntil,
+      bootstrapUntil: lists.bootstrapUntil,
       wallClock: lists.wallClock,
       storage: simulatedStorage(handle),
       transport: network.transport(this.id, {
@@ -395,21 +395,21 @@ export class Machine implements ObservedNode {
     };
   }
 
-  /** Allows the node to stop if it has correctly refused its store. */
+  /** Allows the node to stop if it has correctly rejected its store. */
   #onEvent(boot: Boot, event: NodeEvent): void {
     if (event.type !== "failed" || this.running !== boot) return;
     const { world, machines } = this.#cluster;
     const { reached } = world;
     if (event.code === "QUORATE_STORE_OUTDATED" && mayBeOutdated(this)) {
       boot.mayStop = true;
-      reached.oldCopiesRefused += 1;
+      reached.oldCopiesRejected += 1;
     }
     // A leader's heartbeat can show the missing entries before a hello shows the old generation.
     if (event.code === "QUORATE_LOG_CORRUPT" && boot.isReverted) boot.mayStop = true;
     if (event.code === "QUORATE_CLUSTER_MISMATCH" && mayBeOutvoted(this, machines)) {
       boot.mayStop = true;
       boot.isOutvoted = true;
-      reached.foreignStoresRefused += 1;
+      reached.foreignStoresRejected += 1;
     }
   }
 
@@ -423,7 +423,7 @@ export class Machine implements ObservedNode {
     if (hasClonedStore(this)) {
       report("identity", `${this.id} started on the store of another member`);
     }
-    if (this.disk.isDamaged) report("no damaged log", `${this.id} started on a damaged disk`);
+    if (this.disk.isCorrupted) report("no corrupted log", `${this.id} started on a corrupted disk`);
   }
 
   #onStartFailed(boot: Boot, error: unknown): void {

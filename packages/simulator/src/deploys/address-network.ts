@@ -108,8 +108,8 @@ export class AddressNetwork {
 
   #identify(asker: Host, address: string): Promise<FoundServer> {
     const found = this.#random.chance(this.loss) ? undefined : this.#reach(asker, address);
-    const isRefused = !this.isCut(asker.address, address) && this.#random.chance(0.5);
-    const delayMs = found !== undefined || isRefused ? 2 * this.#delayMs() : CONNECT_TIMEOUT_MS;
+    const isRejected = !this.isCut(asker.address, address) && this.#random.chance(0.5);
+    const delayMs = found !== undefined || isRejected ? 2 * this.#delayMs() : CONNECT_TIMEOUT_MS;
     return later(asker.process, delayMs, () => {
       if (found === undefined) {
         throw new QuorateError({ code: UNREACHABLE, message: `${address} has not answered` });

@@ -26,7 +26,7 @@ export type Platform = {
   readonly dns: Dns;
   readonly network: AddressNetwork;
   readonly writes: Writes;
-  readonly formUntil: string;
+  readonly bootstrapUntil: string;
   wallTime(): number;
   report(property: string, finding: string): void;
 };
@@ -38,7 +38,7 @@ export type InstanceOptions = {
   /** Undefined in an ephemeral cluster. */
   readonly disk: Disk | undefined;
   /**
-   * - `wrongVolume`: the disk is a copy, or belongs to another cluster, so the node may refuse it.
+   * - `wrongVolume`: the disk is a copy, or belongs to another cluster, so the node may reject it.
    * - `noPeers`: the option `peers` is missing. No caller uses this instance.
    */
   readonly mistake?: "wrongVolume" | "noPeers" | undefined;
@@ -148,7 +148,7 @@ export class Instance {
     disk.open();
     return startNode({
       ...common,
-      formUntil: site.formUntil,
+      bootstrapUntil: site.bootstrapUntil,
       storage: simulatedStorage({ process, disk }),
       snapshots: { ...tuning, store: simulatedSnapshots({ process, disk }) },
     });
@@ -170,8 +170,8 @@ export class Instance {
 
   #onEvent(event: NodeEvent): void {
     if (this.phase === "ended") return;
-    const mayRefuse = this.options.mistake === "wrongVolume";
-    if (event.type === "failed" && mayRefuse && WRONG_VOLUME_CODES.includes(event.code)) {
+    const mayReject = this.options.mistake === "wrongVolume";
+    if (event.type === "failed" && mayReject && WRONG_VOLUME_CODES.includes(event.code)) {
       this.#end("exit", { isSilent: false });
     } else if (event.type === "failed") {
       this.#site.report("unexpected stop", `${this.options.name}: ${event.code}: ${event.detail}`);

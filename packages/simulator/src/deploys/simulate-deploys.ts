@@ -104,7 +104,7 @@ async function deploy(
 
 /**
  * Runs a step to its end. DNS omits records only for the first 20 s, because answers that keep
- * changing prevent a cluster from forming.
+ * changing prevent a cluster from bootstrapping.
  */
 async function whileDnsOmits(site: Site, omission: number, run: (site: Site) => Promise<void>) {
   site.dns.omission = omission;
@@ -136,8 +136,8 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
     ["The instances:", ...site.running.map((instance) => instance.describe())].join("\n"),
     `The same run again: await simulateDeploys(${JSON.stringify(options)})`,
   ];
-  const facts = { ...violation, code: "QUORATE_SIMULATION_FAILED", seed } as const;
-  return Object.assign(new Error(paragraphs.join("\n\n")), facts);
+  const details = { ...violation, code: "QUORATE_SIMULATION_FAILED", seed } as const;
+  return Object.assign(new Error(paragraphs.join("\n\n")), details);
 }
 
 function checkOptions(options: unknown): void {

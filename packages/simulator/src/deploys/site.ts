@@ -27,7 +27,7 @@ export class Site implements Platform {
   readonly dns: Dns;
   readonly network: AddressNetwork;
   readonly writes: Writes;
-  readonly formUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
+  readonly bootstrapUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
   /** The option `voters` of the instances that start from now on. */
   voters = 3;
   /** The first violation. It ends the run. */
@@ -54,8 +54,8 @@ export class Site implements Platform {
     return this.#instances.filter(({ isWanted }) => isWanted);
   }
 
-  /** True while empty instances may form a cluster. */
-  get mayForm(): boolean {
+  /** True while empty instances may bootstrap a cluster. */
+  get mayBootstrap(): boolean {
     return this.isEphemeral || this.#wallAheadMs === 0;
   }
 
@@ -63,7 +63,7 @@ export class Site implements Platform {
     return EPOCH_MS + this.#wallAheadMs + this.world.nowMs;
   }
 
-  /** Moves the wall clocks past `formUntil`. */
+  /** Moves the wall clocks past `bootstrapUntil`. */
   expirePermission(): void {
     this.#wallAheadMs = 3 * HOUR_MS;
   }

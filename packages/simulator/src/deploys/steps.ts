@@ -164,8 +164,9 @@ async function partition(site: Site): Promise<void> {
   const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
   const cutOff = [...minority, ...site.startMany(site.voters)];
   network.cutOff(cutOff.map(({ options }) => options.address));
-  // If DNS also hid the other side while forming is allowed, a second cluster would form.
-  if (!site.mayForm && random.chance(0.5)) {
+  // If DNS also hid the other side while bootstrapping is allowed, a second cluster would
+  // bootstrap.
+  if (!site.mayBootstrap && random.chance(0.5)) {
     dns.hides = (asker, address) => network.isCut(asker, address);
   }
   await site.sleep(random.between(10_000, 35_000));

@@ -150,8 +150,8 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     node: id,
     forMs: random.between(100, 3_000),
   })),
-  wipeFounders: onRunning(({ id }, random) => ({
-    fault: "wipeFounders",
+  wipeInitialVoters: onRunning(({ id }, random) => ({
+    fault: "wipeInitialVoters",
     node: id,
     forMs: random.between(500, 4_000),
     remedy: random.pick(["recover", "form"]),

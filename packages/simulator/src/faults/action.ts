@@ -65,10 +65,10 @@ export type Action =
     }
   | { readonly fault: "diskStall"; readonly node: string; readonly forMs: number }
   | { readonly fault: "diskError" | "diskFull"; readonly node: string }
-  /** Damages the entry at `index` on the disk, or the snapshot if there is no `index`. */
+  /** Corrupts the entry at `index` on the disk, or the snapshot if there is no `index`. */
   | { readonly fault: "bitRot"; readonly node: string; readonly index?: number }
   /**
-   * The entry `index` was written to the position of the entry `over`. Both entries are damaged.
+   * The entry `index` was written to the position of the entry `over`. Both entries are corrupted.
    */
   | {
       readonly fault: "misdirectedWrite";
@@ -101,9 +101,15 @@ export type Action =
   | { readonly fault: "revert"; readonly node: string; readonly forMs: number }
   /**
    * All servers in the list of `node` restart on empty disks. If no cluster works after `forMs`,
-   * the operator recovers one from a remaining store, or empties all disks and forms a new one.
+   * the operator recovers one from a remaining store, or empties all disks and bootstraps a new
+   * one.
    */
-  | Readonly<{ fault: "wipeFounders"; node: string; forMs: number; remedy: "recover" | "form" }>
+  | Readonly<{
+      fault: "wipeInitialVoters";
+      node: string;
+      forMs: number;
+      remedy: "recover" | "form";
+    }>
   /** The node's data begins a new cluster of the same name, while the old members still run. */
   | { readonly fault: "recover"; readonly node: string; readonly from: "log" | "snapshot" }
   /** Restarts the process with the name of another cluster. The start must fail. */

@@ -27,12 +27,12 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
  * in use must keep a quorum, even if the servers without a usable disk have just been promoted.
  */
 export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
-  const { machines, lives, founders } = cluster;
+  const { machines, lives, initialVoters } = cluster;
   if (lives.current?.isLost === true) return false;
   const unsettled = machines.filter(
     (each) => ids.includes(each.id) || isGone(each) || isRecent(cluster, each),
   );
-  const inUse = [lives.current ?? { configuration: founders }, ...lives.holders];
+  const inUse = [lives.current ?? { configuration: initialVoters }, ...lives.holders];
   return inUse.every(({ configuration }) => {
     const isThere = (voter: NodeId): boolean =>
       !ids.includes(voter) && isIntact(cluster, voter, configuration);
@@ -61,22 +61,22 @@ export function decidesAlone({ id, list }: Machine, store: LogImage): boolean {
 /**
  * Returns true if a server's disk may be replaced by an older `copy`, or by an empty disk.
  *
- * Peers detect an older copy because their notes have a later generation of it. So every other
- * server must keep such notes until the copy has stored its refusal. That includes servers that are
- * not members, because they may be added.
+ * Peers detect an older copy because their metadata has a later generation of it. So every other
+ * server must keep such metadata until the copy has stored its rejection. That includes servers
+ * that are not members, because they may be added.
  */
 export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): boolean {
   return machines.every(({ id: other, durable, disk }) => {
     if (other === id) return true;
-    const needsWitness = disk.isOutdated && durable.parsedNotes.refusal === undefined;
+    const needsWitness = disk.isOutdated && durable.parsedMetadata.rejection === undefined;
     if (copy === undefined) return !needsWitness;
     return knowsLater(durable, id, copy) && (!needsWitness || knowsLater(copy, other, durable));
   });
 }
 
-/** True if the notes of `witness` have a later generation of this store of the server `id`. */
+/** True if the metadata of `witness` have a later generation of this store of the server `id`. */
 function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
-  const { peers = [] } = witness.parsedNotes;
+  const { peers = [] } = witness.parsedMetadata;
   const known = peers.find(
     (peer) => peer.nodeId === id && peer.incarnation === store.identity?.incarnation,
   );

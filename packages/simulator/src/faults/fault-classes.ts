@@ -1,7 +1,7 @@
 // The classes of faults that a cluster must survive, each with the counters that prove that it was
 // injected. A set of runs has covered everything when every counter is above 0.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { ReachedCounters } from "../world/reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 
@@ -62,13 +62,13 @@ export const faultClasses: readonly FaultClass[] = [
   }),
   ...classesOf("disk", {
     "writes that were not synced are lost or torn": ["lostWrites", "tornWrites"],
-    "bits change in durable data": ["bitRot", "damageRefused"],
+    "bits change in durable data": ["bitRot", "corruptionRejected"],
     "a record is written where another one belongs": ["misdirectedWrite"],
     "a write fails, or finds no space": ["diskError", "diskFull", "failStops"],
     "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
     "disks, links or event loops stay slow while a leader is elected": ["lastingDelays"],
     "a snapshot is missing": ["lostSnapshot"],
-    "an older copy takes the place of a store": ["oldCopy", "oldCopiesRefused"],
+    "an older copy takes the place of a store": ["oldCopy", "oldCopiesRejected"],
     "a machine is set back with its memory": ["revert", "machinesReverted"],
     "snapshot chunks are lost, repeated, or mixed with those of another snapshot": [
       "chunksLost",
@@ -94,28 +94,28 @@ export const faultClasses: readonly FaultClass[] = [
     "a client repeats an operation after its session has expired": ["expiredSessions"],
     "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
     "calls end without effect, or with an unknown outcome": [
-      "definiteRefusals",
+      "definiteRejections",
       "unknownOutcomes",
       "proposalsDropped",
     ],
     "a client outlives its cluster": ["callersOutlived"],
   }),
   ...classesOf("operator", {
-    "a node is started under the name of another cluster": ["wrongCluster", "identityRefused"],
+    "a node is started under the name of another cluster": ["wrongCluster", "identityRejected"],
     "a node is started on the store of a namesake, or of an earlier cluster": [
       "foreignStore",
       "storesOfEarlierLives",
-      "foreignStoresRefused",
+      "foreignStoresRejected",
     ],
-    "a node is started on a clone of another member's disk": ["clonedStore", "clonesRefused"],
-    "all founders lose their disks": [
-      "wipeFounders",
-      "foundersOutlived",
+    "a node is started on a clone of another member's disk": ["clonedStore", "clonesRejected"],
+    "all initial voters lose their disks": [
+      "wipeInitialVoters",
+      "initialVotersOutlived",
       "clustersLost",
-      "clustersFormedAgain",
+      "clustersBootstrappedAgain",
     ],
     "a cluster is restored while its old members run": ["recover", "clustersRestored"],
-    "lists of members differ, and change at restarts": ["listsChanged", "shortListsRefused"],
+    "lists of members differ, and change at restarts": ["listsChanged", "shortListsRejected"],
     "members have different settings, and restart with others": ["settingsChanged"],
     "leadership is transferred": ["transfer", "transfers"],
     "nodes run different versions, and are upgraded and rolled back": [
@@ -132,7 +132,7 @@ export type Counts = Readonly<Partial<Record<string, number>>>;
 
 /** Returns a line for each class: its counters and its name. */
 export function describeClasses(counts: Counts): readonly string[] {
-  checkArgument(shape.anyObject, "counts", counts);
+  checkArgument(schema.anyObject, "counts", counts);
   return faultClasses.map(({ area, name, shownBy }) => {
     const shown = shownBy.map((counter) => `${counter} ${counts[counter] ?? 0}`).join(", ");
     return `${area.padEnd(10)}  ${name}: ${shown}`;

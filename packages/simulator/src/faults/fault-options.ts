@@ -94,7 +94,7 @@ const kinds = {
   /** Times a minute: a machine is set back with its memory. Limited like `oldCopy`. */
   revert: { usual: 4, max: 600 },
   /** Times a minute: all servers in the list of a node lose their disks at once. */
-  wipeFounders: { usual: 1, max: 600 },
+  wipeInitialVoters: { usual: 1, max: 600 },
   /** Times a minute: an operator creates a new cluster from the data of one node. */
   recover: { usual: 1, max: 600 },
   /** Probability that a state machine pauses in the middle of a batch, for up to 1 s. */

@@ -36,7 +36,7 @@ export function storeOfNamesake(own: LogImage, clusterId: string): LogImage {
   store.apply({ kind: "compact", base });
   store.apply({ kind: "write", write: { hardState, entries: own.entries.map(convertEntry) } });
   const history = { generation: 1, runs: [{ firstGeneration: 1, id: 1 }] };
-  const notes = { clusterId, incarnation: store.identity?.incarnation, history, peers: [] };
-  store.apply({ kind: "notes", notes: JSON.stringify(notes) });
+  const metadata = { clusterId, incarnation: store.identity?.incarnation, history, peers: [] };
+  store.apply({ kind: "metadata", metadata: JSON.stringify(metadata) });
   return store;
 }

@@ -83,7 +83,7 @@ export class Nemesis {
           this.#cluster.world.reached.failStops += 1;
           machine.crash();
         }
-        // After a while, the operator gives an empty disk to a node that refuses its disk.
+        // After a while, the operator gives an empty disk to a node that rejects its disk.
         const isDue = machine.needsEmptyDisk && this.#supervisor.chance(0.2);
         if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
@@ -191,8 +191,8 @@ export class Nemesis {
       case "bitRot":
       case "misdirectedWrite":
       case "lostSnapshot":
-        // The node detects the damage at its next start.
-        if (damage(disk, action)) machine.start();
+        // The node detects the corruption at its next start.
+        if (corruption(disk, action)) machine.start();
         return true;
       case "foreignStore":
         return this.operator.mountForeignStore(machine, action);
@@ -200,8 +200,8 @@ export class Nemesis {
         return this.operator.mountClone(machine, action);
       case "revert":
         return this.operator.revert(machine, action);
-      case "wipeFounders":
-        return this.operator.wipeFounders(machine, action);
+      case "wipeInitialVoters":
+        return this.operator.wipeInitialVoters(machine, action);
       case "recover":
         return this.operator.recover(machine, action);
       case "wrongCluster":
@@ -237,12 +237,12 @@ export class Nemesis {
    */
   #operate({ node, process }: Boot, action: ActionOf<"transfer" | "membership">): void {
     const { world } = this.#cluster;
-    const countRefusal = (error: unknown): void => {
+    const countRejection = (error: unknown): void => {
       const isShortList = isQuorateError(error) && error.details["reason"] === "listsTooFew";
-      if (isShortList) world.reached.shortListsRefused += 1;
+      if (isShortList) world.reached.shortListsRejected += 1;
     };
     const count = (name: "transfers" | "membershipChanges", request: Promise<unknown>): void => {
-      request.then(() => (world.reached[name] += 1)).catch(countRefusal);
+      request.then(() => (world.reached[name] += 1)).catch(countRejection);
       world.promisesSettled();
     };
     const isReachable = node !== undefined && !process.isPaused;
@@ -303,14 +303,14 @@ function stretched(action: Action, factor: number): Action {
   return "forMs" in action ? { ...action, forMs: action.forMs * factor } : action;
 }
 
-/** Damages a disk. Returns false if the disk does not have the entry or the snapshot. */
-function damage(
+/** Corrupts a disk. Returns false if the disk does not have the entry or the snapshot. */
+function corruption(
   disk: Disk,
   action: ActionOf<"bitRot" | "misdirectedWrite" | "lostSnapshot">,
 ): boolean {
-  if (action.fault === "lostSnapshot") return disk.damageSnapshot("missing");
-  if (action.fault === "misdirectedWrite") return disk.damageEntries([action.index, action.over]);
+  if (action.fault === "lostSnapshot") return disk.corruptSnapshot("missing");
+  if (action.fault === "misdirectedWrite") return disk.corruptEntries([action.index, action.over]);
   return action.index === undefined
-    ? disk.damageSnapshot("damaged")
-    : disk.damageEntries([action.index]);
+    ? disk.corruptSnapshot("corrupted")
+    : disk.corruptEntries([action.index]);
 }

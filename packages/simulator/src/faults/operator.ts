@@ -70,7 +70,7 @@ export class Operator {
   }
 
   /** Empties the disks of all servers in the list of a machine, even if the cluster needs them. */
-  wipeFounders({ list }: Machine, { forMs, remedy }: ActionOf<"wipeFounders">): boolean {
+  wipeInitialVoters({ list }: Machine, { forMs, remedy }: ActionOf<"wipeInitialVoters">): boolean {
     const { lives, machines, settings, world } = this.#cluster;
     const life = lives.current;
     if (life === undefined || life.isLost) return false;
@@ -78,15 +78,15 @@ export class Operator {
     const survives = mayLose(this.#cluster, ...list.voters);
     if (!survives && !settings.mayLoseCluster) return false;
     life.isLost = !survives;
-    world.reached[survives ? "foundersOutlived" : "clustersLost"] += 1;
-    const founders = machines.filter(({ id }) => list.voters.includes(id));
-    for (const founder of founders) founder.replaceDisk();
-    for (const founder of founders) founder.start();
+    world.reached[survives ? "initialVotersOutlived" : "clustersLost"] += 1;
+    const initialVoters = machines.filter(({ id }) => list.voters.includes(id));
+    for (const initialVoter of initialVoters) initialVoter.replaceDisk();
+    for (const initialVoter of initialVoters) initialVoter.start();
     this.#later(forMs, () => {
       if (lives.current !== life || !life.isLost) return;
       const survivor = machines.find((each) => this.#mayRecoverFrom(each));
       if (remedy === "recover" && survivor !== undefined) this.recover(survivor, { from: "log" });
-      else this.#formAgain();
+      else this.#bootstrapAgain();
     });
     return true;
   }
@@ -127,7 +127,7 @@ export class Operator {
    */
   applyRemedies(): void {
     const { lives, machines } = this.#cluster;
-    if (lives.current?.isLost === true || this.#isLostBeforeFirstCommit()) this.#formAgain();
+    if (lives.current?.isLost === true || this.#isLostBeforeFirstCommit()) this.#bootstrapAgain();
     for (const machine of machines) {
       if (machine.isRetired) continue;
       const isForeign = lives.isForeign(machine);
@@ -144,7 +144,7 @@ export class Operator {
    */
   #yieldsToRetired({ running }: Machine): boolean {
     const warnings = running?.node?.currentStatus().warnings ?? [];
-    const { detail = "" } = warnings.find(({ refusesWrites }) => refusesWrites) ?? {};
+    const { detail = "" } = warnings.find(({ rejectsWrites }) => rejectsWrites) ?? {};
     const rivals = this.#cluster.machines.filter(({ id }) => detail.includes(`${id} has the data`));
     return rivals.length > 0 && rivals.every(({ isRetired }) => isRetired);
   }
@@ -176,27 +176,31 @@ export class Operator {
     machine.mount(store);
     machine.list = { voters: [...new Set([...this.#toAdd, machine.id])], learners: [] };
     machine.start();
-    // Empty nodes need the new list, or they could still form a cluster among themselves.
+    // Empty nodes need the new list, or they could still bootstrap a cluster among themselves.
     for (const other of machines) {
       if (other.running !== undefined && !other.log.hasData) other.start();
     }
     world.reached.clustersRestored += 1;
   }
 
-  /** Abandons the data. All nodes restart on empty disks, with one list and a new `formUntil`. */
-  #formAgain(): void {
-    const { machines, founders, world } = this.#cluster;
+  /**
+   * Abandons the data. All nodes restart on empty disks, with one list and a new `bootstrapUntil`.
+   */
+  #bootstrapAgain(): void {
+    const { machines, initialVoters, world } = this.#cluster;
     this.#abandonAll();
     this.#toAdd = firstVotersOf(this.#cluster);
     for (const machine of machines) {
       machine.replaceDisk();
-      machine.list = founders;
+      machine.list = initialVoters;
     }
     for (const machine of machines) machine.start();
-    world.reached.clustersFormedAgain += 1;
+    world.reached.clustersBootstrappedAgain += 1;
   }
 
-  /** Abandons every cluster id that has data, including a cluster that has just begun to form. */
+  /**
+   * Abandons every cluster id that has data, including a cluster that has just begun to bootstrap.
+   */
   #abandonAll(): void {
     const { lives, machines } = this.#cluster;
     if (lives.current !== undefined) lives.abandon(lives.current.clusterId);

@@ -5,9 +5,9 @@ import type { TimedAction } from "../faults/action.ts";
 import { expandFaults, faultKinds, isRate } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { checkOption, invalidOption } from "./invalid-option.ts";
-import { drawLastingDelay, lastingDelayShape } from "./lasting-delay.ts";
+import { drawLastingDelay, lastingDelaySchema } from "./lasting-delay.ts";
 import { drawTuning } from "./member-settings.ts";
-import type { AnyOptions, Forming, Settings } from "./options.ts";
+import type { AnyOptions, Bootstrap, Settings } from "./options.ts";
 
 /** The smaller of the two message sizes. A snapshot chunk fills half of a message. */
 const SMALL_MESSAGE_BYTES = 8 * 1024;
@@ -48,7 +48,7 @@ export function expandOptions(
     faults,
     raft,
     ...expandVariety({ ...options, raft }, tuningSource, options.raft === undefined),
-    ...expandForming(options, tuningSource),
+    ...expandBootstrap(options, tuningSource),
     snapshots,
     clients,
     thinkMs,
@@ -92,27 +92,31 @@ function expandVariety(
   if (typeof mixedSettings !== "boolean") throw invalidOption("mixedSettings is not a boolean");
   if (lastingDelay !== false) {
     const hint = "correct this option of simulate";
-    check(lastingDelayShape, { name: "lastingDelay", value: lastingDelay, hint });
+    check(lastingDelaySchema, { name: "lastingDelay", value: lastingDelay, hint });
   }
   return { mixedSettings, lastingDelay };
 }
 
-/** Fills in the options that control how a cluster forms. */
-function expandForming(
-  options: Pick<AnyOptions, "faults" | Forming>,
+/** Fills in the options that control how a cluster bootstraps. */
+function expandBootstrap(
+  options: Pick<AnyOptions, "faults" | Bootstrap>,
   random: SeededRandom,
-): Pick<Settings, Forming> {
+): Pick<Settings, Bootstrap> {
   const isSwarm = (options.faults ?? "swarm") === "swarm";
   const drawsExpiry = random.chance(0.75) || !isSwarm;
   const drawsChanges = random.chance(0.6) && isSwarm;
-  const { formUntil = drawsExpiry, changingLists = drawsChanges, mayLoseCluster = true } = options;
+  const {
+    bootstrapUntil = drawsExpiry,
+    changingLists = drawsChanges,
+    mayLoseCluster = true,
+  } = options;
   const drawsAlone = random.chance(0.15) && isSwarm;
   const { startsAlone = drawsAlone } = options;
-  const forming = { startsAlone, formUntil, changingLists, mayLoseCluster };
-  for (const [name, value] of Object.entries(forming)) {
+  const bootstrap = { startsAlone, bootstrapUntil, changingLists, mayLoseCluster };
+  for (const [name, value] of Object.entries(bootstrap)) {
     if (typeof value !== "boolean") throw invalidOption(`${name} is not a boolean`);
   }
-  return forming;
+  return bootstrap;
 }
 
 /** Validates a script, which may come from a file or a link. */

@@ -1,6 +1,6 @@
 // The option `lastingDelay`. faults/lasting-delay.ts injects the delay.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 import type { SeededRandom } from "../world/random.ts";
 
 /** A delay that begins when the cluster has recovered from all other faults. */
@@ -15,11 +15,11 @@ export type LastingDelay = {
   readonly crash: "leader" | "all";
 };
 
-export const lastingDelayShape: shape.Shape = shape.object<LastingDelay>({
-  of: shape.oneOf("disk", "link", "loop"),
-  delayMs: shape.wholeNumber({ from: 0, to: 10_000 }),
-  members: shape.oneOf("all", "one"),
-  crash: shape.oneOf("leader", "all"),
+export const lastingDelaySchema: schema.Schema = schema.object<LastingDelay>({
+  of: schema.oneOf("disk", "link", "loop"),
+  delayMs: schema.wholeNumber({ from: 0, to: 10_000 }),
+  members: schema.oneOf("all", "one"),
+  crash: schema.oneOf("leader", "all"),
 });
 
 /** Chooses a delay. Only a cluster with adaptive timing must tolerate slow event loops. */

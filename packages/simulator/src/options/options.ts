@@ -17,8 +17,8 @@ export type SimulationOptions<Query, Answer, Result> = {
   /** How many voters the cluster has at first, 1 to 9. Default 3. */
   readonly nodes?: number;
   /**
-   * One node forms the cluster and lists only itself. The operator then adds the other `nodes`.
-   * Default: the seed chooses if `faults` is `swarm`, else false.
+   * One node bootstraps the cluster and lists only itself. The operator then adds the other
+   * `nodes`. Default: the seed chooses if `faults` is `swarm`, else false.
    */
   readonly startsAlone?: boolean;
   /** The number of spare nodes that can be added, 0 to 4. Default: the seed chooses. */
@@ -58,14 +58,14 @@ export type SimulationOptions<Query, Answer, Result> = {
    */
   readonly lastingDelay?: LastingDelay | false;
   /**
-   * Gives the nodes a `formUntil` that expires when the cluster has formed. Without it, they refuse
-   * changes of the voters that their lists do not cover. Default: the seed chooses if `faults` is
-   * `swarm`, else true.
+   * Gives the nodes a `bootstrapUntil` that expires when the cluster has bootstrapped. Without it,
+   * they reject changes of the voters that their lists do not cover. Default: the seed chooses if
+   * `faults` is `swarm`, else true.
    */
-  readonly formUntil?: boolean;
+  readonly bootstrapUntil?: boolean;
   /** Nodes may restart with another list of members. Default: the seed chooses for `swarm`. */
   readonly changingLists?: boolean;
-  /** Allows `wipeFounders` and `recover` to replace the cluster by a new one. Default true. */
+  /** Allows `wipeInitialVoters` and `recover` to replace the cluster by a new one. Default true. */
   readonly mayLoseCluster?: boolean;
   /**
    * How often nodes take snapshots, or `false` for never. By default, the seed chooses a much
@@ -121,11 +121,11 @@ type Sizes =
   | "thinkMs"
   | "maxMessageBytes";
 
-/** The options that control how a cluster forms. */
-export type Forming = "startsAlone" | "formUntil" | "changingLists" | "mayLoseCluster";
+/** The options that control how a cluster bootstraps. */
+export type Bootstrap = "startsAlone" | "bootstrapUntil" | "changingLists" | "mayLoseCluster";
 
 /** The serializable options of a run, with their defaults filled in. */
 export type Settings = Required<
-  Pick<AnyOptions, Sizes | "raft" | "snapshots" | "mixedSettings" | "lastingDelay" | Forming>
+  Pick<AnyOptions, Sizes | "raft" | "snapshots" | "mixedSettings" | "lastingDelay" | Bootstrap>
 > &
   Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };

@@ -30,7 +30,7 @@ export class Disk {
   copies: readonly LogImage[] = [];
   /** True if the content was replaced by an older copy. */
   isOutdated = false;
-  snapshotDamage: "damaged" | "missing" | undefined;
+  snapshotCorruption: "corrupted" | "missing" | undefined;
   /** If set, the next flush fails. */
   nextFailure: "diskError" | "diskFull" | undefined;
   /** If set, every operation fails with this error until a new process opens the disk. */
@@ -44,7 +44,7 @@ export class Disk {
   /** The operations that are not durable yet, oldest first. */
   readonly #pending: { readonly operation: DiskOperation; readonly report: Report }[] = [];
   #flush: ScheduledEvent | undefined;
-  #damaged: number[] = [];
+  #corrupted: number[] = [];
 
   constructor(world: World, random: SeededRandom) {
     this.#world = world;
@@ -52,30 +52,30 @@ export class Disk {
   }
 
   /** The indexes of the stored entries that have a wrong checksum or a wrong position. */
-  get damagedEntries(): readonly number[] {
-    return this.#damaged.filter(
+  get corruptedEntries(): readonly number[] {
+    return this.#corrupted.filter(
       (index) => index > this.durable.base.index && index <= this.durable.lastIndex,
     );
   }
 
-  get isDamaged(): boolean {
-    return this.damagedEntries.length > 0 || this.snapshotDamage !== undefined;
+  get isCorrupted(): boolean {
+    return this.corruptedEntries.length > 0 || this.snapshotCorruption !== undefined;
   }
 
-  /** Damages the entries at these indexes. Returns false if the disk has none of them. */
-  damageEntries(indexes: readonly number[]): boolean {
-    this.#damaged.push(...indexes);
-    return this.damagedEntries.length > 0;
+  /** Corrupts the entries at these indexes. Returns false if the disk has none of them. */
+  corruptEntries(indexes: readonly number[]): boolean {
+    this.#corrupted.push(...indexes);
+    return this.corruptedEntries.length > 0;
   }
 
   /**
-   * Damages or removes the snapshot. Returns false if there is no snapshot, or if a missing
+   * Corruptions or removes the snapshot. Returns false if there is no snapshot, or if a missing
    * snapshot would do no harm because the log is complete.
    */
-  damageSnapshot(how: "damaged" | "missing"): boolean {
+  corruptSnapshot(how: "corrupted" | "missing"): boolean {
     const { snapshot, base } = this.durable;
     if (snapshot === undefined || (how === "missing" && base.index === 0)) return false;
-    this.snapshotDamage = how;
+    this.snapshotCorruption = how;
     return true;
   }
 
@@ -85,8 +85,8 @@ export class Disk {
     this.durable = copy?.copy() ?? new LogImage();
     this.isOutdated = copy !== undefined;
     if (copy === undefined) this.copies = [];
-    this.#damaged = [];
-    this.snapshotDamage = undefined;
+    this.#corrupted = [];
+    this.snapshotCorruption = undefined;
     this.open();
   }
 
@@ -175,7 +175,7 @@ export class Disk {
     const reason = isFull ? "no space left on the disk" : "input/output error";
     this.failure = new QuorateError({
       code: "QUORATE_STORAGE_FAILED",
-      message: `The simulated disk refused a write: ${reason}.`,
+      message: `The simulated disk rejected a write: ${reason}.`,
       hint: "This is an injected fault. The node must stop, and may restart later.",
       details: { cause: isFull ? "ENOSPC" : "EIO" },
     });
@@ -184,7 +184,7 @@ export class Disk {
   }
 
   #persist(operation: DiskOperation): void {
-    const before = operation.kind === "notes" ? this.durable.copy() : undefined;
+    const before = operation.kind === "metadata" ? this.durable.copy() : undefined;
     this.durable.apply(operation);
     if (before !== undefined && this.durable.generation > before.generation) {
       this.copies = [...this.copies, before].slice(-MAX_COPIES);

@@ -1,5 +1,5 @@
-// The content of a disk as plain data: the log, the latest snapshot and the notes. A disk has two
-// images: the visible content, and the content that would survive a power loss.
+// The content of a disk as plain data: the log, the latest snapshot and the metadata. A disk has
+// two images: the visible content, and the content that would survive a power loss.
 
 import type {
   ChecksummedSnapshot,
@@ -25,15 +25,21 @@ export type DiskOperation =
   | { readonly kind: "compact"; readonly base: EntryId }
   /** Replaces the snapshot atomically. */
   | { readonly kind: "snapshot"; readonly snapshot: SnapshotImage }
-  | NotesWrite
+  | MetadataWrite
   /** Changes nothing. It completes when all earlier operations are durable. */
   | { readonly kind: "barrier" };
 
-/** Both images of a disk apply this operation. The first one parses the notes for both. */
-type NotesWrite = { readonly kind: "notes"; readonly notes: string; parsed?: StoreNotes };
+/** Both images of a disk apply this operation. The first one parses the metadata for both. */
+type MetadataWrite = {
+  readonly kind: "metadata";
+  readonly metadata: string;
+  parsed?: StoreMetadata;
+};
 
-/** The notes of `@quorate/node`. A node begins a new generation at every start and every minute. */
-type StoreNotes = {
+/**
+ * The metadata of `@quorate/node`. A node begins a new generation at every start and every minute.
+ */
+type StoreMetadata = {
   readonly clusterId?: string;
   readonly history?: { readonly generation: number };
   readonly peers?: readonly {
@@ -42,7 +48,7 @@ type StoreNotes = {
     readonly generation: number;
   }[];
   /** Set if a peer has recognised the store as an older copy. */
-  readonly refusal?: object;
+  readonly rejection?: object;
 };
 
 export class LogImage implements LogContent {
@@ -50,10 +56,10 @@ export class LogImage implements LogContent {
   hardState: HardState = { term: 0, votedFor: undefined };
   base: EntryId = { index: 0, term: 0 };
   snapshot: SnapshotImage | undefined;
-  notes: string | undefined;
-  /** The content of `notes`. */
-  parsedNotes: StoreNotes = {};
-  /** The cluster id in the notes. It is "none" before the first start. */
+  metadata: string | undefined;
+  /** The content of `metadata`. */
+  parsedMetadata: StoreMetadata = {};
+  /** The cluster id in the metadata. It is "none" before the first start. */
   clusterId = "none";
   entries: Entry[] = [];
   /** The configuration as of the base, or the compacted entry that contains it. */
@@ -70,9 +76,9 @@ export class LogImage implements LogContent {
     return this.#newest.found;
   }
 
-  /** The generation in the notes. It is 0 before the first start. */
+  /** The generation in the metadata. It is 0 before the first start. */
   get generation(): number {
-    return this.parsedNotes.history?.generation ?? 0;
+    return this.parsedMetadata.history?.generation ?? 0;
   }
 
   get lastIndex(): number {
@@ -117,14 +123,14 @@ export class LogImage implements LogContent {
     if (operation.kind === "write") this.#write(operation.write);
     if (operation.kind === "compact") this.#compact(operation.base);
     if (operation.kind === "snapshot") this.snapshot = operation.snapshot;
-    if (operation.kind === "notes") this.#writeNotes(operation);
+    if (operation.kind === "metadata") this.#writeMetadata(operation);
   }
 
-  #writeNotes(write: NotesWrite): void {
-    write.parsed ??= parseNotes(write.notes);
-    this.notes = write.notes;
-    this.parsedNotes = write.parsed;
-    this.clusterId = this.parsedNotes.clusterId ?? this.clusterId;
+  #writeMetadata(write: MetadataWrite): void {
+    write.parsed ??= parseMetadata(write.metadata);
+    this.metadata = write.metadata;
+    this.parsedMetadata = write.parsed;
+    this.clusterId = this.parsedMetadata.clusterId ?? this.clusterId;
   }
 
   #write({ hardState, truncateFrom, entries }: LogWrite): void {
@@ -157,11 +163,11 @@ export class LogImage implements LogContent {
   }
 }
 
-function parseNotes(notes: string): StoreNotes {
+function parseMetadata(metadata: string): StoreMetadata {
   try {
-    return JSON.parse(notes) as StoreNotes;
+    return JSON.parse(metadata) as StoreMetadata;
   } catch {
-    // A storage must accept any string as notes.
+    // A storage must accept any string as metadata.
     return {};
   }
 }

@@ -40,7 +40,7 @@ export function simulatedStorage(handle: Handle): LogStorage {
   /** Runs a call synchronously, and converts an exception to a rejection. */
   const whileOpen = <T>(call: () => Promise<T>): Promise<T> => {
     try {
-      refuseIfClosed(closing !== undefined);
+      rejectIfClosed(closing !== undefined);
       return call();
     } catch (error) {
       return Promise.reject(error);
@@ -50,7 +50,7 @@ export function simulatedStorage(handle: Handle): LogStorage {
     supports: { durable: true },
     load: () =>
       whileOpen(() => {
-        refuseDamaged(disk.damagedEntries[0]);
+        rejectCorrupted(disk.corruptedEntries[0]);
         const stored = storedStateOf(disk.visible);
         return afterReadDelay(process, () => stored);
       }),
@@ -58,8 +58,8 @@ export function simulatedStorage(handle: Handle): LogStorage {
       whileOpen(() => {
         if (disk.failure !== undefined) throw disk.failure;
         const entries = readLog(disk.visible, range);
-        refuseDamaged(
-          disk.damagedEntries.find(
+        rejectCorrupted(
+          disk.corruptedEntries.find(
             (index) => range.firstIndex <= index && index <= range.lastIndex,
           ),
         );
@@ -75,7 +75,7 @@ export function simulatedStorage(handle: Handle): LogStorage {
         if (disk.failure === undefined) checkWrite(disk.visible, write);
         return submit(handle, { kind: "write", write });
       }),
-    writeNotes: (notes) => whileOpen(() => submit(handle, { kind: "notes", notes })),
+    writeMetadata: (metadata) => whileOpen(() => submit(handle, { kind: "metadata", metadata })),
     compact: (base) => whileOpen(() => submit(handle, { kind: "compact", base })),
     close: () => {
       const drain = () =>
@@ -89,13 +89,13 @@ export function simulatedStorage(handle: Handle): LogStorage {
 export function simulatedSnapshots(handle: Handle): SnapshotStore {
   const { process, disk } = handle;
   let isClosed = false;
-  const refuseUnusable = (): void => {
-    refuseIfClosed(isClosed);
+  const rejectUnusable = (): void => {
+    rejectIfClosed(isClosed);
     if (disk.failure !== undefined) throw disk.failure;
   };
   const whileUsable = <T>(work: () => T): Promise<T> =>
     afterReadDelay(process, () => {
-      refuseUnusable();
+      rejectUnusable();
       return work();
     });
 
@@ -103,13 +103,13 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
     snapshot: SnapshotImage,
     expected: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">,
   ) => {
-    refuseUnusable();
-    refuseUnexpected(snapshot.stored, expected);
-    refuseStale(disk, snapshot.stored);
+    rejectUnusable();
+    rejectUnexpected(snapshot.stored, expected);
+    rejectStale(disk, snapshot.stored);
     return submit(handle, { kind: "snapshot", snapshot });
   };
   const writerAt = (position: SnapshotPosition): SnapshotWriter => {
-    refuseStale(disk, position);
+    rejectStale(disk, position);
     let content: Uint8Array = new Uint8Array(0);
     let isOver = false;
     return {
@@ -118,11 +118,11 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
       },
       write: (chunk) =>
         whileUsable(() => {
-          refuseIfClosed(isOver);
+          rejectIfClosed(isOver);
           content = snapshotBytes([content, chunk]);
         }),
       commit: async (expected) => {
-        refuseIfClosed(isOver);
+        rejectIfClosed(isOver);
         isOver = true;
         const stored = { ...position, sizeBytes: content.byteLength, checksum: crc32(content) };
         await install({ stored, content }, expected ?? stored);
@@ -156,8 +156,8 @@ function openReader(
     snapshot: snapshot.stored,
     read: (offsetBytes, lengthBytes) =>
       whileUsable(() => {
-        refuseIfClosed(isOver);
-        if (disk.snapshotDamage !== undefined) throw snapshotCorrupt();
+        rejectIfClosed(isOver);
+        if (disk.snapshotCorruption !== undefined) throw snapshotCorrupt();
         return snapshot.content.subarray(offsetBytes, offsetBytes + lengthBytes);
       }),
     close: async () => {
@@ -167,12 +167,12 @@ function openReader(
 }
 
 /** Only a durable snapshot can be read. */
-function readableOn({ snapshotDamage, durable }: Disk): SnapshotImage | undefined {
-  if (snapshotDamage === "damaged") throw snapshotCorrupt();
-  return snapshotDamage === "missing" ? undefined : durable.snapshot;
+function readableOn({ snapshotCorruption, durable }: Disk): SnapshotImage | undefined {
+  if (snapshotCorruption === "corrupted") throw snapshotCorrupt();
+  return snapshotCorruption === "missing" ? undefined : durable.snapshot;
 }
 
-function refuseUnexpected(
+function rejectUnexpected(
   { sizeBytes, checksum }: ChecksummedSnapshot,
   expected: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">,
 ): void {
@@ -183,7 +183,7 @@ function refuseUnexpected(
   );
 }
 
-function refuseStale({ visible }: Disk, { index }: SnapshotPosition): void {
+function rejectStale({ visible }: Disk, { index }: SnapshotPosition): void {
   const latest = visible.snapshot?.stored.index ?? 0;
   if (index > latest) return;
   const message = `The snapshot at index ${index} is not newer than the snapshot at ${latest}.`;
@@ -214,11 +214,11 @@ function afterReadDelay<T>(process: Process, work: () => T): Promise<T> {
   return promise;
 }
 
-function refuseIfClosed(isClosed: boolean): void {
+function rejectIfClosed(isClosed: boolean): void {
   if (isClosed) throw storeClosed("a simulated disk");
 }
 
-function refuseDamaged(index: number | undefined): void {
+function rejectCorrupted(index: number | undefined): void {
   if (index === undefined) return;
   throw logCorrupt({
     file: "The simulated log",
@@ -229,6 +229,6 @@ function refuseDamaged(index: number | undefined): void {
 
 function snapshotCorrupt(what = "its bytes have changed on the disk"): QuorateError {
   const hint = "This is an injected fault. The node must not use the snapshot.";
-  const message = `The simulated snapshot is damaged: ${what}.`;
+  const message = `The simulated snapshot is corrupted: ${what}.`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message, hint });
 }

@@ -27,21 +27,21 @@ export class SimulationFailure extends Error {
   readonly script: readonly TimedAction[];
   /** A smaller run that violates the same property. Undefined if the run was not shrunk. */
   readonly shrunk: Settings | undefined;
-  readonly #facts: FailureFacts;
+  readonly #details: FailureDetails;
 
   /** @internal */
-  constructor(facts: FailureFacts) {
-    super(describeFailure(facts), facts.cause === undefined ? {} : { cause: facts.cause });
-    this.seed = facts.settings.seed;
-    this.property = facts.property;
-    this.finding = facts.finding;
-    this.atMs = facts.atMs;
-    this.settings = facts.settings;
-    this.trace = facts.trace;
-    this.history = facts.history;
-    this.script = facts.script;
-    this.shrunk = facts.shrunk;
-    this.#facts = facts;
+  constructor(details: FailureDetails) {
+    super(describeFailure(details), details.cause === undefined ? {} : { cause: details.cause });
+    this.seed = details.settings.seed;
+    this.property = details.property;
+    this.finding = details.finding;
+    this.atMs = details.atMs;
+    this.settings = details.settings;
+    this.trace = details.trace;
+    this.history = details.history;
+    this.script = details.script;
+    this.shrunk = details.shrunk;
+    this.#details = details;
   }
 
   /**
@@ -50,11 +50,11 @@ export class SimulationFailure extends Error {
    * @internal
    */
   withShrunk(settings: Settings, link: string | undefined): SimulationFailure {
-    return new SimulationFailure({ ...this.#facts, shrunk: settings, link });
+    return new SimulationFailure({ ...this.#details, shrunk: settings, link });
   }
 }
 
-type FailureFacts = Omit<SimulationFailure, keyof Error | "code" | "seed" | "withShrunk"> & {
+type FailureDetails = Omit<SimulationFailure, keyof Error | "code" | "seed" | "withShrunk"> & {
   /** A description of each node. */
   readonly nodes: readonly string[];
   /** Names of the builds in the cluster. */
@@ -70,13 +70,13 @@ const whereToServe =
   "(served by `pnpm docs:build && pnpm docs:serve` in Quorate's repository; " +
   "set the option playgroundUrl to use another address)";
 
-function describeFailure(facts: FailureFacts): string {
-  const { property, finding, atMs, settings, trace, nodes, builds, shrunk, link } = facts;
+function describeFailure(details: FailureDetails): string {
+  const { property, finding, atMs, settings, trace, nodes, builds, shrunk, link } = details;
   const paragraphs = [
     `${property} does not hold after ${atMs.toFixed(3)} ms (seed ${settings.seed}): ${finding}`,
     ["The latest events:", ...trace.slice(-25)].join("\n"),
     ["The nodes:", ...nodes].join("\n"),
-    facts.isApplication
+    details.isApplication
       ? `The same run again: simulateApplication with the same options and seed: ${settings.seed}`
       : `The same run again:\n${describeSettings(settings, builds)}`,
   ];

@@ -14,7 +14,7 @@ import { beginOutage, isReadyForOutage } from "../faults/outage.ts";
 import type { Settings } from "../options/options.ts";
 import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
-import { damageIn, type ReachedCounters } from "../world/reached.ts";
+import { corruptionIn, type ReachedCounters } from "../world/reached.ts";
 import { SimulationFailure } from "./failure.ts";
 
 /** The interval at which a run checks the condition that it waits for, in ms. */
@@ -41,7 +41,7 @@ export type SimulationResult = {
     readonly invoked: number;
     /** Answered by the state machine. */
     readonly ok: number;
-    /** Refused with the guarantee that they have no effect. */
+    /** Rejected with the guarantee that they have no effect. */
     readonly failed: number;
     readonly unknown: number;
   };
@@ -51,7 +51,7 @@ export type SimulationResult = {
   readonly reached: ReachedCounters;
   /** The injected faults with their times, except those of single messages, flushes and turns. */
   readonly script: readonly TimedAction[];
-  /** The operations on the first cluster id, except those that were refused without effect. */
+  /** The operations on the first cluster id, except those that were rejected without effect. */
   readonly history: readonly HistoryEvent[];
   /**
    * The history of each later cluster id. A restored cluster does not start with an empty state.
@@ -88,7 +88,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   nemesis.start();
   await world.run(settings.durationMs);
   failOnViolation(run);
-  const damage = damageIn(world.reached);
+  const corruption = corruptionIn(world.reached);
 
   nemesis.heal();
   retireOutsiders(cluster);
@@ -127,7 +127,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
     committed: cluster.inspector.committedEntries,
     operations: clients.counts,
     faults: world.injected,
-    reached: { ...world.reached, ...damage },
+    reached: { ...world.reached, ...corruption },
     script: nemesis.script,
     history,
     laterHistories,
@@ -229,9 +229,9 @@ function isConverged(cluster: Cluster): boolean {
 }
 
 /** Returns the members of the leader's configuration that are not lost. */
-export function membersOf({ machines, leader, founders }: Cluster): readonly Machine[] {
+export function membersOf({ machines, leader, initialVoters }: Cluster): readonly Machine[] {
   return machines.filter(
-    ({ id, isLost }) => isMember(leader?.configuration ?? founders, id) && !isLost,
+    ({ id, isLost }) => isMember(leader?.configuration ?? initialVoters, id) && !isLost,
   );
 }
 
@@ -271,7 +271,7 @@ async function compareReplicas(cluster: Cluster): Promise<void> {
     );
   }
   const restored = cluster.stateMachine();
-  const position = { clusterId: "none", index: 0, term: 0, configuration: cluster.founders };
+  const position = { clusterId: "none", index: 0, term: 0, configuration: cluster.initialVoters };
   await restored.restore(inOneChunk(first.state), { ...position, sizeBytes: first.state.length });
   if (isSameBytes(first.state, snapshotBytes(restored.snapshot()))) return;
   cluster.report("snapshots", "a restored state machine writes a different snapshot than it read");

@@ -58,7 +58,7 @@ export function isPlaygroundLink(text: string): boolean {
 
 /**
  * Returns the settings in a playground link, or in its fragment. Rejects with
- * `QUORATE_OPTIONS_INVALID` if the link is damaged or has another version.
+ * `QUORATE_OPTIONS_INVALID` if the link is corrupted or has another version.
  */
 export async function readPlaygroundLink(link: string): Promise<Settings> {
   if (typeof link !== "string") throw invalidOption("link must be a string");
@@ -80,7 +80,7 @@ async function unpack(base64url: string): Promise<string> {
     const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     return await new Response(unpacked.pipeThrough(atMost(MAX_SCENARIO_BYTES))).text();
   } catch (cause) {
-    throw invalidOption("the playground link is damaged: check that it was copied whole", cause);
+    throw invalidOption("the playground link is corrupted: check that it was copied whole", cause);
   }
 }
 

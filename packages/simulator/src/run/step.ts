@@ -32,10 +32,10 @@ export type StepEvent = { readonly text: string } & (
     }
   /**
    * The end of a call. `ok`: it succeeded. `fail`: the state machine rejected it. `info`: its
-   * outcome is unknown. `refused`: it had no effect.
+   * outcome is unknown. `rejected`: it had no effect.
    */
   | {
-      readonly type: "ok" | "fail" | "info" | "refused";
+      readonly type: "ok" | "fail" | "info" | "rejected";
       readonly client: string;
       /** The last applied index of the answer; undefined if unknown. */
       readonly index: number | undefined;
@@ -47,7 +47,7 @@ export type NodeView = {
   readonly id: NodeId;
   /**
    * `starting`: the node has not finished a turn yet. `failed`: the node has stopped, for example
-   * after a disk error. `lost`: the node is retired, or its disk is damaged.
+   * after a disk error. `lost`: the node is retired, or its disk is corrupted.
    */
   readonly condition: "running" | "paused" | "starting" | "failed" | "down" | "lost";
   /** The term of the running node, or the term on its disk if it is down. */

@@ -52,7 +52,7 @@ function eventOf(note: Note): StepEvent {
     case "ok":
     case "fail":
     case "info":
-    case "refused":
+    case "rejected":
       return { type: kind, client: subject, index: number === 0 ? undefined : number, text };
     default:
       return { type: "message", message: detail as Message, text };

@@ -57,14 +57,14 @@ type Attempt = {
 };
 
 /**
- * The result of the state machine with its index, an unknown outcome, or a refusal that certainly
+ * The result of the state machine with its index, an unknown outcome, or a rejection that certainly
  * had no effect.
  */
-type Reply = { readonly result: unknown; readonly index: number } | "info" | "refused";
+type Reply = { readonly result: unknown; readonly index: number } | "info" | "rejected";
 
 /** The end of a call. `index` is set only if the state machine has answered. */
 type Ending = {
-  readonly type: "ok" | "fail" | "info" | "refused";
+  readonly type: "ok" | "fail" | "info" | "rejected";
   readonly value?: Json | undefined;
   readonly index?: number;
 };
@@ -194,7 +194,7 @@ export class Clients {
       if (target.running?.process.isPaused) target.running.process.post(0, serve);
       else serve();
     });
-    world.after(TIMEOUT_MS, () => end(isWrite ? "info" : "refused"));
+    world.after(TIMEOUT_MS, () => end(isWrite ? "info" : "rejected"));
   }
 
   /** Handles a request that has arrived at a machine. */
@@ -203,14 +203,14 @@ export class Clients {
     const { call, command, answer } = attempt;
     const { operation, seenBefore } = call;
     if (target.running?.node === undefined) {
-      this.#refuse(attempt);
+      this.#reject(attempt);
       return;
     }
     const { node, process } = target.running;
     const onError = (error: unknown): void => this.#onError(attempt, error);
     if ("command" in operation) {
       if (!target.log.hasData || !joinCluster(call, target.clusterId)) {
-        this.#refuse(attempt);
+        this.#reject(attempt);
         return;
       }
       inspector.notify("onAttempt", command);
@@ -225,7 +225,7 @@ export class Clients {
     const onAnswer = ({ answer: result, index, consistency }: Queried<unknown>): void => {
       const seen = { seenBefore: seenBefore[target.clusterId] ?? 0, consistency, index };
       inspector.notify("onRead", target, { ...read, ...seen });
-      answer(joinCluster(call, target.clusterId) ? { result, index } : "refused");
+      answer(joinCluster(call, target.clusterId) ? { result, index } : "rejected");
     };
     // If the node allows lease reads, every second read is one.
     const consistency =
@@ -240,7 +240,7 @@ export class Clients {
     // `instanceof` would not work, because the node's build may have its own error class.
     if (!isQuorateError(error)) {
       this.#reportMistake(attempt.call, error);
-      attempt.answer("refused");
+      attempt.answer("rejected");
       return;
     }
     client.target =
@@ -250,13 +250,13 @@ export class Clients {
       world.reached.readsLost += 1;
     }
     if (error.outcome === "unknown" && "command" in operation) attempt.answer("info");
-    else this.#refuse(attempt);
+    else this.#reject(attempt);
   }
 
-  #refuse({ call, command, answer }: Attempt): void {
-    this.#cluster.world.reached.definiteRefusals += 1;
-    if ("command" in call.operation) this.#cluster.inspector.notify("onRefused", command);
-    answer("refused");
+  #reject({ call, command, answer }: Attempt): void {
+    this.#cluster.world.reached.definiteRejections += 1;
+    if ("command" in call.operation) this.#cluster.inspector.notify("onRejected", command);
+    answer("rejected");
   }
 
   /** Reports an error that the state machine's `query` or the workload's `record` has thrown. */
@@ -276,7 +276,7 @@ export class Clients {
     const mayRepeat =
       "command" in operation && operation.repeatable && world.nowMs - call.begunMs <= REPEAT_MS;
     if (!mayRepeat || call.hasMetOtherCluster) {
-      this.#end(call, { type: call.isUnknown ? "info" : "refused" });
+      this.#end(call, { type: call.isUnknown ? "info" : "rejected" });
       return;
     }
     world.reached.repetitions += 1;
@@ -296,7 +296,7 @@ export class Clients {
       return { type };
     } catch (error) {
       this.#reportMistake(call, error);
-      return { type: "refused" };
+      return { type: "rejected" };
     }
   }
 
@@ -305,7 +305,7 @@ export class Clients {
     const { client } = call;
     this.#open.delete(call);
     world.trace.note(type, `client ${client.number}`, index);
-    if (type === "refused") {
+    if (type === "rejected") {
       this.counts.failed += 1;
       this.#events.delete(call.invocation);
     } else if (type === "info") {
@@ -352,9 +352,9 @@ export class Clients {
     value: Json | undefined,
   ): HistoryEvent {
     const { f, key } = call.operation;
-    const facts = { ...(key !== undefined && { key }), ...(value !== undefined && { value }) };
+    const details = { ...(key !== undefined && { key }), ...(value !== undefined && { value }) };
     const time = Math.round(this.#cluster.world.nowMs * 1e6);
-    return { process: call.client.process, type, f, ...facts, time };
+    return { process: call.client.process, type, f, ...details, time };
   }
 }
 

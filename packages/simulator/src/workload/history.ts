@@ -1,6 +1,6 @@
 // The history of all clients' operations, in the format of `@quorate/linearizability`.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Json } from "./operation.ts";
 
 /**
@@ -22,6 +22,6 @@ export type HistoryEvent = {
 
 /** Formats a history as JSON lines, the input of the command of `@quorate/linearizability`. */
 export function historyText(history: readonly HistoryEvent[]): string {
-  checkArgument(shape.listOf(shape.anyObject), "history", history);
+  checkArgument(schema.listOf(schema.anyObject), "history", history);
   return history.map((event) => `${JSON.stringify(event)}\n`).join("");
 }

@@ -1,7 +1,7 @@
 // A small key-value state machine and its clients, for simulations of Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Json, Recorded, Workload } from "./operation.ts";
 
 type RegisterCommand =
@@ -50,8 +50,10 @@ export type RegisterOptions = {
   readonly reads?: number;
   /** Share of compare-and-sets, 0 to 1; the rest are writes. Default 0.2. */
   readonly compareAndSets?: number;
-  /** The share of writes whose bytes are damaged before they reach a node, 0 to 1. Default 0.02. */
-  readonly damaged?: number;
+  /**
+   * The share of writes whose bytes are corrupted before they reach a node, 0 to 1. Default 0.02.
+   */
+  readonly corrupted?: number;
 };
 
 /**
@@ -62,8 +64,8 @@ export function registers(options: RegisterOptions = {}): {
   readonly stateMachine: () => Registers;
   readonly workload: Workload<string, Json, RegisterResult>;
 } {
-  checkArgument(shape.recordOf(shape.optional(shape.number)), "options", options);
-  const { keys = 3, reads = 0.4, compareAndSets = 0.2, damaged = 0.02 } = options;
+  checkArgument(schema.recordOf(schema.optional(schema.number)), "options", options);
+  const { keys = 3, reads = 0.4, compareAndSets = 0.2, corrupted = 0.02 } = options;
   return {
     stateMachine: () => new Registers(),
     workload: ({ random, operation }) => {
@@ -85,7 +87,7 @@ export function registers(options: RegisterOptions = {}): {
       }
       const write = { f: "write", key, value };
       const command = encode(write);
-      const isWhole = kind <= 1 - damaged * (1 - reads - compareAndSets);
+      const isWhole = kind <= 1 - corrupted * (1 - reads - compareAndSets);
       if (isWhole) return { ...write, command, record: (): Recorded => ({ type: "ok", value }) };
       // Cut the command in half. Every server must reject it in the same way.
       return {

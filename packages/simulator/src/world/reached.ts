@@ -59,12 +59,12 @@ export const nothingReached = {
   snapshotsOverConflict: 0,
   /** Lease reads that were answered without contact with other nodes. */
   leaseReads: 0,
-  /** A node refused to start on a damaged disk. */
-  damageRefused: 0,
+  /** A node refused to start on a corrupted disk. */
+  corruptionRejected: 0,
   /** A node stopped, or did not start, because a peer recognised its store as an older copy. */
-  oldCopiesRefused: 0,
+  oldCopiesRejected: 0,
   /** A node refused to start with the name of another cluster. */
-  identityRefused: 0,
+  identityRejected: 0,
   /** Nodes that were restarted with an earlier build. Only with several builds. */
   rollbacks: 0,
   /** Elections in which no single build had a majority. Only with several builds. */
@@ -99,8 +99,8 @@ export const nothingReached = {
    * A client repeated an operation after its session had expired. Only in workloads with sessions.
    */
   expiredSessions: 0,
-  /** Operations that were refused with the guarantee that they have no effect. */
-  definiteRefusals: 0,
+  /** Operations that were rejected with the guarantee that they have no effect. */
+  definiteRejections: 0,
   /** A server entered a later term without a leader or a vote, while its leader lease still ran. */
   termsPastPromises: 0,
   /** A node restarted with other settings. */
@@ -113,22 +113,22 @@ export const nothingReached = {
   followerOutages: 0,
   /** A node restarted with another list of members. */
   listsChanged: 0,
-  /** A change of the voters was refused because a member lists too few of them. */
-  shortListsRefused: 0,
+  /** A change of the voters was rejected because a member lists too few of them. */
+  shortListsRejected: 0,
   /** A node stopped because most servers in its list belong to another cluster. */
-  foreignStoresRefused: 0,
+  foreignStoresRejected: 0,
   /** A node was started on a store of an earlier life of the cluster. */
   storesOfEarlierLives: 0,
   /** A node refused to start on the store of another member. */
-  clonesRefused: 0,
+  clonesRejected: 0,
   /** A machine was reverted to a snapshot with its memory. */
   machinesReverted: 0,
   /** All servers of a list lost their disks, and the other members still had a quorum. */
-  foundersOutlived: 0,
+  initialVotersOutlived: 0,
   /** All servers of a list lost their disks, and the cluster needed them. */
   clustersLost: 0,
   /** Empty nodes replaced a lost cluster, by themselves or on the operator's command. */
-  clustersFormedAgain: 0,
+  clustersBootstrappedAgain: 0,
   /** A new cluster began with the log or the snapshot of one member. */
   clustersRestored: 0,
   /** A client met another cluster id, and ended its session. */
@@ -142,7 +142,7 @@ export type ReachedCounters = typeof nothingReached;
  * Returns the counters that prove faults of the network and the disks. The recovery must not add to
  * them.
  */
-export function damageIn(reached: ReachedCounters): Partial<ReachedCounters> {
+export function corruptionIn(reached: ReachedCounters): Partial<ReachedCounters> {
   const {
     lostWrites,
     tornWrites,

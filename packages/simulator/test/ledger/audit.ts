@@ -64,11 +64,11 @@ function operationsOf({ writes, reads }: Records, journal: Journal): readonly Op
   const operations: Operation[] = [];
   for (const { write, began, end } of writes) {
     const entry = journal.get(write.id);
-    const facts = { key: write.account, began, end };
+    const details = { key: write.account, began, end };
     if (entry !== undefined) {
-      operations.push({ ...facts, f: "cas", value: [entry.previous, entry.id] });
-    } else if (end?.verdict.type === "refused") {
-      operations.push({ ...facts, f: "read", value: end.verdict.previous });
+      operations.push({ ...details, f: "cas", value: [entry.previous, entry.id] });
+    } else if (end?.verdict.type === "rejected") {
+      operations.push({ ...details, f: "read", value: end.verdict.previous });
     }
   }
   for (const { account, isStale, last, began, end } of reads) {

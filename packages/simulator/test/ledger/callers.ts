@@ -5,7 +5,7 @@ import type { StateCallOptions } from "@quorate/node";
 import {
   answerOf,
   CallerSession,
-  type CallName,
+  type RequestId,
   type CallResult,
   encodeCall,
   encodeRequest,
@@ -24,7 +24,7 @@ type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; 
 const WORKERS = 2;
 /** A closed node is started again only until the faults end. */
 const CLOSES_UNTIL_MS = 4000;
-/** These refusals are recorded under the name of their request. */
+/** These rejections are recorded under the name of their request. */
 const finalCodes = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_COMMAND_ABANDONED"];
 
 export class Callers {
@@ -80,7 +80,7 @@ export class Callers {
     const write = {
       id: writes.length + 1,
       account: random() < 0.7 ? "a" : "b",
-      ifOdd: pick(random, ["write", "write", "refuse", "throw"] as const),
+      ifOdd: pick(random, ["write", "write", "reject", "throw"] as const),
       ttlMs: random() < 0.3 ? Math.ceil(800 * random()) : 0,
       blobBytes: random() < 0.06 ? Math.ceil(12_000 * random()) : 0,
       answerBytes: random() < 0.004 ? 34_000 : 0,
@@ -174,7 +174,7 @@ export class Callers {
     const hasKey = random() < 0.4;
     const key = hasKey ? `key ${record.write.id}` : undefined;
     const { beganMs } = member.node.machine.layer.noteStart();
-    const name: CallName = { numbered, key, beganMs };
+    const name: RequestId = { numbered, key, beganMs };
     const request = { record, bytes: encodeCall({ path, input: record.write }, name) };
     const attempts = [this.#send(member, request, request.bytes)];
     if (numbered !== undefined || hasKey) {
@@ -215,11 +215,11 @@ export class Callers {
 
   #onResult({ trueMs }: Member, request: NamedRequest, result: CallResult): void {
     const { record } = request;
-    if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN") {
+    if (result.type === "rejected" && result.code === "QUORATE_SESSION_UNKNOWN") {
       this.#session = undefined;
     }
-    if (result.type === "refused" && finalCodes.includes(result.code)) {
-      this.#records.decide(record, { type: "rejected", code: result.code }, trueMs());
+    if (result.type === "rejected" && finalCodes.includes(result.code)) {
+      this.#records.decide(record, { type: "failed", code: result.code }, trueMs());
     }
     if (result.type !== "answered") return;
     if (result.replayed) this.#records.count("replayed");

@@ -1,7 +1,7 @@
 // The results that the callers of the ledger received, in order.
 import { isDeepStrictEqual } from "node:util";
 import { QuorateError } from "@quorate/contracts";
-import { refusalOf } from "@quorate/state";
+import { rejectionOf } from "@quorate/state";
 import type { JournalEntry, releases, Write } from "./releases.ts";
 
 /** `step` orders all moments of a run. */
@@ -10,10 +10,10 @@ export type Moment = { readonly step: number; readonly trueMs: number };
 /** The final outcome of a write. No repetition may change it. */
 export type Verdict =
   | { readonly type: "written"; readonly entry: JournalEntry }
-  /** The command has seen the write `previous`, and has refused or thrown. */
-  | { readonly type: "refused"; readonly previous: number | null }
+  /** The command has seen the write `previous`, and has rejected or thrown. */
+  | { readonly type: "rejected"; readonly previous: number | null }
   /** Quorate has rejected the call permanently. */
-  | { readonly type: "rejected"; readonly code: string };
+  | { readonly type: "failed"; readonly code: string };
 
 export type WriteRecord = {
   readonly write: Write;
@@ -63,9 +63,9 @@ export class Records {
     this.count(`outcome ${error.outcome}`);
     if (error.outcome === "none") record.possibleAttempts -= 1;
     const thrown = /odd after write (\d+)/.exec(error.message)?.[1];
-    const previous = refusalOf<(typeof releases)[0]>(error)?.facts.previous ?? thrown;
+    const previous = rejectionOf<(typeof releases)[0]>(error)?.details.previous ?? thrown;
     if (previous !== undefined) {
-      this.decide(record, { type: "refused", previous: Number(previous) }, trueMs);
+      this.decide(record, { type: "rejected", previous: Number(previous) }, trueMs);
     } else if (error.code === "QUORATE_COMMAND_FAILED") {
       throw error;
     }

@@ -1,13 +1,13 @@
 // Three releases of a ledger. Each write replaces the last write of an account, and leaves an entry
 // in a journal. So the final journal shows which calls took effect, how often, and in which order.
-import { type Context, defineState, refusal, table, type WritableTables } from "@quorate/state";
+import { type Context, defineState, rejection, table, type WritableTables } from "@quorate/state";
 
 export type Write = {
   /** Unique in a run. */
   readonly id: number;
   readonly account: string;
   /** How the command ends if the account has an odd number of writes. */
-  readonly ifOdd: "write" | "refuse" | "throw";
+  readonly ifOdd: "write" | "reject" | "throw";
   /** Takes the account's lease for this long, if it is free. 0 for none. */
   readonly ttlMs: number;
   readonly blobBytes: number;
@@ -41,7 +41,7 @@ function writing(stamp: () => string) {
     const { id, account, ifOdd, ttlMs, blobBytes, answerBytes } = write;
     const { last: previous = null, writes = 0 } = accounts.get(account) ?? {};
     accounts.set(account, { last: id, writes: writes + 1 });
-    if (writes % 2 === 1 && ifOdd === "refuse") return refusal("ODD", { previous });
+    if (writes % 2 === 1 && ifOdd === "reject") return rejection("ODD", { previous });
     if (writes % 2 === 1 && ifOdd === "throw") throw new Error(`odd after write ${previous}`);
     const hasLease = ttlMs > 0 && !leases.has(account);
     if (hasLease) leases.set(account, id, { ttlMs });

@@ -45,7 +45,7 @@ const mistakes: readonly Mutant[] = [
     ],
   },
   {
-    name: "does not hold refusals and errors",
+    name: "does not hold rejections and errors",
     edits: [answersEarly("first === undefined && outcome[0] === 1")],
   },
   {
@@ -71,7 +71,7 @@ const mistakes: readonly Mutant[] = [
     ],
   },
   {
-    name: "does not record refusals and errors",
+    name: "does not record rejections and errors",
     edits: [
       inLayer(
         "leader/pipeline.ts",
@@ -236,7 +236,7 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inLayer(
         "leader/deduplicator.ts",
-        'return { type: "refused", outcome: sessionUnknown(numbered) };',
+        'return { type: "rejected", outcome: sessionUnknown(numbered) };',
         "return unknownCall;",
       ),
     ],

@@ -223,10 +223,10 @@ export const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/election.ts",
-        find: "const reason = preVoteRefusal(server, message);",
+        find: "const reason = preVoteRejection(server, message);",
         replace:
           "if (message.campaignTerm > server.term) server.adoptTerm(message.campaignTerm);\n" +
-          "  const reason = preVoteRefusal(server, message);",
+          "  const reason = preVoteRejection(server, message);",
       },
     ],
   },
@@ -235,9 +235,9 @@ export const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/election.ts",
-        find: "const reason = preVoteRefusal(server, message);",
+        find: "const reason = preVoteRejection(server, message);",
         replace:
-          "const reason = preVoteRefusal(server, message);\n" +
+          "const reason = preVoteRejection(server, message);\n" +
           "  if (reason === undefined) server.voteFor(message.from);",
       },
     ],

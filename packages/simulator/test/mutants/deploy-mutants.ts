@@ -1,4 +1,4 @@
-// Mistakes in the rules by which instances without names form a cluster, join it and leave it.
+// Mistakes in the rules by which instances without names bootstrap a cluster, join it and leave it.
 import type { Edit, Mutant } from "./mutant.ts";
 
 function inRaft(file: string, find: string, replace: string): Edit {
@@ -10,19 +10,25 @@ const inPolicy = (find: string, replace: string) =>
 
 const mistakes: readonly Mutant[] = [
   {
-    name: "forms a cluster although some addresses do not answer",
+    name: "bootstraps a cluster although some addresses do not answer",
     edits: [inRaft("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
     deploys: { steps: ["partition"], voters: 3, ephemeral: true },
   },
   {
-    name: "forms a cluster on the first answer of DNS",
-    edits: [inRaft("members/forming/founders.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0")],
+    name: "bootstraps a cluster on the first answer of DNS",
+    edits: [
+      inRaft("members/bootstrap/initial-voters.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0"),
+    ],
     deploys: { steps: [], voters: 1 },
   },
   {
-    name: "keeps the founders of an interrupted first start for ever",
+    name: "keeps the initial voters of an interrupted first start for ever",
     edits: [
-      inRaft("members/forming/founders.ts", "FIRST_START_MS = 20_000", "FIRST_START_MS = 1e12"),
+      inRaft(
+        "members/bootstrap/initial-voters.ts",
+        "FIRST_START_MS = 20_000",
+        "FIRST_START_MS = 1e12",
+      ),
     ],
     deploys: { steps: [], voters: 3, ephemeral: false },
   },

@@ -1,4 +1,4 @@
-// Mistakes about the identity of a cluster, its forming, and the stores that belong to it.
+// Mistakes about the identity of a cluster, its bootstrapping, and the stores that belong to it.
 import type { Mutant } from "./mutant.ts";
 
 export const identityMutants: readonly Mutant[] = [
@@ -21,21 +21,21 @@ export const identityMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "lets a cluster outgrow the list of its founder",
+    name: "lets a cluster outgrow the list of its initial voter",
     edits: [
       {
-        file: "additions/forming.ts",
+        file: "additions/bootstrap.ts",
         find: "if (keepsVoters) return [];",
         replace: "return [];",
       },
     ],
   },
   {
-    name: "forms a cluster after formUntil",
+    name: "bootstraps a cluster after bootstrapUntil",
     edits: [
       {
         package: "raft",
-        file: "members/forming/forming.ts",
+        file: "members/bootstrap/bootstrap.ts",
         find: 'return node.permission === "granted" ? undefined : { type: "notPermitted" };',
         replace: "return undefined;",
       },

@@ -1,4 +1,4 @@
-// Mistakes about snapshots and damaged disks. Thesis chapter 5.
+// Mistakes about snapshots and corrupted disks. Thesis chapter 5.
 import type { Mutant } from "./mutant.ts";
 
 export const stateMutants: readonly Mutant[] = [
@@ -129,9 +129,9 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "simulator",
         file: "ports/storage.ts",
-        find: "refuseDamaged(disk.damagedEntries[0]);",
+        find: "rejectCorrupted(disk.corruptedEntries[0]);",
         replace:
-          "const [bad] = disk.damagedEntries; " +
+          "const [bad] = disk.corruptedEntries; " +
           "for (const image of bad === undefined ? [] : [disk.durable, disk.visible]) " +
           'image.apply({ kind: "write", write: { truncateFrom: bad, entries: [] } });',
       },

@@ -5,7 +5,7 @@ import type { ObservedNode } from "../../src/checkers/checker.ts";
 import { LogImage } from "../../src/ports/log-image.ts";
 
 /** The initial configuration of the fake nodes. */
-export const founders: Configuration = { voters: ["n1", "n2", "n3"], learners: [] };
+export const initialVoters: Configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
 export class FakeNode implements ObservedNode {
   readonly hasDiskFailed = false;
@@ -18,7 +18,7 @@ export class FakeNode implements ObservedNode {
   status: NodeStatus | undefined;
 
   get configuration(): Configuration {
-    return this.log.configuration?.configuration ?? founders;
+    return this.log.configuration?.configuration ?? initialVoters;
   }
 
   get stores(): readonly LogImage[] {

@@ -9,7 +9,7 @@ import { measure, stoppedBy } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
-import { refused } from "../sql/errors.ts";
+import { rejected } from "../sql/errors.ts";
 import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
@@ -122,7 +122,7 @@ export class Driver {
     });
   }
 
-  /** Calls `callback`, in which other writes of this driver are refused while `open` is open. */
+  /** Calls `callback`, in which other writes of this driver are rejected while `open` is open. */
   during<Value>(open: OpenTransaction, callback: () => Value): Value {
     return this.#inCallback.run(open, callback);
   }
@@ -193,7 +193,7 @@ export class Driver {
 
   #checkOutsideOfCallback(): void {
     if (this.#inCallback.getStore()?.isOpen !== true) return;
-    throw refused(
+    throw rejected(
       "a write inside the callback of transaction would wait for that transaction forever",
       "write with the argument of the callback, or write after the transaction",
     );

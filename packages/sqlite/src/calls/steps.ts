@@ -11,7 +11,7 @@ import type { CallOptions } from "@quorate/raft";
 import { checkUnchanged, inStep } from "../engine/migration.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { tokensOf } from "../sessions/script.ts";
-import { refused } from "../sql/errors.ts";
+import { rejected } from "../sql/errors.ts";
 import type { Statement } from "../sql/statement.ts";
 import type { Driver } from "./driver.ts";
 
@@ -77,7 +77,7 @@ function checksumsOf(steps: readonly string[]): number[] {
 }
 
 function unknownVersion(version: number): QuorateError {
-  return refused(
+  return rejected(
     `migrate cannot tell which steps have run: the database has user_version ${version}, ` +
       "but that number was set by another program, by other steps or by a later release",
     `if the file has run the first ${version} steps of this or a later release, ` +

@@ -115,7 +115,7 @@ export class StrayWrites {
       for (const waiter of this.#waiters) {
         if (isBefore(open, waiter)) waiter.fail(busy());
       }
-      // A transaction that its caller has forgotten must not refuse writes for ever.
+      // A transaction that its caller has forgotten must not reject writes for ever.
       const forget = () => this.onEnd(transaction);
       open.cancelTimer = this.#clock.schedule(sinceMs + IDLE_LIMIT_MS, forget);
     });

@@ -65,8 +65,8 @@ export class Applier {
   }
 
   #isDelayed(part: Part): boolean {
-    const { pages, damage } = this.#parts.replica();
-    return pages.checkpoints.isOverloaded || damage.delays(part);
+    const { pages, corruption } = this.#parts.replica();
+    return pages.checkpoints.isOverloaded || corruption.delays(part);
   }
 
   /** Returns false if the disk is full. */

@@ -7,7 +7,7 @@
 import { QuorateError } from "@quorate/contracts";
 import type { Catalog } from "../replication/summary.ts";
 import type { Connection } from "../sql/connection.ts";
-import { refused } from "../sql/errors.ts";
+import { rejected } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { checkingForeignKeys } from "./foreign-keys.ts";
 import type { Work } from "./requests.ts";
@@ -43,7 +43,7 @@ export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void
   const number =
     1 + steps.findIndex((checksum, at) => checksum !== (catalog.steps[at] ?? checksum));
   if (number === 0) return;
-  const error = refused(
+  const error = rejected(
     `step ${number} of migrate differs from the step that this database has run under that number`,
     "restore the step, and add your change as a new step at the end of the list",
   );

@@ -1,10 +1,10 @@
-// The outcome of a request as the call layer carries it: an answer, or an error as a refusal.
+// The outcome of a request as the call layer carries it: an answer, or an error as a rejection.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "@quorate/state";
-import { type CallOutcome, encodeOutcome, rejection } from "@quorate/state/internal";
+import { type CallOutcome, encodeOutcome, rejectedOutcome } from "@quorate/state/internal";
 
-type Facts = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
+type Fields = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
 
 /** SQLite quotes values of any size in its errors. The log and every member's memory get them. */
 const MAX_MESSAGE_LENGTH = 4096;
@@ -16,8 +16,12 @@ export function answered(answer: Data | undefined): Uint8Array {
 export function failed({ code, message, hint, outcome, details }: QuorateError): Uint8Array {
   const scalars = Object.entries(details).filter(([, value]) => Object(value) !== value);
   // The filter has left only strings, numbers and the like.
-  const facts: Facts = { hint, outcome, details: Object.fromEntries(scalars) as Facts["details"] };
-  return encodeOutcome(rejection(code, shortened(message), facts));
+  const fields: Fields = {
+    hint,
+    outcome,
+    details: Object.fromEntries(scalars) as Fields["details"],
+  };
+  return encodeOutcome(rejectedOutcome(code, shortened(message), fields));
 }
 
 function shortened(message: string): string {
@@ -29,7 +33,7 @@ function shortened(message: string): string {
 export function answerOf(outcome: CallOutcome): unknown {
   if (outcome.type === "answered") return outcome.answer;
   const { code, message = code } = outcome;
-  // A refusal by the call layer has other facts, and gets the hint of its code.
-  const facts: Partial<Facts> = Object(outcome.facts);
-  throw new QuorateError({ ...facts, code, message });
+  // A rejection by the call layer has other facts, and gets the hint of its code.
+  const fields: Partial<Fields> = Object(outcome.details);
+  throw new QuorateError({ ...fields, code, message });
 }

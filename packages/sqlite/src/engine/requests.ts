@@ -6,7 +6,7 @@
 // in slices with `upload`, and fetches the rest of a larger answer with `download`.
 
 import type { Data } from "@quorate/state";
-import { DataReader, DataWriter } from "@quorate/state/internal";
+import { Decoder, Encoder } from "@quorate/state/internal";
 import type { Statement } from "../sql/statement.ts";
 
 /**
@@ -78,7 +78,7 @@ type Payloads = { execute: Statement[]; write: Work; import: ImportedPages };
 /** The room for the type and the ticket of a request, and for the fields around an answer. */
 export const OVERHEAD_BYTES = 512;
 
-const writer = new DataWriter();
+const writer = new Encoder();
 
 /** A process. Its `runId` is random, so that the tickets of a restarted member never repeat. */
 type TicketOwner = { readonly member: string; readonly runId: string };
@@ -101,7 +101,7 @@ export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array
 
 /** The payload shares the memory of `bytes`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeRequest(bytes: Uint8Array): SqlRequest {
-  const reader: DataReader = new DataReader(bytes);
+  const reader: Decoder = new Decoder(bytes);
   const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");
   const id = reader.value();
   if (typeof id !== "string") return { type, ticket: undefined, payload: reader.rest() };
@@ -124,5 +124,5 @@ export function decodePayload<Type extends keyof Payloads>(
   bytes: Uint8Array,
 ): Payloads[Type] {
   // Only members send requests, so the value has the type that the type of the request implies.
-  return new DataReader(bytes).data() as Payloads[Type];
+  return new Decoder(bytes).data() as Payloads[Type];
 }

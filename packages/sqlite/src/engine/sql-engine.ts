@@ -21,7 +21,7 @@ import {
   QuorateError,
 } from "@quorate/contracts";
 import type { HangNotices, LongWork } from "@quorate/node/internal";
-import type { Damage } from "../repair/damage.ts";
+import type { Corruption } from "../repair/corruption.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
 import { emptySummary, type Summary } from "../replication/summary.ts";
@@ -43,7 +43,7 @@ export type EngineSettings = ReplicaSettings &
     readonly hangNotices: HangNotices;
     /** Called after each change of the committed version while a checkpoint is due. */
     readonly onCheckpointDue: () => void;
-    /** Called when a call that `isBlocked` has refused may be able to run. */
+    /** Called when a call that `isBlocked` has rejected may be able to run. */
     readonly onUnblocked: () => void;
     /** Called after each request that leaves the write lock taken. */
     readonly onLocked: () => void;
@@ -110,7 +110,7 @@ export class SqlEngine implements Engine {
     return this.summary.hash;
   }
 
-  /** A checkpoint waits for a repair, so that it copies no damaged frame to the file. */
+  /** A checkpoint waits for a repair, so that it copies no corrupted frame to the file. */
   get isCheckpointDue(): boolean {
     if (this.#replica === undefined || this.#isBetweenFiles || this.isSuspended) return false;
     const { pages, views } = this.#replica;
@@ -118,14 +118,14 @@ export class SqlEngine implements Engine {
     return views.isEmpty ? pages.checkpoints.isDue : pages.checkpoints.isOverdue;
   }
 
-  /** The damage of the present files. A received snapshot replaces this object. */
-  get damage(): Damage {
-    return (this.#replica ?? this.#open).damage;
+  /** The corruption of the present files. A received snapshot replaces this object. */
+  get corruption(): Corruption {
+    return (this.#replica ?? this.#open).corruption;
   }
 
-  /** True while damage keeps SQL from running. The caller of `read` must wait for its end. */
+  /** True while corruption keeps SQL from running. The caller of `read` must wait for its end. */
   get isSuspended(): boolean {
-    return this.#replica?.damage.isSuspended === true;
+    return this.#replica?.corruption.isSuspended === true;
   }
 
   /**
@@ -196,10 +196,11 @@ export class SqlEngine implements Engine {
     const { longWork, hangNotices } = this.#settings;
     if (type !== "write" && type !== "execute") return longWork.run(finishing, run);
     const write = { kind: "write", limitMs, fingerprint: crc32(payload) } as const;
-    const refusal = hangNotices.refusalOf(write);
-    if (refusal === undefined) return longWork.run(write, run);
-    // A final refusal is logged, so that no late duplicate runs. A temporary refusal must not be.
-    return { outcome: failed(refusal), revisions: 0, isProvisional: refusal.retryable };
+    const rejection = hangNotices.rejectionOf(write);
+    if (rejection === undefined) return longWork.run(write, run);
+    // A final rejection is logged, so that no late duplicate runs. A temporary rejection must not
+    // be.
+    return { outcome: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
   }
 
   get nextDueMs(): number {
@@ -289,15 +290,15 @@ export class SqlEngine implements Engine {
     this.#open.files.checkInPlace();
     this.#open.views.closeAll();
     this.#trimWal();
-    const { pages, damage } = this.#open;
-    const { pieces, end } = pages.checkpoints.begin((pageNumber) => damage.report(pageNumber));
-    damage.outsideWrites.beginOwnWrite();
+    const { pages, corruption } = this.#open;
+    const { pieces, end } = pages.checkpoints.begin((pageNumber) => corruption.report(pageNumber));
+    corruption.outsideWrites.beginOwnWrite();
     const endAndTrim = (isStored: boolean): void => {
       end(isStored);
       if (this.#isClosed || this.#isBetweenFiles) return;
       // A received database may have replaced the files meanwhile.
-      if (damage === this.damage) damage.outsideWrites.endOwnWrite();
-      if (!this.isSuspended) this.damage.outsideWrites.save();
+      if (corruption === this.corruption) corruption.outsideWrites.endOwnWrite();
+      if (!this.isSuspended) this.corruption.outsideWrites.save();
       this.#trimWal();
       this.wake();
     };
@@ -320,11 +321,11 @@ export class SqlEngine implements Engine {
     if (!hasSummary) await this.#switchFiles(emptySummary());
     // Old copies of both files would match each other, but this member's hashes would be wrong. As
     // a leader, it would then stop every follower.
-    this.damage.verifyChecksums();
-    const { outsideWrites } = this.damage;
+    this.corruption.verifyChecksums();
+    const { outsideWrites } = this.corruption;
     // After the start, the files come from the store, which has just verified them.
     const isVerified = this.#hasStarted || outsideWrites.isAsSaved;
-    if (!isVerified) await this.damage.checkAll(this.#settings.clock);
+    if (!isVerified) await this.corruption.checkAll(this.#settings.clock);
     if (!this.isSuspended) outsideWrites.save();
   }
 
@@ -353,7 +354,7 @@ export class SqlEngine implements Engine {
   #lookAtFiles(): void {
     this.#replica?.noticeOutsideWrites();
     // The check would read a stored page from the WAL, and miss a change of that page in the file.
-    if (this.#replica?.damage.isSuspected === true) this.#trimWal();
+    if (this.#replica?.corruption.isSuspected === true) this.#trimWal();
   }
 
   #onCommitted(): void {
@@ -375,7 +376,7 @@ export class SqlEngine implements Engine {
     const old = this.#replica;
     this.#checkNotClosed();
     old?.close();
-    old?.damage.discard();
+    old?.corruption.discard();
     if (old !== undefined && old.files.name.generation !== this.generation) old.files.remove();
     return this.#applier.untilSpace(() => this.#tryToOpen(summary));
   }

@@ -7,7 +7,7 @@ import type { Catalog } from "../replication/summary.ts";
 import type { TransactionSize } from "../space/admission.ts";
 import { RESET_TABLE } from "../sql/authorizer.ts";
 import { Connection, type Hooks } from "../sql/connection.ts";
-import { refused, sqlErrorOf } from "../sql/errors.ts";
+import { rejected, sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { migrate } from "./migration.ts";
 import type { Work } from "./requests.ts";
@@ -177,7 +177,7 @@ export class Writer {
       connection.hasUsedTemporaryObject = false;
       return;
     }
-    throw refused(
+    throw rejected(
       `the temporary object ${String(name)} would outlive its transaction, on only one member`,
       "create, use and drop it in one batch or transaction",
     );

@@ -31,14 +31,14 @@ const skipped: StepOutcome = { type: "skipped" };
 export async function runBatch(session: Session, steps: readonly Step[]): Promise<StepOutcome[]> {
   const atomic = session.isInTransaction ? undefined : findAtomic(steps);
   const outcomes = atomic === undefined ? [] : await runAtomic(session, steps, atomic);
-  let refusal: StepOutcome | undefined;
+  let rejection: StepOutcome | undefined;
   for (const { condition, statement } of steps.slice(outcomes.length)) {
     const isDue = condition === undefined || holds(condition, outcomes, session);
-    const outcome = isDue ? (refusal ?? (await runStep(session, statement))) : skipped;
+    const outcome = isDue ? (rejection ?? (await runStep(session, statement))) : skipped;
     outcomes.push(outcome);
     // Clients do not check this step. With foreign keys on, their next steps would delete rows.
     const isIgnored = outcome.type === "error" && controlOf(statement.sql) === "foreignKeysOff";
-    if (isIgnored) refusal = outcome;
+    if (isIgnored) rejection = outcome;
   }
   return outcomes;
 }

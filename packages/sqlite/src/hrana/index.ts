@@ -6,11 +6,11 @@
 //   stream.ts           runs requests in a session; see also batch.ts and describe.ts
 //   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { operation, requireRole } from "@quorate/server/http";
 import type { State } from "@quorate/state";
 import { Hono } from "hono";
-import { type Database, databaseShape } from "../database.ts";
+import { type Database, databaseSchema } from "../database.ts";
 import { PipelineRoute } from "./pipeline-route.ts";
 
 export type HranaOptions = {
@@ -18,8 +18,8 @@ export type HranaOptions = {
   readonly maxBodyBytes?: number | undefined;
 };
 
-const optionsShape = shape.exactObject<HranaOptions>({
-  maxBodyBytes: shape.optional(shape.wholeNumber({ from: 1 })),
+const optionsSchema = schema.exactObject<HranaOptions>({
+  maxBodyBytes: schema.optional(schema.wholeNumber({ from: 1 })),
 });
 
 /**
@@ -31,8 +31,8 @@ const optionsShape = shape.exactObject<HranaOptions>({
  * await serve(db.node, { http: 8080, access, routes: hrana(db) });
  */
 export function hrana<S extends State>(db: Database<S>, options: HranaOptions = {}): Hono {
-  checkArgument(databaseShape, "db", db);
-  checkArgument(optionsShape, "options", options);
+  checkArgument(databaseSchema, "db", db);
+  checkArgument(optionsSchema, "options", options);
   const pipeline = new PipelineRoute(db.driver, options.maxBodyBytes ?? 1024 * 1024);
   const app = new Hono();
   const supported = operation({ summary: "Check for Hrana 2", responses: { 200: null } });

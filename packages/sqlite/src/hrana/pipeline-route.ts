@@ -7,7 +7,7 @@ import {
   checkRequestCluster,
   describeProblem,
   readBytes,
-  refuseContentCoding,
+  rejectContentCoding,
   scopeOf,
 } from "@quorate/server/http/internal";
 import type { Context } from "hono";
@@ -38,7 +38,7 @@ export class PipelineRoute {
     try {
       admitted = await this.#admit(c);
     } catch (error) {
-      return refusal(c, error);
+      return rejection(c, error);
     }
     const { stream, owner, requests } = admitted;
     const { writes, caller } = scopeOf(c);
@@ -76,7 +76,7 @@ export class PipelineRoute {
 
   /** Any content type is accepted, because some clients send none. */
   async #readBody(c: Context): Promise<Uint8Array> {
-    refuseContentCoding(c);
+    rejectContentCoding(c);
     const limitBytes = this.#maxBodyBytes;
     const body = await readBytes(c, limitBytes);
     if (body !== undefined) return body;
@@ -102,7 +102,7 @@ async function ownerOf(c: Context): Promise<Owner> {
 }
 
 /** Clients of Hrana would discard the server's usual `application/problem+json`. */
-function refusal(c: Context, error: unknown): Response {
+function rejection(c: Context, error: unknown): Response {
   const body = encodeError(error);
   const isOfHrana = !body.code.startsWith("QUORATE_");
   return c.json(body, isOfHrana ? 400 : describeProblem(body.code).status);

@@ -47,7 +47,7 @@ function encodeValue(value: Value): object {
   if (typeof value === "bigint") return { type: "integer", value: value.toString() };
   if (typeof value === "string") return { type: "text", value };
   if (typeof value === "object") {
-    // The decoders of some clients refuse padding.
+    // The decoders of some clients reject padding.
     return { type: "blob", base64: Buffer.from(value).toString("base64").replace(/==?$/, "") };
   }
   return { type: "float", value: Number.isFinite(value) ? value : String(value) };

@@ -33,7 +33,7 @@ export class Inspector {
     this.#engine = engine;
   }
 
-  /** Rejects with `QUORATE_BUSY`, `QUORATE_SQL_REFUSED` or an error of SQLite. */
+  /** Rejects with `QUORATE_BUSY`, `QUORATE_SQL_REJECTED` or an error of SQLite. */
   async inspect(sql: string, signal: AbortSignal): Promise<Inspection> {
     if (this.#isRunning) throw busy("another query of the cluster page is running on this member");
     this.#isRunning = true;
@@ -50,7 +50,7 @@ export class Inspector {
   }
 
   async #attempt(sql: string, signal: AbortSignal): Promise<Report> {
-    if (this.#engine.isSuspended) throw busy("this member repairs damaged pages of its database");
+    if (this.#engine.isSuspended) throw busy("this member repairs corrupted pages of its database");
     const { versions, checkpoints } = this.#engine.pages;
     const { files, committed } = versions;
     if (committed.pages.size > MAX_COPIED_PAGES) throw busy("too many pages await a checkpoint");

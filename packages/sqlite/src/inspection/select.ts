@@ -3,7 +3,7 @@
 import { constants, type DatabaseSync, type StatementSync } from "node:sqlite";
 import type { Inspection } from "@quorate/node/internal";
 import { POINTER_FUNCTION } from "../sql/authorizer.ts";
-import { refused } from "../sql/errors.ts";
+import { rejected } from "../sql/errors.ts";
 import { isBlank, type Value } from "../sql/statement.ts";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 
@@ -23,7 +23,7 @@ const readingActions = new Set([
 const readingPragmas =
   /^(table_(list|x?info)|index_(list|x?info)|foreign_key_list|data_version|page_size)$/i;
 
-/** Throws `QUORATE_SQL_REFUSED` or an error of `node:sqlite`. */
+/** Throws `QUORATE_SQL_REJECTED` or an error of `node:sqlite`. */
 export function select(files: DatabaseFiles, sql: string): Inspection {
   const limits = { length: MAX_VALUE_BYTES, attach: 0 };
   const database = files.connect({ readOnly: true, defensive: true, limits });
@@ -96,12 +96,12 @@ function formatText(text: string): string {
 }
 
 function notReading(): Error {
-  return refused(
+  return rejected(
     "the cluster page runs only statements that read",
     "use SELECT, EXPLAIN, or a pragma that describes the schema, such as table_info",
   );
 }
 
 function notOneStatement(): Error {
-  return refused("the text is not exactly one statement", "send one statement at a time");
+  return rejected("the text is not exactly one statement", "send one statement at a time");
 }

@@ -26,7 +26,7 @@ function checkLimits(): void {
 
 function stop(limit: string): void {
   const error = {
-    code: "QUORATE_SQL_REFUSED",
+    code: "QUORATE_SQL_REJECTED",
     message: `the query was stopped, because it needs more than ${limit}`,
     hint: "read fewer rows, use an index, or run the query on a backup",
   };

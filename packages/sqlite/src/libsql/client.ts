@@ -1,7 +1,7 @@
 // The client that `libsql` returns. It converts arguments, results and errors, and passes the work
 // to the driver or to a session.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Driver } from "../calls/driver.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
 import { noResult, type Statement } from "../sql/statement.ts";
@@ -19,7 +19,7 @@ import type {
   TransactionMode,
 } from "./types.ts";
 
-const modeShape = shape.oneOf("write", "read", "deferred");
+const modeSchema = schema.oneOf("write", "read", "deferred");
 
 export class LibsqlClient implements Client {
   readonly protocol = "file";
@@ -50,7 +50,7 @@ export class LibsqlClient implements Client {
     mode: TransactionMode = "deferred",
   ): Promise<ResultSet[]> {
     this.#checkOpen();
-    checkArgument(modeShape, "mode", mode);
+    checkArgument(modeSchema, "mode", mode);
     return this.#runAtomically(statementsOf(listed), mode === "read" ? "read" : "write");
   }
 
@@ -61,7 +61,7 @@ export class LibsqlClient implements Client {
 
   async transaction(mode: TransactionMode = "write"): Promise<Transaction> {
     this.#checkOpen();
-    checkArgument(modeShape, "mode", mode);
+    checkArgument(modeSchema, "mode", mode);
     const session = new Session(this.#driver);
     session.begin(mode);
     for (const earlier of this.#sessions) {
@@ -73,7 +73,7 @@ export class LibsqlClient implements Client {
 
   async executeMultiple(sql: string): Promise<void> {
     this.#checkOpen();
-    checkArgument(shape.string, "sql", sql);
+    checkArgument(schema.string, "sql", sql);
     const session = new Session(this.#driver);
     try {
       await session.executeScript(sql).catch(rethrow);

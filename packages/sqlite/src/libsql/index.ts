@@ -1,9 +1,9 @@
 // The interface of `@libsql/client` for a database in this process. Drizzle, Kysely and other tools
 // accept it in place of that client.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
-import { type Database, databaseShape } from "../database.ts";
+import { type Database, databaseSchema } from "../database.ts";
 import { LibsqlClient } from "./client.ts";
 import type { Client, IntMode } from "./types.ts";
 
@@ -26,8 +26,8 @@ export type LibsqlOptions = {
   readonly intMode?: IntMode | undefined;
 };
 
-const optionsShape = shape.exactObject<LibsqlOptions>({
-  intMode: shape.optional(shape.oneOf("number", "bigint", "string")),
+const optionsSchema = schema.exactObject<LibsqlOptions>({
+  intMode: schema.optional(schema.oneOf("number", "bigint", "string")),
 });
 
 /**
@@ -38,7 +38,7 @@ const optionsShape = shape.exactObject<LibsqlOptions>({
  * const orm = drizzle({ client: libsql(db) });
  */
 export function libsql<S extends State>(db: Database<S>, options: LibsqlOptions = {}): Client {
-  checkArgument(databaseShape, "db", db);
-  checkArgument(optionsShape, "options", options);
+  checkArgument(databaseSchema, "db", db);
+  checkArgument(optionsSchema, "options", options);
   return new LibsqlClient(db.driver, options.intMode ?? "number");
 }

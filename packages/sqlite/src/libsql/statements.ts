@@ -1,25 +1,25 @@
 // Checks the statements of the libsql client, and converts their values to those of SQLite.
 
 import { isArrayBuffer, isDate, isUint8Array } from "node:util/types";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { bind } from "../sessions/parameters.ts";
 import type { Statement, Value } from "../sql/statement.ts";
 import type { InArgs, InStatement } from "./types.ts";
 
 type Listed = InStatement | readonly [string, InArgs?];
 
-const inStatement = shape.is(
+const inStatement = schema.is(
   "a string, or an object with the string sql",
   (value) => typeof value === "string" || typeof Object(value).sql === "string",
 );
-const inArgs = shape.is("an array or a plain object", (value) => {
+const inArgs = schema.is("an array or a plain object", (value) => {
   return Array.isArray(value) || Object.prototype.toString.call(value) === "[object Object]";
 });
-const inValue = shape.is(
+const inValue = schema.is(
   "null, a boolean, a finite number, a 64-bit bigint, a string, bytes or a valid Date",
   (value) => toValue(value) !== undefined,
 );
-const list = shape.is("an array", Array.isArray);
+const list = schema.is("an array", Array.isArray);
 
 /** Returns a statement with copies of its values. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function statementOf(statement: InStatement, separateArgs?: InArgs): Statement {

@@ -1,6 +1,6 @@
 // A transaction of the libsql client: a session that ends with its transaction.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Session } from "../sessions/session.ts";
 import { rethrow, rethrowOfBatch, transactionClosed } from "./errors.ts";
 import { LibsqlResultSet } from "./result-set.ts";
@@ -34,7 +34,7 @@ export class LibsqlTransaction implements Transaction {
 
   async executeMultiple(sql: string): Promise<void> {
     this.#checkOpen();
-    checkArgument(shape.string, "sql", sql);
+    checkArgument(schema.string, "sql", sql);
     await this.#session.executeScript(sql).catch(rethrow);
   }
 

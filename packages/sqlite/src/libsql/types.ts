@@ -39,7 +39,7 @@ export type ResultSet = {
 export type Client = {
   /** Runs a statement as a transaction of its own. */
   execute(statement: InStatement, args?: InArgs): Promise<ResultSet>;
-  /** Runs statements as one transaction, in one round trip. The mode `read` refuses writes. */
+  /** Runs statements as one transaction, in one round trip. The mode `read` rejects writes. */
   batch(
     statements: readonly (InStatement | readonly [string, InArgs?])[],
     mode?: TransactionMode,

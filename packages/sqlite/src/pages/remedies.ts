@@ -1,4 +1,4 @@
-// The ways back from a damaged database file, for the hints of the engine and of the store.
+// The ways back from a corrupted database file, for the hints of the engine and of the store.
 
 const ANY_FILE = "sqlite/database-*.sqlite";
 

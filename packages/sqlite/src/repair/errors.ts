@@ -3,49 +3,49 @@
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { exportStep, rebuildOrExport } from "../pages/remedies.ts";
 
-/** A page, and the file in which it is damaged. */
-export type DamagedPage = { readonly pageNumber: number; readonly path: string };
+/** A page, and the file in which it is corrupted. */
+export type CorruptedPage = { readonly pageNumber: number; readonly path: string };
 
-export function damageFound(page: DamagedPage): QuorateError {
+export function corruptionFound(page: CorruptedPage): QuorateError {
   return new QuorateError({
-    code: "QUORATE_PAGE_DAMAGED",
+    code: "QUORATE_PAGE_CORRUPT",
     message: `${describe(page)}, so this member runs no SQL until the page is repaired`,
     hint: "check the disk of this member. If there are other members, it fetches the page by itself",
   });
 }
 
-export function damageRepaired(count: number, directory: string): QuorateError {
+export function corruptionRepaired(count: number, directory: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_PAGE_REPAIRED",
     message: `the database in ${directory} is in use again. Repaired pages: ${count}`,
-    hint: "check the disk of this member, and replace it if the damage returns",
+    hint: "check the disk of this member, and replace it if the corruption returns",
   });
 }
 
-export function damagedAlone(page: DamagedPage, salvaged: string): QuorateError {
+export function corruptedAlone(page: CorruptedPage, salvaged: string): QuorateError {
   const restore = exportStep(salvaged);
   // A start deletes the WAL, and applies the log again.
   const remedy = page.path.endsWith("-wal") ? `start again. If that fails, ${restore}` : restore;
   return corrupt(`${describe(page)}, and this member runs alone`, `check the disk, and ${remedy}`);
 }
 
-export function noCopy(page: DamagedPage, waitedMs: number, salvaged: string): QuorateError {
+export function noCopy(page: CorruptedPage, waitedMs: number, salvaged: string): QuorateError {
   const message = `${describe(page)}, and no other member has supplied a copy in ${waitedMs} ms`;
   return corrupt(message, rebuildOrExport(salvaged));
 }
 
-export function checksumsDamaged(path: string): QuorateError {
-  return corrupt(`the checksums in ${path} are damaged or outdated`, rebuildOrExport());
+export function checksumsCorrupted(path: string): QuorateError {
+  return corrupt(`the checksums in ${path} are corrupted or outdated`, rebuildOrExport());
 }
 
 /** The error of a call that has waited for a repair until its timeout. */
 export function notRepairedYet(directory: string, timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
-    message: `the database in ${directory} is damaged, and was not repaired in ${timeoutMs} ms`,
+    message: `the database in ${directory} is corrupted, and was not repaired in ${timeoutMs} ms`,
     hint:
       "use another member, or try again. The repair needs a connection to the other members. " +
-      `If all members have the damage, ${exportStep()}`,
+      `If all members have the corruption, ${exportStep()}`,
     retryable: true,
   });
 }
@@ -59,6 +59,6 @@ function corrupt(message: string, hint: string): QuorateError {
   return new QuorateError({ code: "QUORATE_STATE_CORRUPT", message, hint });
 }
 
-function describe({ pageNumber, path }: DamagedPage): string {
-  return `page ${pageNumber} in ${path} is damaged or was changed by another program`;
+function describe({ pageNumber, path }: CorruptedPage): string {
+  return `page ${pageNumber} in ${path} is corrupted or was changed by another program`;
 }

@@ -1,4 +1,4 @@
-// One round of a repair: asks the peers in turn for some damaged pages, and writes their copies.
+// One round of a repair: asks the peers in turn for some corrupted pages, and writes their copies.
 
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -7,7 +7,7 @@ import { askForPages } from "./page-question.ts";
 /**
  * - `repaired`: at least one of the pages is intact now.
  * - `obstructed`: a peer or the leader did not respond, or a checkpoint was in the way.
- * - `fruitless`: all peers have responded, and all pages are still damaged.
+ * - `fruitless`: all peers have responded, and all pages are still corrupted.
  */
 export type Fetched = "repaired" | "obstructed" | "fruitless";
 
@@ -16,14 +16,14 @@ type Parts = { readonly node: DatabaseNode; readonly engine: SqlEngine };
 const CATCH_UP_MS = 5000;
 
 export async function fetchPages(parts: Parts, pageNumbers: readonly number[]): Promise<Fetched> {
-  const { damage } = parts.engine;
+  const { corruption } = parts.engine;
   let wanted = pageNumbers;
   let isObstructed = false;
   const dropIntact = (): void => {
     // A received snapshot has replaced all pages.
-    if (parts.engine.damage !== damage) wanted = [];
-    for (const pageNumber of wanted) damage.check(pageNumber);
-    wanted = wanted.filter((pageNumber) => damage.pages.has(pageNumber));
+    if (parts.engine.corruption !== corruption) wanted = [];
+    for (const pageNumber of wanted) corruption.check(pageNumber);
+    wanted = wanted.filter((pageNumber) => corruption.pages.has(pageNumber));
   };
   dropIntact();
   for (const peer of peersOf(parts.node)) {
@@ -53,15 +53,15 @@ async function fetchFrom(
   peer: string,
   pageNumbers: readonly number[],
 ): Promise<"done" | "obstructed" | "behind"> {
-  const { damage } = engine;
-  damage.requested = pageNumbers;
+  const { corruption } = engine;
+  corruption.requested = pageNumbers;
   const copies = await askForPages(node, peer, pageNumbers);
-  damage.requested = [];
-  if (engine.damage !== damage) return "done";
-  const blocked = copies?.filter((copy) => !damage.overwrite(copy));
+  corruption.requested = [];
+  if (engine.corruption !== corruption) return "done";
+  const blocked = copies?.filter((copy) => !corruption.overwrite(copy));
   engine.wake();
   if (copies === undefined || blocked?.length !== 0) return "obstructed";
-  if (!copies.some(({ pageNumber }) => damage.pages.has(pageNumber))) return "done";
+  if (!copies.some(({ pageNumber }) => corruption.pages.has(pageNumber))) return "done";
   try {
     // Each copy was committed before this call. So afterwards, this member has passed its version.
     await node.catchUp({ timeoutMs: CATCH_UP_MS });

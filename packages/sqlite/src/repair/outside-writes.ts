@@ -54,7 +54,7 @@ export class OutsideWrites {
     this.#knownMs = this.#files.modifiedMs;
   }
 
-  /** Spares the next start the check of all pages. Call it only while no damage is known. */
+  /** Spares the next start the check of all pages. Call it only while no corruption is known. */
   save(): void {
     if (this.#isNoticed) return;
     try {

@@ -8,7 +8,7 @@ import type { DatabaseNode } from "../calls/leader-link.ts";
 import { checksumOf } from "../pages/page.ts";
 import { decodeRecord, encodeRecord, type PageRecord, RECORD_BYTES } from "../pages/page-stream.ts";
 import { questionTypes } from "../start/questions.ts";
-import type { Damage } from "./damage.ts";
+import type { Corruption } from "./corruption.ts";
 
 /** About 512 KiB. A larger response would delay the messages of Raft behind it. */
 const MAX_PAGES = 128;
@@ -42,13 +42,13 @@ export async function askForPages(
   );
 }
 
-/** Returns this member's response. A page that it finds damaged begins its own repair. */
-export function answerWithPages(damage: Damage, question: Uint8Array): Uint8Array {
+/** Returns this member's response. A page that it finds corrupted begins its own repair. */
+export function answerWithPages(corruption: Corruption, question: Uint8Array): Uint8Array {
   const numbers = Buffer.from(question.subarray(1, 1 + NUMBER_BYTES * MAX_PAGES));
   const records: Uint8Array[] = [];
   for (let at = 0; at + NUMBER_BYTES <= numbers.length; at += NUMBER_BYTES) {
     const pageNumber = numbers.readUInt32LE(at);
-    const intact = pageNumber === 0 ? undefined : damage.check(pageNumber);
+    const intact = pageNumber === 0 ? undefined : corruption.check(pageNumber);
     if (intact !== undefined) records.push(encodeRecord(intact));
   }
   return concatBytes(records);

@@ -1,4 +1,4 @@
-// A set of page numbers with one bit for each page. Every page of a large file may be damaged.
+// A set of page numbers with one bit for each page. Every page of a large file may be corrupted.
 
 export class PageSet {
   size = 0;

@@ -1,26 +1,26 @@
-// Repairs damaged pages with copies from other members. Start reading here.
+// Repairs corrupted pages with copies from other members. Start reading here.
 //
-//   damage.ts          which pages are damaged, and how they are overwritten
-//   scrub.ts           looks for damage in the background
+//   corruption.ts          which pages are corrupted, and how they are overwritten
+//   scrub.ts           looks for corruption in the background
 //   outside-writes.ts  notices the writes of other programs
 //   salvage.ts         exports the intact data if no repair is possible
 //   fetch.ts           one round of questions to the peers
 //   page-question.ts   the bytes of such a question
 //
-// A member with a damaged page runs no SQL, but it continues to vote and to apply its log.
+// A member with a corrupted page runs no SQL, but it continues to vote and to apply its log.
 
 import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
 import { stoppedBy } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
-import { isDamageReport } from "../sql/errors.ts";
+import { isCorruptionReport } from "../sql/errors.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import {
   checkFailed,
-  damagedAlone,
-  damageFound,
-  damageRepaired,
+  corruptedAlone,
+  corruptionFound,
+  corruptionRepaired,
   noCopy,
   notRepairedYet,
 } from "./errors.ts";
@@ -36,12 +36,14 @@ type Parts = {
   readonly directory: string;
   readonly clock: Clock;
   readonly random: Random;
-  /** Requests a checkpoint. The file may still have an old, damaged version of a repaired page. */
+  /**
+   * Requests a checkpoint. The file may still have an old, corrupted version of a repaired page.
+   */
   readonly checkpoint: () => void;
 };
 
 const PAUSE_MS = 200;
-/** SQL waits this long for the fast pass to find a second damaged page. */
+/** SQL waits this long for the fast pass to find a second corrupted page. */
 const SAMPLE_MS = 400;
 /** A leader transfers its leadership after this time, and tries again at the longer interval. */
 const TRANSFER_AFTER_MS = 1000;
@@ -61,7 +63,7 @@ export class Repair {
   readonly #scrub: Scrub;
   readonly #waiters: Waiters;
   #isRepairing = false;
-  #hasPassFoundDamage = false;
+  #hasPassFoundCorruption = false;
   #trustedUntilMs = -Infinity;
   #cancelTransfer = (): void => {};
 
@@ -72,7 +74,7 @@ export class Repair {
     this.#waiters = new Waiters(clock);
     this.#scrub = new Scrub({
       ...parts,
-      damage: () => engine.damage,
+      corruption: () => engine.corruption,
       onFastPassEnded: () => this.#onFastPassEnded(),
       onError: (error) => this.#fail(error),
     });
@@ -82,8 +84,9 @@ export class Repair {
   }
 
   /**
-   * Runs a read or a backup when no damage is known. If that work meets damage, it runs once more
-   * after a check of all pages. Rejects with `QUORATE_STATE_CORRUPT` after `timeoutMs` of waiting.
+   * Runs a read or a backup when no corruption is known. If that work meets corruption, it runs
+   * once more after a check of all pages. Rejects with `QUORATE_STATE_CORRUPT` after `timeoutMs` of
+   * waiting.
    */
   async whenIntact<Value>(work: () => Value | Promise<Value>, bounds: CallOptions): Promise<Value> {
     const { clock } = this.#parts;
@@ -101,28 +104,30 @@ export class Repair {
     }
   }
 
-  /** Checks all pages if an error with this code is a sign of damage. Returns true if it does. */
+  /**
+   * Checks all pages if an error with this code is a sign of corruption. Returns true if it does.
+   */
   suspect(code: unknown): boolean {
     const { node, clock } = this.#parts;
-    const isOfSqlite = isDamageReport(code) && clock.now() >= this.#trustedUntilMs;
+    const isOfSqlite = isCorruptionReport(code) && clock.now() >= this.#trustedUntilMs;
     if (node.signal.aborted || !(isOfSqlite || code === "QUORATE_SNAPSHOT_CORRUPT")) return false;
     this.#scrub.hurry();
     return true;
   }
 
   /** Call it when the engine has suspended its SQL. Without a page, all pages are suspected. */
-  onDamage(pageNumber: number | undefined): void {
+  onCorruption(pageNumber: number | undefined): void {
     const { node, engine } = this.#parts;
-    // A received database may have replaced the damaged files since the finding.
+    // A received database may have replaced the corrupted files since the finding.
     if (node.signal.aborted || !engine.isSuspended) return;
     if (pageNumber === undefined) {
       this.#scrub.restart();
     } else {
-      node.warn(damageFound({ pageNumber, path: engine.damage.pathOf(pageNumber) }));
-      // Damage is rarely limited to one page.
+      node.warn(corruptionFound({ pageNumber, path: engine.corruption.pathOf(pageNumber) }));
+      // Corruption is rarely limited to one page.
       this.#scrub.hurry();
     }
-    this.#hasPassFoundDamage = true;
+    this.#hasPassFoundCorruption = true;
     if (!this.#isRepairing) this.#run().catch((error: unknown) => this.#fail(error));
   }
 
@@ -130,13 +135,13 @@ export class Repair {
     const { node, engine, clock } = this.#parts;
     this.#isRepairing = true;
     // With a wrong checksum, an intact page would be overwritten and could never match.
-    engine.damage.verifyChecksums();
+    engine.corruption.verifyChecksums();
     this.#transferLeadershipAfter(TRANSFER_AFTER_MS);
     const beganMs = clock.now();
     let hopefulAtMs = beganMs;
     let lastPage = 0;
-    while (engine.damage.pages.size > 0 || this.#expectsMoreDamage(clock.now() - beganMs)) {
-      const pageNumbers = engine.damage.pages.after(lastPage, pagesPerQuestion(node));
+    while (engine.corruption.pages.size > 0 || this.#expectsMoreCorruption(clock.now() - beganMs)) {
+      const pageNumbers = engine.corruption.pages.after(lastPage, pagesPerQuestion(node));
       const [pageNumber] = pageNumbers;
       const fetched = pageNumber === undefined ? "obstructed" : await this.#fetch(pageNumbers);
       lastPage = pageNumbers.at(-1) ?? 0;
@@ -151,20 +156,20 @@ export class Repair {
    * True while SQL must wait for the fast pass. After an old copy of the file was put back, reads
    * would see thousands of old pages. But one bad page must not stop a large database for minutes.
    */
-  #expectsMoreDamage(repairingMs: number): boolean {
-    const { foundCount, isSuspected } = this.#parts.engine.damage;
+  #expectsMoreCorruption(repairingMs: number): boolean {
+    const { foundCount, isSuspected } = this.#parts.engine.corruption;
     return this.#scrub.isFast && (isSuspected || foundCount > 1 || repairingMs < SAMPLE_MS);
   }
 
   /** Lets SQL run again. */
   #finish(): void {
     const { node, engine, directory, checkpoint } = this.#parts;
-    const count = engine.damage.foundCount;
-    engine.damage.resume();
+    const count = engine.corruption.foundCount;
+    engine.corruption.resume();
     this.#isRepairing = false;
     this.repairedPages += count;
     this.#cancelTransfer();
-    if (count > 0) node.warn(damageRepaired(count, directory));
+    if (count > 0) node.warn(corruptionRepaired(count, directory));
     engine.wake();
     this.#waiters.wake();
     checkpoint();
@@ -183,14 +188,14 @@ export class Repair {
     const { node, engine } = this.#parts;
     const isAlone = peersOf(node).length === 0;
     if (!isAlone && fruitlessMs < GIVE_UP_MS) return;
-    const page = { pageNumber, path: engine.damage.pathOf(pageNumber) };
+    const page = { pageNumber, path: engine.corruption.pathOf(pageNumber) };
     // A member that has just started has not applied its log yet. On a full disk, it cannot.
     if (isAlone) await node.catchUp({ timeoutMs: GIVE_UP_MS }).catch(() => {});
     const salvaged = salvage(engine.pages);
-    throw isAlone ? damagedAlone(page, salvaged) : noCopy(page, GIVE_UP_MS, salvaged);
+    throw isAlone ? corruptedAlone(page, salvaged) : noCopy(page, GIVE_UP_MS, salvaged);
   }
 
-  /** A damaged leader blocks the SQL of the whole cluster. */
+  /** A corrupted leader blocks the SQL of the whole cluster. */
   #transferLeadershipAfter(waitMs: number): void {
     const { node, clock } = this.#parts;
     this.#cancelTransfer = clock.schedule(clock.now() + waitMs, () => {
@@ -215,8 +220,8 @@ export class Repair {
 
   #onFastPassEnded(): void {
     const { clock, checkpoint } = this.#parts;
-    if (!this.#hasPassFoundDamage) this.#trustedUntilMs = clock.now() + TRUST_MS;
-    this.#hasPassFoundDamage = false;
+    if (!this.#hasPassFoundCorruption) this.#trustedUntilMs = clock.now() + TRUST_MS;
+    this.#hasPassFoundCorruption = false;
     this.#waiters.wake();
     if (!this.#isRepairing) checkpoint();
   }

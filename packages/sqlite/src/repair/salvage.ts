@@ -1,7 +1,8 @@
-// Leaves an ordinary SQLite file with all intact data, before a member stops with damage that no
-// peer can repair. After a crash, the latest writes are only in the log, which no other tool reads.
+// Leaves an ordinary SQLite file with all intact data, before a member stops with corruption that
+// no peer can repair. After a crash, the latest writes are only in the log, which no other tool
+// reads.
 //
-// A checkpoint would add those writes too. But the operator may still have the undamaged file, and
+// A checkpoint would add those writes too. But the operator may still have the intact file, and
 // could no longer put it back.
 
 import { copyFileSync, rmSync } from "node:fs";

@@ -1,14 +1,14 @@
 // Compares every page with its checksum, in the background. SQLite checks no page that it reads, so
-// only the scrub finds damage in a page that is never written.
+// only the scrub finds corruption in a page that is never written.
 
 import type { Clock, Random } from "@quorate/contracts";
-import type { Damage } from "./damage.ts";
+import type { Corruption } from "./corruption.ts";
 
 type Parts = {
   readonly clock: Clock;
   readonly random: Random;
-  /** Returns the damage of the present files. */
-  readonly damage: () => Damage;
+  /** Returns the corruption of the present files. */
+  readonly corruption: () => Corruption;
   readonly onFastPassEnded: () => void;
   readonly onError: (error: unknown) => void;
 };
@@ -22,7 +22,7 @@ const FAST_PAUSE_MS = 5;
 const REST_MS = 600_000;
 
 export class Scrub {
-  /** True during a pass that was requested because damage is likely. */
+  /** True during a pass that was requested because corruption is likely. */
   isFast = false;
   readonly #parts: Parts;
   /** The last page that was checked. */
@@ -67,14 +67,14 @@ export class Scrub {
   }
 
   #step(): void {
-    const damage = this.#parts.damage();
-    const { pageCount } = damage;
+    const corruption = this.#parts.corruption();
+    const { pageCount } = corruption;
     // A member that restarts often would otherwise never reach its last pages.
     this.#pageNumber ??= Math.floor(this.#parts.random() * pageCount);
     for (let count = 0; count < STEP_PAGES && this.#passedPages < pageCount; count += 1) {
       this.#pageNumber = this.#pageNumber >= pageCount ? 1 : this.#pageNumber + 1;
       this.#passedPages += 1;
-      damage.check(this.#pageNumber);
+      corruption.check(this.#pageNumber);
     }
     if (this.#passedPages < pageCount) {
       this.#stepAfter(this.isFast ? FAST_PAUSE_MS : SLOW_PAUSE_MS);

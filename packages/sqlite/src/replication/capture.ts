@@ -1,7 +1,7 @@
 // The leader's half of replication: turns the frames that SQLite has added to the WAL into effects.
 // It takes the last frame of each page, and compares it with the previous version of that page.
 
-import { DataWriter } from "@quorate/state/internal";
+import { Encoder } from "@quorate/state/internal";
 import { checksumOf } from "../pages/page.ts";
 import { differenceOf, PageBuffer } from "../pages/page-diff.ts";
 import { PageHash } from "../pages/page-hash.ts";
@@ -12,12 +12,12 @@ import type { FrameVersion, Pending, Versions } from "./versions.ts";
 /** The next part, or the page whose previous version does not match its checksum. */
 export type Captured =
   | { readonly type: "part"; readonly effects: Uint8Array; readonly isLast: boolean }
-  | { readonly type: "damaged"; readonly pageNumber: number };
+  | { readonly type: "corrupted"; readonly pageNumber: number };
 
 /** The frames after the first `afterFrames`, up to the version `end`. */
 type Range = { readonly afterFrames: number; readonly end: Pending };
 
-const writer = new DataWriter();
+const writer = new Encoder();
 const before = new PageBuffer();
 const after = new PageBuffer();
 
@@ -61,18 +61,18 @@ export class Capture {
     writer.clear();
     writePartHeader(writer, { position: this.#position, isLast }, pageNumbers.length);
     for (const pageNumber of pageNumbers) {
-      if (!this.#writePage(pageNumber, hash)) return { type: "damaged", pageNumber };
+      if (!this.#writePage(pageNumber, hash)) return { type: "corrupted", pageNumber };
     }
-    const pageNumber = isLast ? this.#findDamagedRemoved() : undefined;
-    if (pageNumber !== undefined) return { type: "damaged", pageNumber };
+    const pageNumber = isLast ? this.#findCorruptedRemoved() : undefined;
+    if (pageNumber !== undefined) return { type: "corrupted", pageNumber };
     if (isLast) this.#seal(hash);
     this.#position += 1;
     return { type: "part", effects: writer.take(), isLast };
   }
 
   /**
-   * Returns false if the previous version of the page is damaged. SQLite has built the new version
-   * on those bytes, so its checksum would make every follower reject its own intact page.
+   * Returns false if the previous version of the page is corrupted. SQLite has built the new
+   * version on those bytes, so its checksum would make every follower reject its own intact page.
    */
   #writePage(pageNumber: number, hash: PageHash): boolean {
     const { files } = this.#versions;
@@ -94,10 +94,10 @@ export class Capture {
   }
 
   /**
-   * Checks the pages that this change cuts off. A damaged checksum of such a page would get into
+   * Checks the pages that this change cuts off. A corrupted checksum of such a page would get into
    * the hash of the database, and that hash would stop every follower.
    */
-  #findDamagedRemoved(): number | undefined {
+  #findCorruptedRemoved(): number | undefined {
     const { files, latest } = this.#versions;
     const { pageCount } = this.#end.header;
     for (let pageNumber = latest.summary.pageCount; pageNumber > pageCount; pageNumber -= 1) {

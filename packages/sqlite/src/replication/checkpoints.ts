@@ -89,10 +89,10 @@ export class Checkpoints {
   }
 
   /**
-   * Begins a checkpoint of the committed version. A damaged frame is reported, and is stored with
+   * Begins a checkpoint of the committed version. A corrupted frame is reported, and is stored with
    * its expected checksum, so that the page can still be repaired in the file.
    */
-  begin(onDamage?: (pageNumber: number) => void): Checkpoint {
+  begin(onCorruption?: (pageNumber: number) => void): Checkpoint {
     const { files, committed } = this.#versions;
     const { frameCount, pageCount } = committed.header;
     const changed = [...committed.pages.values()]
@@ -104,7 +104,7 @@ export class Checkpoints {
       const page = new Uint8Array(PAGE_BYTES);
       for (const version of changed) {
         files.read(version, page);
-        if (checksumOf(page) !== version.checksum) onDamage?.(version.pageNumber);
+        if (checksumOf(page) !== version.checksum) onCorruption?.(version.pageNumber);
         yield encodeRecord({ ...version, page });
       }
     }

@@ -5,7 +5,7 @@
 //   page     page number · checksum of the new version · difference from the previous version
 
 import { QuorateError } from "@quorate/contracts";
-import { DataReader, type DataWriter } from "@quorate/state/internal";
+import { Decoder, type Encoder } from "@quorate/state/internal";
 
 const FORMAT = 1;
 
@@ -25,14 +25,14 @@ export type ChangedPage = {
 export type Part = PartHeader & {
   readonly pages: readonly ChangedPage[];
   /** The reader of the summary. */
-  readonly rest: DataReader;
+  readonly rest: Decoder;
 };
 
-export function writePartHeader(writer: DataWriter, header: PartHeader, pageCount: number): void {
+export function writePartHeader(writer: Encoder, header: PartHeader, pageCount: number): void {
   writer.values(FORMAT, header.position, header.isLast, pageCount);
 }
 
-export function writeChangedPage(writer: DataWriter, page: ChangedPage): void {
+export function writeChangedPage(writer: Encoder, page: ChangedPage): void {
   // A signed number needs fewer bytes.
   writer.values(page.pageNumber, page.checksum | 0);
   writer.block(page.difference);
@@ -40,7 +40,7 @@ export function writeChangedPage(writer: DataWriter, page: ChangedPage): void {
 
 /** The differences of the result share the memory of `effects`. */
 export function decodePart(effects: Uint8Array): Part {
-  const reader = new DataReader(effects);
+  const reader = new Decoder(effects);
   checkFormat(reader);
   return {
     position: reader.wholeNumber(0),
@@ -54,12 +54,12 @@ export function decodePart(effects: Uint8Array): Part {
   };
 }
 
-export function writeFormat(writer: DataWriter): void {
+export function writeFormat(writer: Encoder): void {
   writer.value(FORMAT);
 }
 
 /** Throws `QUORATE_VERSION_UNKNOWN` for the bytes of a later version of this package. */
-export function checkFormat(reader: DataReader): void {
+export function checkFormat(reader: Decoder): void {
   const format = reader.wholeNumber(0);
   if (format === FORMAT) return;
   const message = `the database has the format ${format}, which this version cannot read`;

@@ -12,7 +12,7 @@ import type { FrameVersion, Versions } from "./versions.ts";
 
 export class Patch {
   /** The pages whose result does not match the leader's checksum. */
-  readonly damaged: number[] = [];
+  readonly corrupted: number[] = [];
   readonly #versions: Versions;
   readonly #hash: PageHash;
   readonly #pages = new Map<number, FrameVersion>();
@@ -42,7 +42,7 @@ export class Patch {
       this.#hash.toggle(pageNumber, previous.checksum);
     }
     applyDifference(target, difference);
-    if (checksumOf(target) !== checksum) this.damaged.push(pageNumber);
+    if (checksumOf(target) !== checksum) this.corrupted.push(pageNumber);
     this.#hash.toggle(pageNumber, checksum);
     this.#frameCount += 1;
     this.#pages.set(pageNumber, { pageNumber, frame: this.#frameCount, checksum });
@@ -52,7 +52,7 @@ export class Patch {
     const versions = this.#versions;
     const { pageCount } = summary;
     versions.truncateHash(this.#hash, pageCount);
-    if (this.#hash.toString() !== summary.hash) throw checksumsDamaged(versions);
+    if (this.#hash.toString() !== summary.hash) throw checksumsCorrupted(versions);
     const header = versions.files.index.newHeader({ frameCount: this.#frameCount, pageCount });
     versions.addSealed({ header, summary, pages: this.#pages });
     versions.confirm();
@@ -60,7 +60,7 @@ export class Patch {
   }
 }
 
-function checksumsDamaged({ files }: Versions): QuorateError {
+function checksumsCorrupted({ files }: Versions): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `the checksums of the database in ${files.name.directory} differ from the leader's`,

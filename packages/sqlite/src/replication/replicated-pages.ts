@@ -7,7 +7,7 @@
 //   spool.ts            the parts of a large transaction that is not complete yet
 //   checkpoints.ts      from frames to the database file
 
-import { DataReader, DataWriter } from "@quorate/state/internal";
+import { Decoder, Encoder } from "@quorate/state/internal";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { checkFormat, decodePart, type Part, writeFormat } from "./effects.ts";
@@ -27,7 +27,7 @@ type Parts = {
   readonly files: DatabaseFiles;
   readonly limits: PageLimits;
   /** Called for a page whose bytes do not match its checksum. */
-  readonly onDamage: (pageNumber: number) => void;
+  readonly onCorruption: (pageNumber: number) => void;
 };
 
 type Sealed = { readonly effects: Uint8Array; readonly isLast: boolean };
@@ -61,8 +61,8 @@ export class ReplicatedPages {
   /** See `Engine.seal`. */
   seal(): Uint8Array | undefined {
     const captured = this.writes.seal();
-    if (captured?.type === "damaged") {
-      this.#parts.onDamage(captured.pageNumber);
+    if (captured?.type === "corrupted") {
+      this.#parts.onCorruption(captured.pageNumber);
       return undefined;
     }
     this.#inFlight.push(captured);
@@ -106,13 +106,13 @@ export class ReplicatedPages {
     }
     patch.add(last);
     this.#discardParts();
-    for (const pageNumber of patch.damaged) this.#parts.onDamage(pageNumber);
+    for (const pageNumber of patch.corrupted) this.#parts.onCorruption(pageNumber);
   }
 
   /** Returns the summary, and then the parts that wait. The pages themselves are in the file. */
   snapshot(): Iterable<Uint8Array> {
     const spool = this.#spool;
-    const writer = new DataWriter();
+    const writer = new Encoder();
     writeFormat(writer);
     writeSummary(writer, this.versions.committed.summary);
     spool.retain();
@@ -133,7 +133,7 @@ export class ReplicatedPages {
 
 /** Reads the first piece of `ReplicatedPages.snapshot`. */
 export function summaryOfSnapshot(piece: Uint8Array): Summary {
-  const reader = new DataReader(piece);
+  const reader = new Decoder(piece);
   checkFormat(reader);
   return readSummary(reader, emptySummary());
 }

@@ -9,7 +9,7 @@ type InFile = { readonly file: OpenFile; readonly position: number; readonly len
 
 export class Spool {
   readonly #path: string;
-  /** A part stays in memory if the disk is full. It is committed, so it cannot be refused. */
+  /** A part stays in memory if the disk is full. It is committed, so it cannot be rejected. */
   readonly #parts: (InFile | Uint8Array)[] = [];
   #file: OpenFile | undefined;
   #sizeBytes = 0;

@@ -1,7 +1,7 @@
 // The replicated facts about a database that are not in its pages. They stay out of the user's
 // file, because schema tools offer to drop a table that they do not know.
 
-import type { DataReader, DataWriter } from "@quorate/state/internal";
+import type { Decoder, Encoder } from "@quorate/state/internal";
 import { checksumOf, emptyDatabase } from "../pages/page.ts";
 import { PageHash } from "../pages/page-hash.ts";
 
@@ -30,12 +30,12 @@ export function emptySummary(): Summary {
 }
 
 /** Omits the catalog if it is that of `previous`. */
-export function writeSummary(writer: DataWriter, summary: Summary, previous?: Summary): void {
+export function writeSummary(writer: Encoder, summary: Summary, previous?: Summary): void {
   const { pageCount, hash, catalog } = summary;
   writer.values(pageCount, hash, catalog === previous?.catalog ? undefined : catalog);
 }
 
-export function readSummary(reader: DataReader, previous: Summary): Summary {
+export function readSummary(reader: Decoder, previous: Summary): Summary {
   return {
     pageCount: reader.wholeNumber(1),
     hash: reader.string(),

@@ -1,5 +1,5 @@
 // Recognizes the statements that change the state of a connection. A session carries them out
-// itself. This is no check of access: SQLite's authorizer refuses every such statement that is not
+// itself. This is no check of access: SQLite's authorizer rejects every such statement that is not
 // recognized here.
 
 import { keywordOf, type Statement } from "../sql/statement.ts";

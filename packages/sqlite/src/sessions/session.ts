@@ -148,7 +148,7 @@ export class Session {
     }
   }
 
-  /** Rolls an open transaction back, without waiting. `execute` refuses later statements. */
+  /** Rolls an open transaction back, without waiting. `execute` rejects later statements. */
   close(): void {
     this.#isClosed = true;
     if (this.isInTransaction) this.end("rollback").catch(() => {});
@@ -176,8 +176,8 @@ function mayCommit({ sql }: Statement): boolean {
 function afterCommit(cause: unknown): unknown {
   if (!(cause instanceof QuorateError)) return cause;
   const { code, message, hint, details } = cause;
-  const facts = { outcome: "unknown", retryable: false } as const;
-  return new QuorateError({ code, message, hint, details, cause, ...facts });
+  const fields = { outcome: "unknown", retryable: false } as const;
+  return new QuorateError({ code, message, hint, details, cause, ...fields });
 }
 
 function only(results: readonly Result[]): Result {

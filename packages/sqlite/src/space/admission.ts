@@ -1,8 +1,8 @@
-// Refuses a transaction that the disks of the voters cannot finish. SQLite has run it by then, so
+// Rejects a transaction that the disks of the voters cannot finish. SQLite has run it by then, so
 // its size is known, but no part of it is in the log yet.
 //
-// A committed transaction cannot be refused. If its checkpoint did not fit, neither the WAL nor the
-// log could ever shrink, and members with equal disks would all stop writing together.
+// A committed transaction cannot be rejected. If its checkpoint did not fit, neither the WAL nor
+// the log could ever shrink, and members with equal disks would all stop writing together.
 
 import { QuorateError } from "@quorate/contracts";
 import { describeShortage, type Shortage, type Space } from "./disk.ts";
@@ -41,12 +41,12 @@ export function checkTransaction(transaction: TransactionSize, voters: VoterSpac
     shortage = { work: "the transaction", place, sizeBytes, freeBytes };
     // One transaction must not cost a healthy voter. But a voter whose disk is full already must
     // not stop the others.
-    if (transaction.isLarge && freeBytes >= reserveBytes) throw refused(shortage);
+    if (transaction.isLarge && freeBytes >= reserveBytes) throw rejected(shortage);
   }
-  if (shortage !== undefined && fitting <= voters.size / 2) throw refused(shortage);
+  if (shortage !== undefined && fitting <= voters.size / 2) throw rejected(shortage);
 }
 
-function refused(shortage: Shortage): QuorateError {
+function rejected(shortage: Shortage): QuorateError {
   return new QuorateError({
     code: "SQLITE_FULL",
     message: describeShortage(shortage),

@@ -1,4 +1,4 @@
-// Measures a disk, so that work which cannot fit is refused before it fills that disk.
+// Measures a disk, so that work which cannot fit is rejected before it fills that disk.
 
 import { statfsSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";

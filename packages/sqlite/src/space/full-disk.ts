@@ -1,8 +1,8 @@
-// Tells the node while the disk is too full for the database. A leader then refuses writes and
+// Tells the node while the disk is too full for the database. A leader then rejects writes and
 // hands over, as it does when its log is short of space.
 //
-// The log cannot notice this by itself: it allocates its files in advance, and a refused write
-// hardly uses them. So a leader with a full WAL would refuse the writes of its cluster for ever.
+// The log cannot notice this by itself: it allocates its files in advance, and a rejected write
+// hardly uses them. So a leader with a full WAL would reject the writes of its cluster for ever.
 
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";

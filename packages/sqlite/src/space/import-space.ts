@@ -1,4 +1,4 @@
-// Refuses an import that does not fit the disks. It would wait for ever on a full disk, and the
+// Rejects an import that does not fit the disks. It would wait for ever on a full disk, and the
 // pages that it has committed by then could not be removed.
 
 import { statSync } from "node:fs";

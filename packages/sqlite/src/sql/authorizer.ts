@@ -4,12 +4,12 @@
 // the state of its connection, and must not touch files other than the database.
 
 import type { QuorateError } from "@quorate/contracts";
-import { refused } from "./errors.ts";
+import { rejected } from "./errors.ts";
 
 /** The properties of a compiled statement that decide where it may run. */
 export type Traits = {
   /** The reason for which the statement may run nowhere. */
-  refusal?: QuorateError;
+  rejection?: QuorateError;
   /** `BEGIN`, `COMMIT` or `ROLLBACK`. It was compiled to nothing. */
   controlsTransaction?: string;
   /** `PRAGMA foreign_keys = …`. It was compiled to nothing. */
@@ -86,7 +86,7 @@ export class Authorizer {
   /** Undefined while a statement runs. SQLite then compiles statements of its own. */
   #traits: Traits | undefined;
   #isInSetup = false;
-  #refusalWhileRunning: QuorateError | undefined;
+  #rejectionWhileRunning: QuorateError | undefined;
 
   /** The argument of `setAuthorizer`. */
   readonly callback = (code: number, ...names: (string | null)[]): number => {
@@ -96,8 +96,8 @@ export class Authorizer {
     if (!this.isInCall) return SQLITE_DENY;
     // An extension may need this function to register its tokenizer.
     if (code === SQLITE_FUNCTION && second === POINTER_FUNCTION && !this.#isInSetup) {
-      if (traits === undefined) this.#refusalWhileRunning = pointerRefused();
-      else traits.refusal = pointerRefused();
+      if (traits === undefined) this.#rejectionWhileRunning = pointerRejected();
+      else traits.rejection = pointerRejected();
       return SQLITE_DENY;
     }
     if (traits !== undefined) {
@@ -105,7 +105,7 @@ export class Authorizer {
     }
     // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
     if (code !== SQLITE_ATTACH || first === "") return SQLITE_OK;
-    this.#refusalWhileRunning = refused(
+    this.#rejectionWhileRunning = rejected(
       "VACUUM INTO is not supported, because it would write a file on whichever member leads",
       "use backup",
     );
@@ -113,10 +113,10 @@ export class Authorizer {
   };
 
   /** Returns the reason for which a running statement was denied, once. SQLite gives none. */
-  takeRefusal(): QuorateError | undefined {
-    const refusal = this.#refusalWhileRunning;
-    this.#refusalWhileRunning = undefined;
-    return refusal;
+  takeRejection(): QuorateError | undefined {
+    const rejection = this.#rejectionWhileRunning;
+    this.#rejectionWhileRunning = undefined;
+    return rejection;
   }
 
   /** Returns the result of `compile`, and the traits of the statement that it has compiled. */
@@ -126,7 +126,7 @@ export class Authorizer {
     try {
       return { compiled: compile(), traits };
     } catch (error) {
-      throw traits.refusal ?? error;
+      throw traits.rejection ?? error;
     } finally {
       this.#traits = undefined;
     }
@@ -147,7 +147,7 @@ export class Authorizer {
       code === SQLITE_PRAGMA && second !== null && headerPragmas.has(first?.toLowerCase() ?? "");
     const usesResetTable = first === RESET_TABLE || second === RESET_TABLE;
     if (usesResetTable || (setsHeader && database === "temp")) {
-      traits.refusal = refused(
+      traits.rejection = rejected(
         "the statement would leave a value in a connection that all callers share",
         "store the value in a table of your own",
       );
@@ -156,7 +156,7 @@ export class Authorizer {
     switch (code) {
       case SQLITE_ATTACH:
       case SQLITE_DETACH:
-        traits.refusal = refused(
+        traits.rejection = rejected(
           "ATTACH and DETACH are not supported, because only one file is replicated",
           "keep all tables in one database",
         );
@@ -190,7 +190,7 @@ export class Authorizer {
     if (name === "optimize") traits.analyzes = true;
     if (name === "user_version" && argument !== undefined) traits.setsUserVersion = argument;
     if (name === "wal_checkpoint") {
-      traits.refusal = refused(
+      traits.rejection = rejected(
         "PRAGMA wal_checkpoint is not supported, because it would store uncommitted writes",
         "remove the statement: each member makes its own checkpoints",
       );
@@ -206,7 +206,7 @@ export class Authorizer {
     }
     const isFixed = reservedPragmas.has(name) || formatPragmas.has(name);
     if (this.#isInSetup && !isFixed) return SQLITE_OK;
-    traits.refusal = pragmaRefused(name);
+    traits.rejection = pragmaRejected(name);
     return SQLITE_DENY;
   }
 }
@@ -233,23 +233,23 @@ function changedTableOf(action: Pick<Action, "code" | "first" | "second">): stri
   }
 }
 
-function pointerRefused(): QuorateError {
-  return refused(
+function pointerRejected(): QuorateError {
+  return rejected(
     `${POINTER_FUNCTION}() is not supported, because it gives access to the memory of the process`,
     "register tokenizers in the option setup of openDatabase",
   );
 }
 
-function pragmaRefused(name: string): QuorateError {
+function pragmaRejected(name: string): QuorateError {
   if (formatPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because it is chosen when a file is created`;
-    return refused(message, "create a SQLite file with this setting, and pass it as from");
+    return rejected(message, "create a SQLite file with this setting, and pass it as from");
   }
   if (reservedPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
-    return refused(message, "remove the statement: a write is durable when its call resolves");
+    return rejected(message, "remove the statement: a write is durable when its call resolves");
   }
-  return refused(
+  return rejected(
     `PRAGMA ${name} cannot be set, because it would change only one connection of one member`,
     "set it in the option setup of openDatabase, which runs for every connection",
   );

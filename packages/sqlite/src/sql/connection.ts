@@ -7,7 +7,7 @@ import { inEmptyContext } from "@quorate/contracts/internal";
 import { noValue, parameterNamesOf } from "../parameter-check.ts";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, RESET_TABLE, type Traits } from "./authorizer.ts";
-import { inBatch, refused, setupFailed, sqlErrorOf } from "./errors.ts";
+import { inBatch, rejected, setupFailed, sqlErrorOf } from "./errors.ts";
 import { checkPlace, type Place, type Situation } from "./places.ts";
 import { RowBudget } from "./row-budget.ts";
 import {
@@ -116,7 +116,7 @@ export class Connection {
           statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place),
         );
       } catch (error) {
-        throw inBatch(this.#authorizer.takeRefusal() ?? sqlErrorOf(error), position);
+        throw inBatch(this.#authorizer.takeRejection() ?? sqlErrorOf(error), position);
       }
     });
   }
@@ -228,7 +228,10 @@ export class Connection {
     const compiled = this.#compile(sql);
     // `node:sqlite` would silently ignore the later statements.
     if (!isBlank(sql.slice(compiled.statement.sourceSQL.length))) {
-      throw refused("the string has more than one statement", "use batch, or migrate for a script");
+      throw rejected(
+        "the string has more than one statement",
+        "use batch, or migrate for a script",
+      );
     }
     const mayChange = this.#hasUncommittedSchema || compiled.traits.isPragma === true;
     if (mayChange || sql.length > MAX_CACHED_SQL_LENGTH) return compiled;
@@ -240,7 +243,7 @@ export class Connection {
   #compile(sql: string): Compiled {
     // SQLite would end the statement at this character, and could so lose its `where`.
     if (sql.includes("\0")) {
-      throw refused("the statement contains a NUL character", "pass such a string as a value");
+      throw rejected("the statement contains a NUL character", "pass such a string as a value");
     }
     const { compiled: statement, traits } = this.#authorizer.inspect(() => this.#prepare(sql));
     // SQLite sets this flag while it compiles, and clears it only at the end of a transaction.

@@ -20,20 +20,20 @@ const INDEX_CANNOT_GROW = 4874;
 const fullHint =
   "free space on the leader's disk, or on this member's disk if a read has failed; " +
   "a restart is not necessary. Sorts and VACUUM also need space in SQLITE_TMPDIR or /var/tmp";
-const damageHint =
-  "try again: the member that ran the statement checks its pages, and repairs damaged ones. " +
+const corruptionHint =
+  "try again: the member that ran the statement checks its pages, and repairs corrupted ones. " +
   "If the error stays, run PRAGMA integrity_check";
 const hints: Readonly<Record<string, string>> = {
   SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
   SQLITE_FULL: fullHint,
   SQLITE_IOERR: "check the disk of the member that ran the statement",
-  SQLITE_CORRUPT: damageHint,
-  SQLITE_NOTADB: damageHint,
+  SQLITE_CORRUPT: corruptionHint,
+  SQLITE_NOTADB: corruptionHint,
 };
 
 /** Returns the error for a statement that cannot run in a replicated database. */
-export function refused(message: string, hint: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_SQL_REFUSED", message, hint });
+export function rejected(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_SQL_REJECTED", message, hint });
 }
 
 /** Returns the error for a transaction that has ended without its caller's request. */
@@ -84,7 +84,7 @@ export function primaryCodeOf(code: string): string {
 }
 
 /** Returns true for the codes with which SQLite reports a malformed file. */
-export function isDamageReport(code: unknown): boolean {
+export function isCorruptionReport(code: unknown): boolean {
   return code === "SQLITE_CORRUPT" || code === "SQLITE_NOTADB";
 }
 

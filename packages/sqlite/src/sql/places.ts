@@ -1,7 +1,7 @@
-// The places in which a statement can run, and the statements that each place refuses.
+// The places in which a statement can run, and the statements that each place rejects.
 
 import type { Traits } from "./authorizer.ts";
-import { refused } from "./errors.ts";
+import { rejected } from "./errors.ts";
 
 /**
  * - `read`: on the read-only connection of any member.
@@ -25,12 +25,12 @@ export type Situation = {
 
 type Inspected = { readonly statement: { readonly sourceSQL: string }; readonly traits: Traits };
 
-/** Returns `skip` for a statement that has no meaning here. Throws `QUORATE_SQL_REFUSED`. */
+/** Returns `skip` for a statement that has no meaning here. Throws `QUORATE_SQL_REJECTED`. */
 export function checkPlace({ statement, traits }: Inspected, situation: Situation): "run" | "skip" {
   const { place, isInTransaction, hasForeignKeys } = situation;
   const { controlsTransaction, setsForeignKeys, usesSavepoint, reportsOnWrite } = traits;
   if (place === "migration" && controlsTransaction === "ROLLBACK") {
-    throw refused(
+    throw rejected(
       "a migration cannot contain ROLLBACK",
       "remove the statements that it would undo",
     );
@@ -38,25 +38,25 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
   // The scripts of schema tools contain these statements, and a migration does their work itself.
   if (place === "migration" && (controlsTransaction || setsForeignKeys)) return "skip";
   if (controlsTransaction) {
-    throw refused(
+    throw rejected(
       "BEGIN, COMMIT and ROLLBACK cannot run as statements, because all callers share a connection",
       "use transaction or batch",
     );
   }
   if (setsForeignKeys === "off" && hasForeignKeys) {
-    throw refused(
+    throw rejected(
       "PRAGMA foreign_keys = OFF has no effect here, so dropping a table would delete its children",
       "run these statements with migrate, which switches foreign keys off",
     );
   }
   if (setsForeignKeys === "on" && !hasForeignKeys) {
-    throw refused(
+    throw rejected(
       "PRAGMA foreign_keys = ON has no effect here, and setup has switched foreign keys off",
       "remove that pragma from the option setup of openDatabase",
     );
   }
   if (usesSavepoint && !isInTransaction) {
-    throw refused("a savepoint cannot be used outside of a transaction", "use transaction");
+    throw rejected("a savepoint cannot be used outside of a transaction", "use transaction");
   }
   checkUserVersion(traits, situation);
   for (const name of reportsOnWrite ?? []) checkPreviousWrite(name, statement.sourceSQL, situation);
@@ -67,19 +67,19 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
 function checkUserVersion({ setsUserVersion }: Traits, { stepCount }: Situation): void {
   if (setsUserVersion === undefined || stepCount === 0) return;
   if (Number(setsUserVersion) === stepCount) return;
-  throw refused(
+  throw rejected(
     "PRAGMA user_version cannot be set, because migrate counts its steps in it",
     "keep your own version in a table",
   );
 }
 
 /**
- * Refuses a function such as `last_insert_rowid` if it asks about an earlier call. Each call begins
+ * Rejects a function such as `last_insert_rowid` if it asks about an earlier call. Each call begins
  * with the value 0, which the statement would store in place of the id that it expects.
  */
 function checkPreviousWrite(name: string, sql: string, { place, hasInserted }: Situation): void {
   if (name === "total_changes") {
-    throw refused(
+    throw rejected(
       "total_changes() would count the writes of all callers, because they share connections",
       "use changes(), or the result of execute",
     );
@@ -89,7 +89,7 @@ function checkPreviousWrite(name: string, sql: string, { place, hasInserted }: S
   // In a trigger, the function reports on the statement that has fired it. The authorizer cannot
   // tell a trigger from a common table expression, but only the latter is a part of the statement.
   if (!new RegExp(`\\b${name}\\W*\\(`, "i").test(sql)) return;
-  throw refused(
+  throw rejected(
     `${name}() reports on the previous write of a connection, and all callers share connections`,
     "use RETURNING or the result of execute, or run both statements in one batch or transaction",
   );

@@ -85,7 +85,7 @@ function pause(clock: Clock): Promise<void> {
 
 function notCreated(obstacle: string): QuorateError {
   return new QuorateError({
-    code: "QUORATE_NOT_FORMED",
+    code: "QUORATE_NOT_BOOTSTRAPPED",
     message: `the database is not created yet: ${obstacle}`,
     hint: "start every member with openDatabase. With from, one member needs that file",
   });

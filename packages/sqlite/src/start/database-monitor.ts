@@ -57,13 +57,13 @@ export class DatabaseMonitor {
   *problems(): Generator<Problem> {
     if (this.#engine.isSuspended) {
       const detail =
-        "the database has damaged pages, so this member runs no SQL until their repair";
-      yield { code: "QUORATE_PAGE_DAMAGED", detail, refusesWrites: true };
+        "the database has corrupted pages, so this member runs no SQL until their repair";
+      yield { code: "QUORATE_PAGE_CORRUPT", detail, rejectsWrites: true };
     }
     const code = "QUORATE_STORAGE_FULL";
     if (this.#engine.isWaitingForSpace) {
       const detail = "the disk of the database is full, so this member applies no further writes";
-      yield { code, detail, refusesWrites: true };
+      yield { code, detail, rejectsWrites: true };
     }
     // A checkpoint that is not due is not repeated, so its failure would be reported forever.
     if (this.#isCheckpointPostponed && this.#engine.isCheckpointDue) {

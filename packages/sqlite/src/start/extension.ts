@@ -101,8 +101,8 @@ export class SqlExtension implements Extension {
       onUnblocked: () => this.#node?.machine.layer.wake(),
       onLocked: () => this.#holderWatch?.start(),
       onWarning: (warning) => void this.#started.promise.then((node) => node.warn(warning)),
-      onDamage: (pageNumber) => {
-        void this.#started.promise.then(() => this.repair.onDamage(pageNumber));
+      onCorruption: (pageNumber) => {
+        void this.#started.promise.then(() => this.repair.onCorruption(pageNumber));
       },
       onFileLost: (loss) => void this.#started.promise.then((node) => node.raft.fail(loss)),
       onWaitingForSpace: () => this.#fullDisk.onWriteFailed(),
@@ -157,7 +157,7 @@ export class SqlExtension implements Extension {
     if (question[0] === questionTypes.space) return this.#space.answer();
     if (question[0] !== questionTypes.pages) return new Uint8Array(0);
     try {
-      return answerWithPages(this.engine.damage, question);
+      return answerWithPages(this.engine.corruption, question);
     } catch {
       // The files are closed or unreadable, so this member has no pages to offer.
       return new Uint8Array(0);
@@ -173,7 +173,7 @@ export class SqlExtension implements Extension {
       if (event.type === "leaderChanged" || event.type === "configurationChanged") {
         this.#space.refresh();
       }
-      // The store has met a damaged page while it read the database for a peer or a backup.
+      // The store has met a corrupted page while it read the database for a peer or a backup.
       if (event.type === "nodeWarning") this.#repair?.suspect(event.code);
     });
     const close = (): void => {

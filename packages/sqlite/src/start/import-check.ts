@@ -1,5 +1,5 @@
-// Checks the file of the option `from`. After the import, its damage would have valid checksums on
-// every member. The numbers are those of "Database File Format", sections 1.3 and 4.
+// Checks the file of the option `from`. After the import, its corruption would have valid checksums
+// on every member. The numbers are those of "Database File Format", sections 1.3 and 4.
 
 import {
   closeSync,
@@ -18,7 +18,7 @@ const FRAME_HEADER_BYTES = 24;
 
 type Sums = readonly [number, number];
 
-/** Throws an error whose message describes the damage. `source` is a connection to `path`. */
+/** Throws an error whose message describes the corruption. `source` is a connection to `path`. */
 export function checkImport(path: string, source: DatabaseSync): void {
   const pageBytes = Number(source.prepare("pragma page_size").get()?.["page_size"]);
   const { size } = statSync(path);
@@ -29,7 +29,7 @@ export function checkImport(path: string, source: DatabaseSync): void {
   const walPath = `${realpathSync(path)}-wal`;
   if (existsSync(walPath)) checkWal(walPath, pageBytes);
   const problem = firstProblemOf(source);
-  if (problem !== "ok") throw new Error(`it is damaged: ${problem.replaceAll("\n", " ")}`);
+  if (problem !== "ok") throw new Error(`it is corrupted: ${problem.replaceAll("\n", " ")}`);
 }
 
 /**
@@ -74,7 +74,7 @@ function problemOfWal(readNext: (into: Buffer) => number, pageBytes: number): st
   if (readNext(header) === 0) return undefined;
   const isBigEndian = header.readUInt32BE(0) % 2 === 1;
   let sums = addUp(header.subarray(0, 24), [0, 0], isBigEndian);
-  if (!areStored(sums, header.subarray(24))) return "has a damaged header";
+  if (!areStored(sums, header.subarray(24))) return "has a corrupted header";
 
   const frame = Buffer.alloc(FRAME_HEADER_BYTES + pageBytes);
   let isValid = true;
@@ -87,7 +87,7 @@ function problemOfWal(readNext: (into: Buffer) => number, pageBytes: number): st
     isValid &&= isCurrent && areStored(sums, frame.subarray(16));
     // A rollback leaves invalid frames too, but none that ends a commit.
     const endsCommit = frame.readUInt32BE(4) !== 0;
-    if (!isValid && isCurrent && endsCommit) return "has a damaged frame";
+    if (!isValid && isCurrent && endsCommit) return "has a corrupted frame";
   }
   return undefined;
 }

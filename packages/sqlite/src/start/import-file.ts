@@ -92,7 +92,7 @@ function hintFor(cause: unknown, from: string): string {
   if (Object(cause).errcode !== SQLITE_READONLY_ROLLBACK) {
     return (
       "copy the file again, together with any -wal file, and check that the data directory has " +
-      "space for it. If the original is damaged, see " +
+      "space for it. If the original is corrupted, see " +
       '"Export the intact data" in the guides'
     );
   }

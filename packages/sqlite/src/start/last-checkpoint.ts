@@ -35,7 +35,7 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
   try {
     if (engine.isWaitingForSpace) throw new Error("the disk is full");
     engine.noticeOutsideWrites();
-    if (engine.isSuspended) throw new Error("it may be damaged");
+    if (engine.isSuspended) throw new Error("it may be corrupted");
     return (await node.raft.takeSnapshot()) !== undefined;
   } catch (cause) {
     node.warn(incomplete(cause));

@@ -1,4 +1,4 @@
-// Refuses a version of Node or SQLite, or a file system, on which a database cannot be replicated.
+// Rejects a version of Node or SQLite, or a file system, on which a database cannot be replicated.
 // These checks run before the node opens any of its files.
 
 import { mkdtempSync, rmSync, statfsSync } from "node:fs";
@@ -22,7 +22,7 @@ export type Runtime = {
 
 /** Earlier versions silently cut off a string that they read at its first NUL character. */
 const MIN_NODE = "24.16";
-/** Earlier versions have a race in their WAL that can damage a database. */
+/** Earlier versions have a race in their WAL that can corrupt a database. */
 const MIN_SQLITE = "3.51.3";
 const UPDATE_NODE = "use the latest release of Node 24, or a later Node";
 const USE_LOCAL_DISK = "set data to a directory on a local disk, such as ext4, XFS, ZFS or APFS";

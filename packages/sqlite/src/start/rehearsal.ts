@@ -24,7 +24,7 @@ export function rehearse(directory: string, setup: Setup | undefined): void {
   writeFileSync(checksumsPath(name), checksum);
   const files = new DatabaseFiles(name);
   try {
-    replicate(new ReplicatedPages({ files, limits, onDamage }, emptySummary()));
+    replicate(new ReplicatedPages({ files, limits, onCorruption }, emptySummary()));
     if (setup !== undefined) new Connection(files, "writer", { setup }).close();
   } finally {
     files.close();
@@ -64,6 +64,6 @@ function replicate(pages: ReplicatedPages): void {
   }
 }
 
-function onDamage(pageNumber: number): never {
+function onCorruption(pageNumber: number): never {
   throw new Error(`page ${pageNumber} does not match its checksum`);
 }

@@ -45,7 +45,7 @@ export async function startDatabase<S extends State>(
     // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.
     await node.ready(patient);
     await untilCreated({ ...settings, driver, extension }, patient);
-    // Without a peer, damage ends in a stop. The start must report it, and not the first query.
+    // Without a peer, corruption ends in a stop. The start must report it, and not the first query.
     if (peersOf(node).length === 0) await extension.repair.whenIntact(() => {}, patient);
     return new Database(node, driver, extension);
   } catch (error) {

@@ -22,7 +22,7 @@ export async function beginCheckpoint(context: DraftContext, header: StreamHeade
   const pageCount = generations.pageCountOf(header.generation);
   const files = await generations.open(header.generation);
   try {
-    // A checkpoint that grows would fill a missing part with zeros, and so hide the damage.
+    // A checkpoint that grows would fill a missing part with zeros, and so hide the corruption.
     await files.restoreSize(pageCount);
     return new Checkpoint(context, header, { files, pageCount });
   } catch (error) {

@@ -19,7 +19,7 @@ import {
   creationFailed,
   StoreLifecycle,
   storeClosed,
-  writeRefused,
+  writeRejected,
 } from "@quorate/contracts/adapter-kit";
 import { isCount, outOfRange, isInUse, serialQueue } from "@quorate/contracts/internal";
 import { type FileSystem, nodeFileSystem, type Place } from "@quorate/storage-file/internal";
@@ -174,7 +174,7 @@ class DatabaseStore implements SnapshotStore {
     };
     if (header === undefined) return beginWithoutDatabase(context);
     if (header.kind === "whole") return beginReceived(context, header);
-    if (this.#checkpointId !== undefined) throw writeRefused("another checkpoint is in progress");
+    if (this.#checkpointId !== undefined) throw writeRejected("another checkpoint is in progress");
     this.#checkpointId = writer.id;
     return beginCheckpoint(context, header);
   }
@@ -198,8 +198,8 @@ class DatabaseStore implements SnapshotStore {
   }
 
   async #giveUp(writing: Writing, cause: unknown): Promise<never> {
-    const facts = { action: "write a snapshot in", path: this.#place.directory, cause };
-    const error = this.#noteFailure(isQuorateError(cause) ? cause : creationFailed(facts));
+    const details = { action: "write a snapshot in", path: this.#place.directory, cause };
+    const error = this.#noteFailure(isQuorateError(cause) ? cause : creationFailed(details));
     await this.#discard(writing);
     throw error;
   }

@@ -64,7 +64,7 @@ type Redo = {
 
 /**
  * Copies the pages of a journal into the files, and syncs them. Idempotent. Rejects with
- * `QUORATE_SNAPSHOT_CORRUPT`, before any write, if the journal is damaged.
+ * `QUORATE_SNAPSHOT_CORRUPT`, before any write, if the journal is corrupted.
  */
 export async function redoJournal({ fileSystem }: Place, redo: Redo): Promise<void> {
   const { path, summary, files, beforeOverwrite } = redo;

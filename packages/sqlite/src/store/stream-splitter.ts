@@ -115,8 +115,8 @@ export class StreamSplitter {
     }
   }
 
-  #corrupt(facts: { readonly expected: string; readonly found: string }): QuorateError {
-    return snapshotCorrupt({ file: this.#parts.name, ...facts });
+  #corrupt(details: { readonly expected: string; readonly found: string }): QuorateError {
+    return snapshotCorrupt({ file: this.#parts.name, ...details });
   }
 }
 

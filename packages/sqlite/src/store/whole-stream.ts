@@ -101,7 +101,7 @@ export class WholeStream implements SnapshotReader {
   }
 }
 
-/** The engine repairs a damaged page, so a later reader may succeed. */
+/** The engine repairs a corrupted page, so a later reader may succeed. */
 function verifyRepairable(records: Uint8Array, file: string): void {
   try {
     verifyPages(records, file);

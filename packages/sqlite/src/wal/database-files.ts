@@ -14,7 +14,7 @@ import { QuorateError } from "@quorate/contracts";
 import { checksumsPath, databasePath, type FilesName } from "../pages/file-names.ts";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
-import { isDamageReport, sqlErrorOf } from "../sql/errors.ts";
+import { isCorruptionReport, sqlErrorOf } from "../sql/errors.ts";
 import { OpenFile } from "./open-file.ts";
 import { WalIndex } from "./wal-index.ts";
 
@@ -54,13 +54,13 @@ export class DatabaseFiles {
       this.#database = this.#own(new OpenFile(databasePath(name), "existing"));
       this.#checksums = this.#own(new OpenFile(checksumsPath(name), "existing"));
       this.#wal = this.#own(new OpenFile(`${this.#link}-wal`, "create"));
-      // SQLite opens a WAL that is not empty before it reads page 1, which may be damaged.
+      // SQLite opens a WAL that is not empty before it reads page 1, which may be corrupted.
       this.#wal.write(new Uint8Array(WAL_HEADER_BYTES), 0);
       // SQLite would report a lack of space for this file as SQLITE_CANTOPEN, like any other cause.
       new OpenFile(`${this.#link}-shm`, "create").close();
       // SQLite rebuilds the index when its first connection opens. This idle connection keeps every
       // later connection from being the first.
-      this.#own(this.#connect({ readOnly: true }, openWalDespiteDamage));
+      this.#own(this.#connect({ readOnly: true }, openWalDespiteCorruption));
       this.index = this.#own(new WalIndex(`${this.#link}-shm`));
     } catch (error) {
       this.close();
@@ -116,7 +116,7 @@ export class DatabaseFiles {
     else readFrame(this.#wal, frame, target);
   }
 
-  /** Replaces a damaged page in place. */
+  /** Replaces a corrupted page in place. */
   overwrite({ pageNumber, frame }: PagePlace, page: Uint8Array): void {
     if (frame === undefined) this.#database.write(page, (pageNumber - 1) * PAGE_BYTES);
     else this.#wal.write(page, endOfFrames(frame) - PAGE_BYTES);
@@ -228,12 +228,12 @@ function openWal(connection: DatabaseSync): void {
   connection.exec("pragma schema_version");
 }
 
-/** A member with a damaged page 1 must start, so that it can fetch that page from a peer. */
-function openWalDespiteDamage(connection: DatabaseSync): void {
+/** A member with a corrupted page 1 must start, so that it can fetch that page from a peer. */
+function openWalDespiteCorruption(connection: DatabaseSync): void {
   try {
     openWal(connection);
   } catch (error) {
-    if (!isDamageReport(sqlErrorOf(error).code)) throw error;
+    if (!isCorruptionReport(sqlErrorOf(error).code)) throw error;
   }
 }
 

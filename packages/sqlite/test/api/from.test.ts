@@ -119,7 +119,7 @@ describe("the file of from", () => {
     await expectEverywhere(cluster, count, [{ n: 1 }]);
   });
 
-  it("is refused if the cluster has begun without it", async () => {
+  it("is rejected if the cluster has begun without it", async () => {
     const cluster = await VirtualCluster.start();
     await cluster.crash("a");
 
@@ -129,7 +129,7 @@ describe("the file of from", () => {
     await cluster.settle(cluster.start("a"));
   });
 
-  it("is refused with the remedy if its program has crashed in a transaction", async () => {
+  it("is rejected with the remedy if its program has crashed in a transaction", async () => {
     const original = sqliteFile(manyRows);
     using crashed = new DatabaseSync(original);
     crashed.exec("pragma cache_size = 2; begin; update t set a = zeroblob(3000)");
@@ -185,8 +185,8 @@ describe("the file of from", () => {
     ["has an index that differs from its table", spoilIndex],
     ["has lost its WAL, but not the index of that WAL", loseWal],
     ["has a WAL that is cut off", withWal((wal) => wal.subarray(0, -1000))],
-    ["has a WAL with a damaged frame", withWal((wal) => wal.fill(7, 1000, 1010))],
-    ["has a WAL with a damaged header", withWal((wal) => wal.fill(7, 16, 24))],
+    ["has a WAL with a corrupted frame", withWal((wal) => wal.fill(7, 1000, 1010))],
+    ["has a WAL with a corrupted header", withWal((wal) => wal.fill(7, 16, 24))],
   ])("fails the start if it %s, and a corrected start succeeds", async (_title, spoil) => {
     const from = sqliteFile(manyRows);
     spoil(from);

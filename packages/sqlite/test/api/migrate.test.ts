@@ -39,7 +39,7 @@ describe("migrate", () => {
     await expectEverywhere(cluster, "select * from t", bothRows);
   });
 
-  it("refuses a changed step before it runs a new one, but allows other white space", async () => {
+  it("rejects a changed step before it runs a new one, but allows other white space", async () => {
     const cluster = await VirtualCluster.start([first]);
     const db = cluster.follower;
 
@@ -62,7 +62,7 @@ describe("migrate", () => {
 
     expect(settled).toMatchObject([
       { status: "fulfilled" },
-      { reason: { code: "QUORATE_SQL_REFUSED" } },
+      { reason: { code: "QUORATE_SQL_REJECTED" } },
     ]);
     await expectEverywhere(cluster, "select * from t", bothRows);
   });
@@ -110,7 +110,7 @@ describe("migrate", () => {
     expect(await follower.stale.sql`select * from t`).toEqual(bothRows);
   });
 
-  it("refuses steps that were swapped, inserted, removed or edited inside a string", async () => {
+  it("rejects steps that were swapped, inserted, removed or edited inside a string", async () => {
     const third = "select 'a b'";
     const cluster = await VirtualCluster.start([first, second, third]);
     const releases = [
@@ -122,8 +122,8 @@ describe("migrate", () => {
 
     const settled = Promise.allSettled(releases.map((steps) => cluster.follower.migrate(steps)));
 
-    const refusals = [2, 2, 1, 3].map((step) => ({ reason: { details: { step } } }));
-    expect(await cluster.settle(settled)).toMatchObject(refusals);
+    const rejections = [2, 2, 1, 3].map((step) => ({ reason: { details: { step } } }));
+    expect(await cluster.settle(settled)).toMatchObject(rejections);
   });
 
   it.each([1, 10_200, -1])(

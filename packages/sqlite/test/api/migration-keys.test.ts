@@ -28,7 +28,7 @@ test("a step does not read the tables whose keys it leaves alone", async () => {
   await expect(cluster.settle(migrating)).resolves.toBeUndefined();
 });
 
-test("a step is refused however it breaks a key", async () => {
+test("a step is rejected however it breaks a key", async () => {
   const cluster = await VirtualCluster.start([schema]);
   const steps = [
     "insert into child values (2)",

@@ -10,7 +10,7 @@ const schema = ["create table t (a unique)"];
 const code = "QUORATE_ARGUMENT_INVALID";
 
 describe("the values of a statement", () => {
-  it("are refused if a parameter has none", async () => {
+  it("are rejected if a parameter has none", async () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
     const cases: [string, SqlArguments, string][] = [
@@ -52,7 +52,7 @@ describe("the values of a statement", () => {
     }
   });
 
-  it("are refused inside quotes, with the remedy", async () => {
+  it("are rejected inside quotes, with the remedy", async () => {
     const { leader: db } = await VirtualCluster.start(schema);
 
     const read = db.stale.sql`select * from t where a like '%${"tea"}%'`;

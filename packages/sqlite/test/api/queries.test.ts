@@ -50,16 +50,16 @@ describe("values", () => {
     }
   });
 
-  it("are refused if SQLite cannot store them", async () => {
+  it("are rejected if SQLite cannot store them", async () => {
     const { leader } = await VirtualCluster.start();
 
     for (const value of [undefined, NaN, 2n ** 63n, new Date(0), {}, [], new Int8Array(1)]) {
-      const refusal = { ...invalid, message: expect.stringContaining("values[1] must be") };
-      await expect(leader.sql`select ${1}, ${value as never}`).rejects.toMatchObject(refusal);
+      const rejection = { ...invalid, message: expect.stringContaining("values[1] must be") };
+      await expect(leader.sql`select ${1}, ${value as never}`).rejects.toMatchObject(rejection);
     }
   });
 
-  it("are refused if they are longer than a string of JavaScript can be", async () => {
+  it("are rejected if they are longer than a string of JavaScript can be", async () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
     const text = `cast(zeroblob(${constants.MAX_STRING_LENGTH + 1}) as text)`;
@@ -121,9 +121,9 @@ describe("execute", () => {
     ["insert into t values (2, 'x')", "SQLITE_CONSTRAINT_UNIQUE"],
     ["insert into t values ('one', 1)", "SQLITE_MISMATCH"],
     ["insert into t values (2, fail())", "SQLITE_ERROR"],
-    ["delete from t; select 1", "QUORATE_SQL_REFUSED"],
-    ["delete from t\0 where id = 2", "QUORATE_SQL_REFUSED"],
-    ["savepoint s", "QUORATE_SQL_REFUSED"],
+    ["delete from t; select 1", "QUORATE_SQL_REJECTED"],
+    ["delete from t\0 where id = 2", "QUORATE_SQL_REJECTED"],
+    ["savepoint s", "QUORATE_SQL_REJECTED"],
   ])("of %j rejects with %s, and changes nothing", async (sql, code) => {
     const cluster = await VirtualCluster.start([`${schema[0]}; insert into t values (1, 'x')`], {
       setup: (connection) => connection.function("fail", () => JSON.parse("{")),
@@ -176,15 +176,15 @@ describe("batch", () => {
 });
 
 describe("stale", () => {
-  it("reads without the network, and refuses a write", async () => {
+  it("reads without the network, and rejects a write", async () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
     await cluster.settle(db.sql`insert into t values (1, 'own')`);
     cluster.isolate(db.node.id);
 
     expect(await db.stale.sql`select a from t`).toEqual([{ a: "own" }]);
-    const refusal = { code: "SQLITE_READONLY", hint: expect.stringContaining("stale") };
-    await expect(db.stale.sql`delete from t`).rejects.toMatchObject(refusal);
+    const rejection = { code: "SQLITE_READONLY", hint: expect.stringContaining("stale") };
+    await expect(db.stale.sql`delete from t`).rejects.toMatchObject(rejection);
   });
 });
 
@@ -249,7 +249,7 @@ describe("the options of a call", () => {
     await expectEverywhere(cluster, "select id from t", [{ id: 1 }]);
   });
 
-  it("idempotencyKey is refused for a write that needs several messages", async () => {
+  it("idempotencyKey is rejected for a write that needs several messages", async () => {
     const cluster = await VirtualCluster.start(schema);
 
     const write = cluster.follower.execute(insert, ["x".repeat(600_000)], { idempotencyKey: "k" });

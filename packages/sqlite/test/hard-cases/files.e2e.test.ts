@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DataWriter } from "@quorate/state/internal";
+import { Encoder } from "@quorate/state/internal";
 import { describe, expect, it } from "vitest";
 import { type Database, openDatabase } from "../../src/index.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
@@ -168,9 +168,9 @@ describe("Versions", () => {
     await expectEqualFiles(cluster);
   });
 
-  it("a batch or a snapshot in an unknown format is refused, and changes nothing", async () => {
+  it("a batch or a snapshot in an unknown format is rejected, and changes nothing", async () => {
     const cluster = await VirtualCluster.start(schema);
-    const writer = new DataWriter();
+    const writer = new Encoder();
     writer.values(99, 0, true, 0);
     const bytes = writer.take();
     const unknown = expect.objectContaining({ code: "QUORATE_VERSION_UNKNOWN" });

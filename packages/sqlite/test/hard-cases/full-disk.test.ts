@@ -60,7 +60,7 @@ it("ends the repair of the old database while it waits for that space", async ()
   await cluster.files();
   cluster.isolate(follower.node.id);
   writeFileSync(databasePath({ directory: follower.extension.directory, generation: 0 }), "oops");
-  follower.extension.engine.damage.check(2);
+  follower.extension.engine.corruption.check(2);
   await cluster.settle(leader.sql`insert into orders values ('tea')`);
   await cluster.settle(leader.node.takeSnapshot());
   const write = vi.spyOn(OpenFile.prototype, "write").mockImplementation(() => {

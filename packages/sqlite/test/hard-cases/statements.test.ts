@@ -8,8 +8,8 @@ import { temporaryDirectory } from "../support/directories.ts";
 import { expectEverywhere, roles } from "../support/steps.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
-const refusal = (reason: string) => ({
-  code: "QUORATE_SQL_REFUSED",
+const rejection = (reason: string) => ({
+  code: "QUORATE_SQL_REJECTED",
   outcome: "none",
   message: expect.stringContaining(reason),
 });
@@ -56,12 +56,12 @@ describe("Table rebuild in a migration", () => {
     await expect(cluster.settle(orphan)).rejects.toMatchObject(violation);
   });
 
-  it("is refused as a plain batch, which would delete the child rows", async () => {
+  it("is rejected as a plain batch, which would delete the child rows", async () => {
     const cluster = await VirtualCluster.start([schema]);
 
     const batch = cluster.follower.batch(() => rebuild.map((sql) => ({ sql })));
 
-    await expect(cluster.settle(batch)).rejects.toMatchObject(refusal("delete its children"));
+    await expect(cluster.settle(batch)).rejects.toMatchObject(rejection("delete its children"));
   });
 });
 
@@ -86,7 +86,7 @@ describe("Connection state", () => {
     ["create temp trigger x after insert on t begin delete from t; end", "would outlive"],
     ["begin", "share a connection"],
     ["commit", "share a connection"],
-  ])("%s is refused alone, in a batch and in a transaction", async (sql, reason) => {
+  ])("%s is rejected alone, in a batch and in a transaction", async (sql, reason) => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
     const insert = "insert into t values (1)";
@@ -98,7 +98,7 @@ describe("Connection state", () => {
     ]);
 
     expect(await cluster.settle(calls)).toMatchObject(
-      [1, 2, 3].map(() => ({ reason: refusal(reason) })),
+      [1, 2, 3].map(() => ({ reason: rejection(reason) })),
     );
     await cluster.settle(db.sql`insert into t values (2)`);
     await expectEverywhere(cluster, "select * from t", [{ a: 2 }]);
@@ -124,7 +124,7 @@ describe("Connection state", () => {
     const { sql } = cluster.leader;
 
     await expect(cluster.settle(sql`vacuum into ${path}`)).rejects.toMatchObject(
-      refusal("VACUUM INTO"),
+      rejection("VACUUM INTO"),
     );
     await expect(cluster.settle(sql`select load_extension('x')`)).rejects.toThrow("not authorized");
 
@@ -142,7 +142,7 @@ describe("Connection state", () => {
     ]);
 
     expect(await cluster.settle(calls)).toMatchObject(
-      [1, 2, 3].map(() => ({ reason: refusal("fts3_tokenizer") })),
+      [1, 2, 3].map(() => ({ reason: rejection("fts3_tokenizer") })),
     );
   });
 
@@ -153,7 +153,7 @@ describe("Connection state", () => {
 
     const inserted = cluster.follower.sql`insert into f values (${"simple"})`;
 
-    await expect(cluster.settle(inserted)).rejects.toMatchObject(refusal("fts3_tokenizer"));
+    await expect(cluster.settle(inserted)).rejects.toMatchObject(rejection("fts3_tokenizer"));
   });
 
   it("a statement cannot use the rowid of another caller's insert", async () => {
@@ -170,12 +170,12 @@ describe("Connection state", () => {
     ]);
 
     expect(await cluster.settle(calls)).toMatchObject([
-      { reason: refusal("last_insert_rowid") },
-      { reason: refusal("last_insert_rowid") },
-      { reason: refusal("last_insert_rowid") },
+      { reason: rejection("last_insert_rowid") },
+      { reason: rejection("last_insert_rowid") },
+      { reason: rejection("last_insert_rowid") },
       { value: [{}, { rows: [{ id: 1 }] }] },
-      { reason: refusal("last_insert_rowid") },
-      { reason: refusal("last_insert_rowid") },
+      { reason: rejection("last_insert_rowid") },
+      { reason: rejection("last_insert_rowid") },
     ]);
   });
 
@@ -185,7 +185,7 @@ describe("Connection state", () => {
 
     const ran = cluster.settle(libsql(cluster.follower).executeMultiple(script));
 
-    await expect(ran).rejects.toMatchObject({ code: "QUORATE_SQL_REFUSED" });
+    await expect(ran).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED" });
   });
 
   it("a trigger can use the rowid of the statement that has fired it", async () => {
@@ -208,7 +208,7 @@ describe("Connection state", () => {
     await cluster.settle(sql`pragma foreign_keys = off`);
     const switchedOn = cluster.settle(sql`pragma foreign_keys = on`);
 
-    await expect(switchedOn).rejects.toMatchObject(refusal("setup"));
+    await expect(switchedOn).rejects.toMatchObject(rejection("setup"));
   });
 
   it("a read transaction may have savepoints", async () => {

@@ -1,4 +1,4 @@
-// Work that the disks or the memory cannot finish is refused, and frees what it has taken.
+// Work that the disks or the memory cannot finish is rejected, and frees what it has taken.
 
 import fs, { readdirSync, statSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
@@ -61,7 +61,7 @@ describe("on disks that cannot finish it", () => {
     ["a migration", (db) => db.migrate([...steps, backfill])],
     ["a transaction", (db) => db.transaction((tx) => tx.execute(backfill))],
     ["a batch", (db) => db.batch((sql) => [sql`update files set flag = 1`])],
-  ])("%s is refused, and frees the WAL", async (_, work) => {
+  ])("%s is rejected, and frees the WAL", async (_, work) => {
     const { cluster, leader, follower } = await start(800, "all");
 
     await expect(cluster.settle(work(follower))).rejects.toMatchObject(full);
@@ -82,7 +82,7 @@ describe("on disks that cannot finish it", () => {
     await expectEverywhere(cluster, totals, [{ n: 98, flags: 0 }]);
   });
 
-  it("a backup is refused before it takes the reserve", async () => {
+  it("a backup is rejected before it takes the reserve", async () => {
     const { cluster, leader, free } = await start(500, "all");
     const directory = temporaryDirectory();
     free.set(directory, 500);
@@ -93,7 +93,7 @@ describe("on disks that cannot finish it", () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it.each(["a", "b"])("an import is refused before its first page, if %s is short", async (id) => {
+  it.each(["a", "b"])("an import is rejected before its first page, if %s is short", async (id) => {
     modelDisks().set(id, 500);
     const cluster = new VirtualCluster({ from: join(temporaryDirectory(), "missing.db") });
     for (const other of ["b", "c"]) cluster.start(other).catch(() => {});
@@ -172,15 +172,15 @@ it("a checkpoint comes early on a nearly full disk", async () => {
 });
 
 describe("a follower with a smaller disk", () => {
-  it("is named by a new leader's refusal, until that disk is enlarged", async () => {
+  it("is named by a new leader's rejection, until that disk is enlarged", async () => {
     const { cluster, leader, follower, free } = await start(800, "follower");
     const member = follower.node.id;
     const third = members.find((id) => id !== member && id !== leader.node.id) ?? "";
     await cluster.settle(leader.node.raft.transferLeadership(third));
 
-    const refused = cluster.settle(leader.execute(backfill));
+    const rejected = cluster.settle(leader.execute(backfill));
 
-    await expect(refused).rejects.toMatchObject({ ...full, details: { member } });
+    await expect(rejected).rejects.toMatchObject({ ...full, details: { member } });
     free.delete(member);
     await cluster.clock.run(1100);
     expect(await cluster.settle(leader.execute(backfill))).toMatchObject({ changes: 100 });

@@ -154,7 +154,7 @@ describe("Transaction with await", () => {
 
     const ended = db.transaction(async (tx) => {
       await tx.sql`insert into t values (1)`;
-      await expect(write(db)).rejects.toMatchObject({ code: "QUORATE_SQL_REFUSED" });
+      await expect(write(db)).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED" });
       expect(await db.sql`select * from t`).toEqual([]);
     });
 

@@ -39,7 +39,7 @@ describe("the libsql client", () => {
   });
 
   it.each([undefined, Number.NaN, Infinity, 2n ** 63n, new Date(Number.NaN), {}])(
-    "refuses the value %s",
+    "rejects the value %s",
     async (value) => {
       const { client } = await start();
 
@@ -50,24 +50,24 @@ describe("the libsql client", () => {
   );
 
   it.each(["begin", "pragma foreign_keys = off", "select 1; select 2"])(
-    "refuses %s, which would silently do less than it says",
+    "rejects %s, which would silently do less than it says",
     async (sql) => {
       const { cluster, client } = await start();
 
       const executing = cluster.settle(client.execute(sql));
 
-      await expect(executing).rejects.toMatchObject({ code: "QUORATE_SQL_REFUSED" });
+      await expect(executing).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED" });
     },
   );
 
   it("commits nothing of a migration or a script with foreign keys off that rolls back", async () => {
     const { cluster, client, stored } = await start();
     const statements = ["pragma foreign_keys = off", "begin", insert("tea"), "rollback"];
-    const refusal = { code: "QUORATE_SQL_REFUSED" };
+    const rejection = { code: "QUORATE_SQL_REJECTED" };
 
     const script = cluster.settle(client.executeMultiple(statements.join(";")));
-    await expect(script).rejects.toMatchObject(refusal);
-    await expect(cluster.settle(client.migrate(statements))).rejects.toMatchObject(refusal);
+    await expect(script).rejects.toMatchObject(rejection);
+    await expect(cluster.settle(client.migrate(statements))).rejects.toMatchObject(rejection);
 
     expect(await stored()).toBe(null);
   });
@@ -130,7 +130,7 @@ describe("the mode read", () => {
   const pages = (count: number) => `insert into orders (data) values (randomblob(${count * 4096}))`;
   const total = "select count(*) as n, total(length(hex(data))) as digits from orders";
 
-  it("refuses writes", async () => {
+  it("rejects writes", async () => {
     const { cluster, client, stored } = await start();
     const tx = await client.transaction("read");
 
@@ -188,12 +188,12 @@ describe("the mode read", () => {
     expect((await tx.execute(total)).rows).toEqual([{ n: 1, digits: 20 * 8192 }]);
   });
 
-  it("loses its transaction when its member finds a damaged page", async () => {
+  it("loses its transaction when its member finds a corrupted page", async () => {
     const { cluster, client } = await start();
     const tx = await client.transaction("read");
     await cluster.settle(tx.execute(total));
 
-    cluster.follower.extension.engine.damage.report(2);
+    cluster.follower.extension.engine.corruption.report(2);
 
     await expect(tx.execute(total)).rejects.toMatchObject({ code: "QUORATE_TRANSACTION_LOST" });
   });

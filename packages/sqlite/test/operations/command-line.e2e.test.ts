@@ -50,7 +50,7 @@ function checksumsOfFilesIn(directory: string): Record<string, number> {
 }
 
 /** Returns the intact page. */
-function damageSecondPage(data: string): Uint8Array {
+function corruptSecondPage(data: string): Uint8Array {
   const path = join(data, "sqlite", "database-0.sqlite");
   const bytes = readFileSync(path);
   const page = Buffer.from(bytes.subarray(PAGE_BYTES, 2 * PAGE_BYTES));
@@ -61,7 +61,7 @@ function damageSecondPage(data: string): Uint8Array {
 /** Leaves the files as a crash during a checkpoint does: page 2 is torn, and in the journal. */
 async function tearCheckpoint(data: string): Promise<void> {
   const checksum = readFileSync(join(data, "sqlite", "database-0.checksums")).readUInt32LE(4);
-  const record = encodeRecord({ pageNumber: 2, checksum, page: damageSecondPage(data) });
+  const record = encodeRecord({ pageNumber: 2, checksum, page: corruptSecondPage(data) });
   const store = fileSnapshotStore({ directory: data });
   const latest = await store.load();
   const content = await (await store.openLatest())?.read(0, 2 ** 20);
@@ -103,7 +103,7 @@ describe("snapshot save and restore", () => {
     expect(await itemsIn(data)).toEqual(["tea", "milk", "rum"]);
   });
 
-  it("refuse a file that is cut short, extended or changed, and write nothing", async () => {
+  it("reject a file that is cut short, extended or changed, and write nothing", async () => {
     const file = join(temporaryDirectory(), "shop.snapshot");
     await using old = await openShop(temporaryDirectory());
     await using service = await serve(old.node, {});
@@ -138,13 +138,13 @@ describe("recover", () => {
   });
 });
 
-describe("a damaged page", () => {
+describe("a corrupted page", () => {
   it("fails log verify, snapshot inspect and recover", async () => {
     const data = await stoppedShop();
     const recover = ["recover", "--data", data, "--into", join(data, "new"), "--yes"];
     expect(await quorate(["log", "verify", data])).toMatchObject({ exitCode: 0 });
 
-    damageSecondPage(data);
+    corruptSecondPage(data);
 
     for (const argv of [["log", "verify", data], ["snapshot", "inspect", data], recover]) {
       const { exitCode, stdout, stderr } = await quorate(argv);
@@ -157,7 +157,7 @@ describe("a damaged page", () => {
 });
 
 describe("a directory with a database", () => {
-  it("is refused unchanged by start, and by the command start even with --rebuild", async () => {
+  it("is rejected unchanged by start, and by the command start even with --rebuild", async () => {
     const data = await stoppedShop();
     const before = checksumsOfFilesIn(data);
     const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
-import { Damage } from "../../src/repair/damage.ts";
+import { Corruption } from "../../src/repair/corruption.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { insertBlobs, queryFile } from "../support/plain-sqlite.ts";
@@ -134,7 +134,7 @@ describe("after a clean close", () => {
     await cluster.settle(db.execute(order));
     await cluster.settle(db.close(orderly));
     queryFile(fileOf(db), orders);
-    const checkAll = vi.spyOn(Damage.prototype, "checkAll");
+    const checkAll = vi.spyOn(Corruption.prototype, "checkAll");
     onTestFinished(() => checkAll.mockRestore());
 
     await cluster.settle(cluster.start("a"));

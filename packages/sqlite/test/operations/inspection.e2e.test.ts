@@ -115,7 +115,7 @@ test("only a single statement that reads may run", async () => {
   ]) {
     expect({ sql, ...(await run(sql)) }).toMatchObject({
       status: 422,
-      code: "QUORATE_SQL_REFUSED",
+      code: "QUORATE_SQL_REJECTED",
     });
   }
   expect(existsSync(target)).toBe(false);
@@ -148,7 +148,7 @@ test("an R-tree and a full-text index can be read, but not changed", async () =>
   expect(await db.sql`select id from spans`).toEqual([{ id: 1 }]);
 });
 
-test.each(["admin", "query"])("authorize can refuse the action %s", async (refused) => {
-  const { run } = await served({ authorize: { allow: ({ type }) => type !== refused } });
+test.each(["admin", "query"])("authorize can reject the action %s", async (rejected) => {
+  const { run } = await served({ authorize: { allow: ({ type }) => type !== rejected } });
   expect(await run("select 1")).toMatchObject({ status: 403, code: "QUORATE_FORBIDDEN" });
 });

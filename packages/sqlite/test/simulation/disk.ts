@@ -65,11 +65,11 @@ export class Disk {
     return {
       ...inner,
       supports: { durable: true, reservesSpace: true },
-      get isShortOfSpace() {
+      get isDiskLow() {
         return isFull();
       },
       write: (write) => inOrder(this.logMs, () => writeOrBreak(write)),
-      writeNotes: (notes) => inOrder(0, () => inner.writeNotes(notes)),
+      writeMetadata: (notes) => inOrder(0, () => inner.writeMetadata(notes)),
       read: (range) => inOrder(0, () => inner.read(range)),
       compact: (base) => inOrder(0, () => inner.compact(base)),
     };

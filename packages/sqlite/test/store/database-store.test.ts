@@ -83,16 +83,16 @@ describe("on a real disk", () => {
     await again.close();
   });
 
-  test("a refused start releases the lock of the wrapped store", async () => {
+  test("a rejected start releases the lock of the wrapped store", async () => {
     const root = temporaryDirectory();
     const plain = fileSnapshotStore({ directory: root });
     await plain.load();
     await commit(plain, { ...receivedAt(3), stream: Buffer.from("QSQLMAN2".padEnd(40)) });
     await expect(onRealDisk(root).load()).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
     await plain.close();
-    const refusal = { code: "QUORATE_FORMAT_UNSUPPORTED" };
-    await expect(onRealDisk(root).load()).rejects.toMatchObject(refusal);
-    await expect(onRealDisk(root).load()).rejects.toMatchObject(refusal);
+    const rejection = { code: "QUORATE_FORMAT_UNSUPPORTED" };
+    await expect(onRealDisk(root).load()).rejects.toMatchObject(rejection);
+    await expect(onRealDisk(root).load()).rejects.toMatchObject(rejection);
   });
 });
 
@@ -141,7 +141,7 @@ describe("generations", () => {
     const { store, state } = await filled(2);
     const step = checkpoint(state, { pageCount: 3, changed: [1, 3] });
     const writer = await written(store, step);
-    await expect(written(store, step)).rejects.toMatchObject({ code: "QUORATE_WRITE_REFUSED" });
+    await expect(written(store, step)).rejects.toMatchObject({ code: "QUORATE_WRITE_REJECTED" });
     await writer.commit();
     expect(await digestLatest(store)).toEqual(digestOf(step.state));
   });

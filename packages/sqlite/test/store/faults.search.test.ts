@@ -252,7 +252,7 @@ test("the first start survives a crash at every operation", async () => {
   });
 });
 
-test("a disk of any size takes a checkpoint or refuses it, even with an open reader", async () => {
+test("a disk of any size takes a checkpoint or rejects it, even with an open reader", async () => {
   const step = after({ pageCount: 5, changed: [1, 3, 5] });
   const outcomes = new Set<string>();
   for (let freeBytes = 0; freeBytes < 24_000; freeBytes += 1000) {

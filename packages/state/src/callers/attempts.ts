@@ -6,10 +6,10 @@
 // the outcome is `unknown`, which is always true.
 
 import type { Outcome, QuorateError } from "@quorate/contracts";
-import type { CallName } from "../protocol/request.ts";
+import type { RequestId } from "../protocol/request.ts";
 
 /** Tells a leader whether the call may have stopped its predecessors. */
-type History = Required<Pick<CallName, "isRetry" | "wasLostTwice" | "survivals">>;
+type History = Required<Pick<RequestId, "isRetry" | "wasLostTwice" | "survivals">>;
 
 export class Attempts<Attempt> {
   /** 1 if the call comes from a bundle that has already lost a leader. */
@@ -52,7 +52,7 @@ export class Attempts<Attempt> {
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
   }
 
-  /** Ends an attempt that a leader has refused, or that was taken back before it could run. */
+  /** Ends an attempt that a leader has rejected, or that was taken back before it could run. */
   ruleOut(attempt: Attempt): void {
     this.#end(attempt);
   }

@@ -30,7 +30,7 @@ export function batchCaller<S, Options>(
 }
 
 function settledResultOf(outcome: CallOutcome): PromiseSettledResult<unknown> {
-  if (outcome.type === "refused") return { status: "rejected", reason: errorOf(outcome) };
+  if (outcome.type === "rejected") return { status: "rejected", reason: errorOf(outcome) };
   return { status: "fulfilled", value: outcome.answer };
 }
 

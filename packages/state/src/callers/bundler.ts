@@ -22,7 +22,7 @@ export type OutgoingRequest = {
   readonly path: string;
   readonly body: Uint8Array;
   readonly isBundle: boolean;
-  /** True if an earlier attempt may have stopped a leader. See `CallName.isRetry`. */
+  /** True if an earlier attempt may have stopped a leader. See `RequestId.isRetry`. */
   readonly isRetry: boolean;
   readonly timeoutMs: number;
 };
@@ -155,7 +155,7 @@ export class Bundler {
   }
 
   #settle(call: WaitingCall, outcome: CallOutcome): void {
-    if (outcome.type === "refused") {
+    if (outcome.type === "rejected") {
       this.#reject(call, errorOf(outcome));
       return;
     }

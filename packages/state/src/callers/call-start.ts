@@ -1,24 +1,24 @@
 // The time at which a call with an idempotency key began, in the `elapsedMs` of the cluster.
 //
 // A retry may begin within the window of its key, and reach the leader after the key was deleted.
-// It would look like a new call. So each request says when its call began, and the leader refuses
+// It would look like a new call. So each request says when its call began, and the leader rejects
 // it if it has deleted any key that was valid then.
 //
 // A caller does not have the clock of the cluster, so it names a time that is certainly not too
-// late: the latest that it has seen. If that time is too early, the refusal helps to correct it.
+// late: the latest that it has seen. If that time is too early, the rejection helps to correct it.
 
 import type { Clock } from "@quorate/contracts";
-import { type CallOutcome, type Refused, rejection } from "../protocol/outcome.ts";
+import { type CallOutcome, type Rejected, rejectedOutcome } from "../protocol/outcome.ts";
 
-type LateFacts = {
-  /** The time of the refusal. */
+type LateDetails = {
+  /** The time of the rejection. */
   readonly elapsedMs: number;
   /** The leader has every key that was valid at this time or later. */
   readonly completeSinceMs: number;
 };
 
 export class CallStart {
-  /** See `CallName.beganMs`. */
+  /** See `RequestId.beganMs`. */
   beganMs: number;
   readonly #clock: Pick<Clock, "now" | "wallTime">;
   readonly #monotonicMs: number;
@@ -33,32 +33,32 @@ export class CallStart {
   }
 
   /**
-   * Returns true if the call was refused only because `beganMs` was too early. It is corrected
+   * Returns true if the call was rejected only because `beganMs` was too early. It is corrected
    * then, and the caller sends the request again.
    */
   correctBy(outcome: CallOutcome): boolean {
-    const facts = lateFactsOf(outcome);
-    if (facts === undefined) return false;
+    const details = lateDetailsOf(outcome);
+    if (details === undefined) return false;
     const clock = this.#clock;
     // The monotonic clock stops on a suspended machine, and the wall clock can be set back.
     const ageMs = Math.max(clock.now() - this.#monotonicMs, clock.wallTime() - this.#wallMs);
     // The time of the cluster never runs faster than real time.
-    this.beganMs = Math.max(this.beganMs, Math.floor(facts.elapsedMs - ageMs));
-    return this.beganMs >= facts.completeSinceMs;
+    this.beganMs = Math.max(this.beganMs, Math.floor(details.elapsedMs - ageMs));
+    return this.beganMs >= details.completeSinceMs;
   }
 }
 
-/** Returns the leader's refusal of a call whose key it may have deleted. */
-export function tooLateForKey(facts: LateFacts): Refused {
+/** Returns the leader's rejection of a call whose key it may have deleted. */
+export function tooLateForKey(details: LateDetails): Rejected {
   const message =
     "the call was delayed for so long that its idempotency key may have expired meanwhile, " +
     "so it was not run; an earlier call with that key may have taken effect";
-  return rejection("QUORATE_ANSWER_DISCARDED", message, facts);
+  return rejectedOutcome("QUORATE_ANSWER_DISCARDED", message, details);
 }
 
-function lateFactsOf(outcome: CallOutcome): LateFacts | undefined {
+function lateDetailsOf(outcome: CallOutcome): LateDetails | undefined {
   if (outcome.type === "answered" || outcome.message === undefined) return undefined;
-  const { elapsedMs, completeSinceMs }: Partial<LateFacts> = Object(outcome.facts);
+  const { elapsedMs, completeSinceMs }: Partial<LateDetails> = Object(outcome.details);
   if (elapsedMs === undefined || completeSinceMs === undefined) return undefined;
   return { elapsedMs, completeSinceMs };
 }

@@ -1,7 +1,7 @@
 // The caller's part of the guarantee that each call takes effect once. It numbers the calls of a
 // session, and acknowledges their answers so that the members can discard them. Thesis 6.3.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { NumberedCall, Request, SessionName } from "../protocol/request.ts";
 
 /** The leader's answer to the request `openSession`. */
@@ -12,11 +12,11 @@ export type OpenedSession = SessionName & {
   readonly timeoutMs: number;
 };
 
-const openedShape = shape.object<OpenedSession>({
-  session: shape.wholeNumber({ from: 1 }),
-  secret: shape.text,
-  maxInFlight: shape.wholeNumber({ from: 1 }),
-  timeoutMs: shape.wholeNumber({ from: 1 }),
+const openedSchema = schema.object<OpenedSession>({
+  session: schema.wholeNumber({ from: 1 }),
+  secret: schema.text,
+  maxInFlight: schema.wholeNumber({ from: 1 }),
+  timeoutMs: schema.wholeNumber({ from: 1 }),
 });
 
 /**
@@ -38,7 +38,7 @@ export class CallerSession {
   /** Throws `QUORATE_ANSWER_INVALID` unless `answer` is an `OpenedSession`. */
   constructor(answer: unknown) {
     const hint = "use callers and servers of compatible versions";
-    check(openedShape, { name: "session", value: answer, hint, code: "QUORATE_ANSWER_INVALID" });
+    check(openedSchema, { name: "session", value: answer, hint, code: "QUORATE_ANSWER_INVALID" });
     this.#opened = answer as OpenedSession; // checked above
     this.timeoutMs = this.#opened.timeoutMs;
     this.maxInFlight = this.#opened.maxInFlight;
@@ -59,7 +59,7 @@ export class CallerSession {
   /**
    * Returns the number of a repeated call with the latest acknowledgement.
    *
-   * The leader refuses calls while it stores too many answers. If the repetitions of those calls
+   * The leader rejects calls while it stores too many answers. If the repetitions of those calls
    * carried an old acknowledgement, the leader would never discard the answers.
    */
   forRetry(numbered: NumberedCall): NumberedCall {

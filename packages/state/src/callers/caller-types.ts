@@ -2,7 +2,7 @@
 // answers from the functions of a state, so callers need no generated code.
 
 import type { StandardSchema } from "../definition/checked.ts";
-import type { Refusal } from "../definition/refusal.ts";
+import type { Rejection } from "../definition/rejection.ts";
 import type { ValueOf } from "../definition/table.ts";
 import type { Call } from "../protocol/call.ts";
 import type { QueryOptionName } from "./query-arguments.ts";
@@ -43,7 +43,7 @@ export type PlannedCalls<S> = {
  * Sends up to 1,000 calls as one request. They run in order, with no other command or query in
  * between, and take effect once.
  *
- * Resolves like `Promise.allSettled`, with a result for each call. A refusal undoes only its own
+ * Resolves like `Promise.allSettled`, with a result for each call. A rejection undoes only its own
  * call. If a command is unknown or an input fails its schema, the batch rejects and no call runs.
  * It also rejects for the same reasons as a single call, and with `QUORATE_ARGUMENT_INVALID`.
  *
@@ -109,9 +109,9 @@ export type Changes<S, Options = ChangesOptions> = {
     : never;
 };
 
-/** The answer that a caller gets from the command or query `F`. A refusal becomes an error. */
+/** The answer that a caller gets from the command or query `F`. A rejection becomes an error. */
 export type AnswerOf<F> = F extends (...args: never) => infer Result
-  ? Exclude<Result, Refusal>
+  ? Exclude<Result, Rejection>
   : never;
 
 /**

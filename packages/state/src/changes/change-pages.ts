@@ -1,7 +1,7 @@
 // The member's side of the change feed. It answers the built-in query for the next page. `page.ts`
 // describes the protocol.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { releaseOutdated, unknownTable } from "../engine/failures.ts";
 import { storedNamesOf } from "../engine/release.ts";
@@ -26,8 +26,8 @@ const SLICE_BYTES = 1024 * 1024;
 /** The total size of the pages that are kept for further slices, not counting the latest page. */
 const MAX_KEPT_BYTES = 16 * SLICE_BYTES;
 
-const { object, optional, string, text, wholeNumber } = shape;
-const requestShape = object<PageRequest>({
+const { object, optional, string, text, wholeNumber } = schema;
+const requestSchema = object<PageRequest>({
   table: text,
   cursor: optional(string),
   nextKey: optional(string),
@@ -60,7 +60,7 @@ export class ChangePages {
    */
   read(input: unknown, { clusterId, observer }: Reading): Slice | undefined {
     const hint = "follow the change feed with `changes`";
-    check(requestShape, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
+    check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
     const request = input as PageRequest; // checked above
     const { missing } = this.#engine.migrations;
     if (missing.length > 0) throw releaseOutdated(missing);

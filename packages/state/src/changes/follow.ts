@@ -1,7 +1,7 @@
 // The reader's side of the change feed. It requests each page with a new watch, and joins the pages
 // to one stream of items. `page.ts` describes the protocol.
 
-import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
 import type { Change, Changes, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
 import type { State } from "../definition/definition.ts";
@@ -21,10 +21,10 @@ export type StartWatch = (call: Call, options: WatchOptions) => AsyncIterable<un
 /** Resolves with the requested slice as soon as it exists, or with undefined if the watch ends. */
 type FetchSlice = (request: Omit<PageRequest, "table">) => Promise<Slice | undefined>;
 
-const optionsShape = shape.exactObject<ChangesOptions>({
-  after: shape.optional(shape.string),
-  signal: shape.optional(shape.signal),
-  timeoutMs: shape.optional(shape.duration),
+const optionsSchema = schema.exactObject<ChangesOptions>({
+  after: schema.optional(schema.string),
+  signal: schema.optional(schema.signal),
+  timeoutMs: schema.optional(schema.duration),
 });
 
 /** Returns the public tables of a state as functions that follow their changes. */
@@ -52,7 +52,7 @@ export function followChanges(
   table: string,
   options: ChangesOptions = {},
 ): AsyncGenerator<Change<Data>, void> {
-  checkArgument(optionsShape, "options", options);
+  checkArgument(optionsSchema, "options", options);
   const { after, signal, timeoutMs } = options;
   const watchOptions: { signal?: AbortSignal; timeoutMs?: number } = {};
   if (signal !== undefined) watchOptions.signal = signal;

@@ -9,8 +9,8 @@
 
 import type { Change } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
-import { DataReader } from "../data/reader.ts";
-import { bytesOf } from "../data/writer.ts";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf } from "../data/encoder.ts";
 import type { StoredChange } from "../engine/change-feed.ts";
 
 /** The built-in query for watches. Input: `PageRequest`. Answer: `Slice` or undefined. */
@@ -84,7 +84,7 @@ export function encodePage({ items, next }: StoredPage): Uint8Array {
 
 /** Reads the bytes of `encodePage`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodePage(bytes: Uint8Array): Page {
-  const reader = new DataReader(bytes);
+  const reader = new Decoder(bytes);
   const next = { cursor: reader.string(), nextKey: optionalString(reader) };
   const items: Change<Data>[] = [];
   while (!reader.isAtEnd) {
@@ -98,7 +98,7 @@ export function decodePage(bytes: Uint8Array): Page {
   return { items, next };
 }
 
-function optionalString(reader: DataReader): string | undefined {
+function optionalString(reader: Decoder): string | undefined {
   const value = reader.value();
   if (value === undefined || typeof value === "string") return value;
   return reader.fail(`expected a string, found ${typeof value}`);

@@ -1,4 +1,4 @@
-// The bytes of plain data, as `writer.ts` writes them and `reader.ts` reads them. The format is a
+// The bytes of plain data, as `encoder.ts` writes them and `decoder.ts` reads them. The format is a
 // subset of MessagePack in which each value has only one form.
 //
 // No library is used, because the log and the checksums depend on the exact bytes. The limit on

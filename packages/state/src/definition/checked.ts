@@ -1,7 +1,7 @@
 // `checked`, which attaches a schema to a command. Any library that implements Standard Schema can
 // provide the schema. The leader applies it in `engine/input.ts`.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Answer, Context } from "./definition.ts";
 
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
@@ -42,17 +42,17 @@ const schemasByCommand = new WeakMap<object, StandardSchema>();
  * const commands = { reserve: checked(order, ({ stock }, { item, count }) => …) };
  */
 export function checked<T, Result extends Answer, S extends StandardSchema>(
-  schema: S,
+  inputSchema: S,
   command: (tables: T, input: SchemaOutput<S>, context: Context) => Result,
 ): (tables: T, input: SchemaOutput<S>, context: Context, schema?: S) => Result {
   // The schema itself is not checked to be an object, because in some libraries it is a function.
-  const standard = schema?.["~standard"];
-  checkArgument(shape.port("a Standard Schema", "validate"), 'schema["~standard"]', standard);
-  checkArgument(shape.callback, "command", command);
+  const standard = inputSchema?.["~standard"];
+  checkArgument(schema.port("a Standard Schema", "validate"), 'inputSchema["~standard"]', standard);
+  checkArgument(schema.callback, "command", command);
   // A new function, because the same command may be used with several schemas.
   const run = (tables: T, input: SchemaOutput<S>, context: Context) =>
     command(tables, input, context);
-  schemasByCommand.set(run, schema);
+  schemasByCommand.set(run, inputSchema);
   return run;
 }
 

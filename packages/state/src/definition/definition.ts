@@ -2,7 +2,7 @@
 // commands that change them, and the queries that read them.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
 /** The third argument of a command or query. */
@@ -59,7 +59,7 @@ export type Migration<T extends Tables = Tables> = (
 ) & {
   /**
    * True if earlier releases must not use the migrated data. Once the step has begun, a member
-   * that lacks it refuses commands and queries. So keep the step in all later releases.
+   * that lacks it rejects commands and queries. So keep the step in all later releases.
    */
   readonly breaking?: boolean;
 };
@@ -118,13 +118,13 @@ type NotOneDefinition = {
  *
  * A command runs on the leader, and the other members copy its writes. It can run several times,
  * and only one run takes effect, so it must change nothing but its tables. It may read the clock
- * and use random numbers. A command that returns a refusal or throws has no effect.
+ * and use random numbers. A command that returns a rejection or throws has no effect.
  *
  * `migrations` are steps that `migrate()` runs in the order of their declaration.
  *
  * `onRestore` runs once in a cluster that was restored from a backup or recovered from one member,
  * before the first command. `restoredAt` is the time of the restoring machine, in ms since 1970.
- * The hook may exceed the limits of the state. If it throws, the cluster refuses writes.
+ * The hook may exceed the limits of the state. If it throws, the cluster rejects writes.
  *
  * Throws `QUORATE_OPTIONS_INVALID` for a part of the definition that is wrong or unknown.
  *
@@ -156,14 +156,14 @@ export function defineState<
   readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
   const hint = "pass { tables, commands, queries, migrations } to defineState";
-  check(shape.object({}), { name: "", value: definition, hint });
+  check(schema.object({}), { name: "", value: definition, hint });
   for (const part of Object.keys(definition)) {
-    check(partShape, { name: "a part of a definition", value: part, hint });
+    check(partSchema, { name: "a part of a definition", value: part, hint });
   }
   const { commands = {}, queries = {}, migrations = {}, adminCommands = [] } = definition;
   const complete = { ...definition, commands, queries, migrations, adminCommands };
-  check(definitionShape, { name: "", value: complete, hint });
-  check(shape.listOf(shape.oneOf(...Object.keys(commands))), {
+  check(definitionSchema, { name: "", value: complete, hint });
+  check(schema.listOf(schema.oneOf(...Object.keys(commands))), {
     name: "adminCommands",
     value: adminCommands,
     hint: "name commands of this definition",
@@ -182,12 +182,12 @@ export function checkState(state: unknown, name = "state"): void {
     const message = `${name} is one definition, but must be an object of definitions by name.`;
     throw new QuorateError({ code, message, hint, details: { option: name } });
   }
-  check(shape.recordOf(definitionShape), { name, value: state, hint, code });
+  check(schema.recordOf(definitionSchema), { name, value: state, hint, code });
 }
 
 type NoFunctions = { readonly [Name in never]: never };
 
-const partShape = shape.oneOf(
+const partSchema = schema.oneOf(
   "tables",
   "commands",
   "queries",
@@ -196,26 +196,26 @@ const partShape = shape.oneOf(
   "onRestore",
 );
 
-const breaking = shape.optional(shape.flag);
-const absent = shape.is("absent in a step with drop", (value) => value === undefined);
-const rewriteShape = shape.exactObject({
-  table: shape.text,
-  each: shape.callback,
+const breaking = schema.optional(schema.flag);
+const absent = schema.is("absent in a step with drop", (value) => value === undefined);
+const rewriteSchema = schema.exactObject({
+  table: schema.text,
+  each: schema.callback,
   breaking,
-  drop: shape.optional(shape.text),
+  drop: schema.optional(schema.text),
 });
-const dropShape = shape.exactObject({ drop: shape.text, table: absent, each: absent, breaking });
+const dropSchema = schema.exactObject({ drop: schema.text, table: absent, each: absent, breaking });
 
-const migrationShape: shape.Shape = (step, path) => {
+const migrationSchema: schema.Schema = (step, path) => {
   const isObject = typeof step === "object" && step !== null;
   const isDropStep = isObject && Reflect.get(step, "drop") !== undefined;
-  return isDropStep ? dropShape(step, path) : rewriteShape(step, path);
+  return isDropStep ? dropSchema(step, path) : rewriteSchema(step, path);
 };
 
-const definitionShape: shape.Shape = shape.object({
-  tables: shape.recordOf(shape.object({ name: shape.text })),
-  commands: shape.recordOf(shape.callback),
-  queries: shape.recordOf(shape.callback),
-  migrations: shape.recordOf(migrationShape),
-  onRestore: shape.optional(shape.callback),
+const definitionSchema: schema.Schema = schema.object({
+  tables: schema.recordOf(schema.object({ name: schema.text })),
+  commands: schema.recordOf(schema.callback),
+  queries: schema.recordOf(schema.callback),
+  migrations: schema.recordOf(migrationSchema),
+  onRestore: schema.optional(schema.callback),
 });

@@ -1,7 +1,7 @@
 // `table`, which declares a table, and the types through which commands and queries use a table.
 // `engine/table-handle.ts` implements those types.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Data } from "../data/plain-data.ts";
 
 declare const valueType: unique symbol;
@@ -133,7 +133,7 @@ export type ValueOf<T> = T extends Table<infer Value> ? Value : never;
  * const stock = table<{ readonly count: number }>("stock");
  */
 export function table<Value extends PlainData<Value>>(name: string): Table<Value> {
-  checkArgument(shape.string, "name", name);
+  checkArgument(schema.string, "name", name);
   return Object.freeze({ name });
 }
 

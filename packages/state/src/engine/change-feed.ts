@@ -5,8 +5,8 @@
 // the same feed and write the same snapshots.
 
 import { QuorateError } from "@quorate/contracts";
-import { DataReader } from "../data/reader.ts";
-import type { DataWriter } from "../data/writer.ts";
+import { Decoder } from "../data/decoder.ts";
+import type { Encoder } from "../data/encoder.ts";
 import { readWrite, skipWrite } from "./effects.ts";
 
 /**
@@ -138,7 +138,7 @@ export class ChangeFeed {
   }
 
   /** Writes everything but the chunks, for a snapshot. */
-  writeSummary(writer: DataWriter): void {
+  writeSummary(writer: Encoder): void {
     writer.values(this.lastRevision, this.#sizeBytes);
     writer.value(this.#dropped.size);
     for (const [table, revision] of this.#dropped) {
@@ -150,7 +150,7 @@ export class ChangeFeed {
    * Reads the bytes of `writeSummary`. Call it after the last `loadChunk`. It compares the sizes,
    * because a lost chunk would be a gap that no reader could notice.
    */
-  loadSummary(reader: DataReader): void {
+  loadSummary(reader: Decoder): void {
     this.lastRevision = reader.wholeNumber(0);
     const sizeBytes = reader.wholeNumber(0);
     if (sizeBytes !== this.#sizeBytes) {
@@ -218,17 +218,17 @@ export function sizeOfChange({ key, value }: StoredChange): number {
   return 32 + key.length + (value?.length ?? 0);
 }
 
-function readerOf({ bytes, start, end }: Chunk): DataReader {
-  return new DataReader(bytes.subarray(start, end));
+function readerOf({ bytes, start, end }: Chunk): Decoder {
+  return new Decoder(bytes.subarray(start, end));
 }
 
-function skipWrites(reader: DataReader): void {
+function skipWrites(reader: Decoder): void {
   for (let count = reader.wholeNumber(1); count > 0; count -= 1) {
     skipWrite(reader);
   }
 }
 
-function readChanges(reader: DataReader, table: string) {
+function readChanges(reader: Decoder, table: string) {
   const writes: StoredChange[] = [];
   let sizeBytes = 0;
   for (let count = reader.wholeNumber(1); count > 0; count -= 1) {

@@ -1,23 +1,23 @@
 // Runs the calls of a request on the leader. A call keeps all of its writes or none. However a
-// command ends, the caller gets an outcome: an error of the command becomes a refusal.
+// command ends, the caller gets an outcome: an error of the command becomes a rejection.
 
 import { codeOf, type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
-import { DataWriter } from "../data/writer.ts";
+import { Encoder } from "../data/encoder.ts";
 import type { Context } from "../definition/definition.ts";
-import { answerOrRefusal, isRefusal } from "../definition/refusal.ts";
+import { answerOrRejection, isRejection } from "../definition/rejection.ts";
 import type { StateLimits } from "../limits.ts";
 import { decodeBody, type PlainCall } from "../protocol/call.ts";
 import {
   type CallOutcome,
   dependsOnRelease,
   encodeOutcome,
-  type Refused,
-  rejection,
+  type Rejected,
+  rejectedOutcome,
 } from "../protocol/outcome.ts";
 import type { CommandFailure } from "./failures.ts";
-import { checkSynchronous, commandFailed, Rejected, unknownName } from "./failures.ts";
+import { checkSynchronous, commandFailed, RejectionError, unknownName } from "./failures.ts";
 import { checkInput } from "./input.ts";
 import { migratePath, runSlice } from "./migrations.ts";
 import type { PendingState } from "./pending-state.ts";
@@ -51,17 +51,17 @@ type Progress = {
   effectBytes: number;
 };
 
-/** Once the outcomes of a batch have this size, its remaining calls are refused. */
+/** Once the outcomes of a batch have this size, its remaining calls are rejected. */
 const MAX_BATCH_OUTCOME_BYTES = 1024 * 1024;
-const batchFull = rejection(
+const batchFull = rejectedOutcome(
   "QUORATE_BATCH_FULL",
   `the earlier answers of the batch have reached ${MAX_BATCH_OUTCOME_BYTES} bytes`,
   { maxBytes: MAX_BATCH_OUTCOME_BYTES },
 );
 
 export class CommandRunner {
-  /** The size of the state when a call was last refused for lack of space. */
-  sizeBytesAtRefusal: number | undefined;
+  /** The size of the state when a call was last rejected for lack of space. */
+  sizeBytesAtRejection: number | undefined;
   readonly #release: Release;
   readonly #options: RunnerOptions;
   #transaction: Transaction | undefined;
@@ -72,12 +72,12 @@ export class CommandRunner {
   }
 
   run(request: Uint8Array, pending: PendingState, context: EngineContext): EngineRun {
-    const body = decodeOrRefuse(request);
-    if ("type" in body) return refusedRun(body);
+    const body = decodeOrReject(request);
+    if ("type" in body) return rejectedRun(body);
     const progress = { pending, context, revisions: 0, effectBytes: 0 };
     if (!("path" in body)) return this.#runBatch(body, progress);
     const call = this.#check(body);
-    if ("type" in call) return refusedRun(call);
+    if ("type" in call) return rejectedRun(call);
     const outcome = this.#runCall(call, progress);
     return { outcome, revisions: progress.revisions };
   }
@@ -115,10 +115,10 @@ export class CommandRunner {
     const calls: CheckedCall[] = [];
     for (const each of body) {
       const call = this.#check(each);
-      if ("type" in call) return refusedRun(call);
+      if ("type" in call) return rejectedRun(call);
       calls.push(call);
     }
-    const outcomes = new DataWriter();
+    const outcomes = new Encoder();
     for (const call of calls) {
       const isFull = outcomes.length >= MAX_BATCH_OUTCOME_BYTES;
       outcomes.raw(isFull ? encodeOutcome(batchFull) : this.#runCall(call, progress));
@@ -127,7 +127,7 @@ export class CommandRunner {
     return { outcome, revisions: progress.revisions };
   }
 
-  #check({ path, input }: PlainCall): CheckedCall | Refused {
+  #check({ path, input }: PlainCall): CheckedCall | Rejected {
     const { commands, steps } = this.#release;
     try {
       if (path === migratePath) {
@@ -145,7 +145,7 @@ export class CommandRunner {
         run: (transaction, context) => run(openTables(tables, transaction), valid, context),
       };
     } catch (error) {
-      return this.#refusalFor({ path, error });
+      return this.#rejectionFor({ path, error });
     }
   }
 
@@ -163,7 +163,7 @@ export class CommandRunner {
     try {
       const outcome = outcomeOf(call, transaction, contextOf(progress.context, progress.revisions));
       this.closeTables();
-      if (outcome.type === "refused") {
+      if (outcome.type === "rejected") {
         pending.rollBackCall();
       }
       bytes = encodeOutcome(outcome);
@@ -173,11 +173,11 @@ export class CommandRunner {
     } catch (error) {
       this.closeTables();
       pending.rollBackCall();
-      const refused = this.#refusalFor({ path: call.path, error });
-      if (refused.code === "QUORATE_STATE_FULL") {
-        this.sizeBytesAtRefusal = pending.sizeBytes;
+      const rejected = this.#rejectionFor({ path: call.path, error });
+      if (rejected.code === "QUORATE_STATE_FULL") {
+        this.sizeBytesAtRejection = pending.sizeBytes;
       }
-      bytes = encodeOutcome(refused);
+      bytes = encodeOutcome(rejected);
       writeBytes = 0;
     }
     progress.revisions += writeBytes > 0 ? 1 : 0;
@@ -186,8 +186,8 @@ export class CommandRunner {
     return bytes;
   }
 
-  #refusalFor(failure: CommandFailure): Refused {
-    const rejected = Rejected.outcomeOf(failure.error);
+  #rejectionFor(failure: CommandFailure): Rejected {
+    const rejected = RejectionError.outcomeOf(failure.error);
     if (rejected !== undefined) return rejected;
     try {
       this.#options.onCommandFailed?.(failure);
@@ -199,33 +199,33 @@ export class CommandRunner {
   }
 }
 
-/** Returns the result for a request that was refused before any command ran. */
-export function refusedRun(refused: Refused): EngineRun {
-  const outcome = encodeOutcome(refused);
-  return { outcome, revisions: 0, dependsOnRelease: dependsOnRelease(refused) };
+/** Returns the result for a request that was rejected before any command ran. */
+export function rejectedRun(rejected: Rejected): EngineRun {
+  const outcome = encodeOutcome(rejected);
+  return { outcome, revisions: 0, dependsOnRelease: dependsOnRelease(rejected) };
 }
 
-function decodeOrRefuse(request: Uint8Array): PlainCall | readonly PlainCall[] | Refused {
+function decodeOrReject(request: Uint8Array): PlainCall | readonly PlainCall[] | Rejected {
   try {
     return decodeBody(request);
   } catch (error) {
-    return rejection(codeOf(error) ?? "QUORATE_BYTES_MALFORMED", messageOf(error));
+    return rejectedOutcome(codeOf(error) ?? "QUORATE_BYTES_MALFORMED", messageOf(error));
   }
 }
 
-/** Runs the command, and returns a copy of its answer or its refusal. Throws any other error. */
+/** Runs the command, and returns a copy of its answer or its rejection. Throws any other error. */
 function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context): CallOutcome {
-  const returned = answerOrRefusal(() => {
+  const returned = answerOrRejection(() => {
     const result = call.run(transaction, context);
     checkSynchronous(result, "the command");
     return result;
   });
-  if (isRefusal(returned)) {
-    // The command may have copied a refusal and changed its code. If the code were not a string,
+  if (isRejection(returned)) {
+    // The command may have copied a rejection and changed its code. If the code were not a string,
     // the outcome could not be decoded, and that would stop the caller's member.
     const { code } = returned;
-    checkArgument(shape.text, "the code of the refusal", code);
-    return { type: "refused", code, facts: copyData(returned.facts) };
+    checkArgument(schema.text, "the code of the rejection", code);
+    return { type: "rejected", code, details: copyData(returned.details) };
   }
   return { type: "answered", answer: copyData(returned) };
 }

@@ -1,7 +1,7 @@
 // The part of the engine that is equal on all members: the records and the change feed. Only
 // committed effects and snapshots change it, and no code of the user runs here.
 
-import { DataReader } from "../data/reader.ts";
+import { Decoder } from "../data/decoder.ts";
 import { type Checksum, RecordStore } from "../store/record-store.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { readRevision, readTrailer, readWrite } from "./effects.ts";
@@ -16,7 +16,7 @@ export class CommittedTables {
   commit(effects: Uint8Array, onWrite: (table: string, key: string) => void): Checksum {
     // `effects` may be a `Buffer`, whose `subarray` is half as fast as that of a `Uint8Array`.
     const bytes = new Uint8Array(effects.buffer, effects.byteOffset, effects.length);
-    const reader = new DataReader(bytes);
+    const reader = new Decoder(bytes);
     for (;;) {
       const start = reader.offset;
       const revision = readRevision(reader);

@@ -6,8 +6,8 @@
 //
 // An item holds the writes of one call. The change feed keeps the bytes of items unchanged.
 
-import type { DataReader } from "../data/reader.ts";
-import type { DataWriter } from "../data/writer.ts";
+import type { Decoder } from "../data/decoder.ts";
+import type { Encoder } from "../data/encoder.ts";
 import type { Checksum, StoredRecord } from "../store/record-store.ts";
 
 /** The new contents of one key. */
@@ -33,7 +33,7 @@ type NewWrite = {
   readonly record: Pick<StoredRecord, "value" | "deadlineMs"> | undefined;
 };
 
-export function writeItem(writer: DataWriter, revision: number, writes: readonly NewWrite[]): void {
+export function writeItem(writer: Encoder, revision: number, writes: readonly NewWrite[]): void {
   writer.value(revision);
   writer.value(writes.length);
   for (const { table, key, record } of writes) {
@@ -45,12 +45,12 @@ export function writeItem(writer: DataWriter, revision: number, writes: readonly
 }
 
 /** Reads the revision of the next item. Returns undefined if the trailer follows. */
-export function readRevision(reader: DataReader): number | undefined {
+export function readRevision(reader: Decoder): number | undefined {
   return readOptionalNumber(reader);
 }
 
 /** Reads one write. Its value shares the memory of the reader's source. */
-export function readWrite(reader: DataReader): Write {
+export function readWrite(reader: Decoder): Write {
   const table = reader.name();
   const key = reader.string();
   const deadlineMs = readOptionalNumber(reader);
@@ -59,7 +59,7 @@ export function readWrite(reader: DataReader): Write {
 }
 
 /** Skips a write, and returns the name of its table. */
-export function skipWrite(reader: DataReader): string {
+export function skipWrite(reader: Decoder): string {
   const table = reader.name();
   reader.skip();
   reader.skip();
@@ -67,25 +67,25 @@ export function skipWrite(reader: DataReader): string {
   return table;
 }
 
-export function writeTrailer(writer: DataWriter, { checksum, feedBytes }: Trailer): void {
+export function writeTrailer(writer: Encoder, { checksum, feedBytes }: Trailer): void {
   writer.value(undefined);
   writeChecksum(writer, checksum);
   writer.value(feedBytes);
 }
 
 /** Reads the end of the effects. Call it after `readRevision` has returned undefined. */
-export function readTrailer(reader: DataReader): Trailer {
+export function readTrailer(reader: Decoder): Trailer {
   const trailer = { checksum: readChecksum(reader), feedBytes: reader.wholeNumber(0) };
   reader.end();
   return trailer;
 }
 
-export function writeChecksum(writer: DataWriter, checksum: Checksum): void {
+export function writeChecksum(writer: Encoder, checksum: Checksum): void {
   writer.value(checksum[0] | 0);
   writer.value(checksum[1] | 0);
 }
 
-export function readChecksum(reader: DataReader): Checksum {
+export function readChecksum(reader: Decoder): Checksum {
   return [reader.wholeNumber(-(2 ** 31)), reader.wholeNumber(-(2 ** 31))];
 }
 
@@ -94,7 +94,7 @@ export function describeChecksum(checksum: Checksum): string {
   return checksum.map((lane) => (lane >>> 0).toString(16).padStart(8, "0")).join("");
 }
 
-function readOptionalNumber(reader: DataReader): number | undefined {
+function readOptionalNumber(reader: Decoder): number | undefined {
   const value = reader.value();
   if (value === undefined || typeof value === "number") return value;
   return reader.fail(`expected a number, found ${typeof value}`);

@@ -1,9 +1,9 @@
-// The errors with which the engine itself refuses a call, and the refusal for a command that has
-// thrown. `definition/refusal.ts` has the refusals that commands return.
+// The errors with which the engine itself rejects a call, and the rejection for a command that has
+// thrown. `definition/rejection.ts` has the rejections that commands return.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "../data/plain-data.ts";
-import { type Refused, rejection } from "../protocol/outcome.ts";
+import { type Rejected, rejectedOutcome } from "../protocol/outcome.ts";
 
 /** An error that a command threw. It is a defect of the command. */
 export type CommandFailure = {
@@ -16,19 +16,19 @@ export type CommandFailure = {
  * An error whose code reaches the caller. Any other error in a command becomes
  * `QUORATE_COMMAND_FAILED`.
  */
-export class Rejected extends QuorateError {
-  readonly #outcome: Refused;
+export class RejectionError extends QuorateError {
+  readonly #outcome: Rejected;
 
   constructor(code: string, message: string, details: { readonly [name: string]: Data }) {
     super({ code, message, details });
-    this.#outcome = rejection(code, message, details);
+    this.#outcome = rejectedOutcome(code, message, details);
   }
 
   /**
-   * Returns the refusal if `error` is a `Rejected`. It avoids `instanceof`, which would run the
-   * traps of a proxy that a command has thrown.
+   * Returns the rejection if `error` is a `RejectionError`. It avoids `instanceof`, which would run
+   * the traps of a proxy that a command has thrown.
    */
-  static outcomeOf(error: unknown): Refused | undefined {
+  static outcomeOf(error: unknown): Rejected | undefined {
     const isRejected = typeof error === "object" && error !== null && #outcome in error;
     return isRejected ? error.#outcome : undefined;
   }
@@ -36,49 +36,49 @@ export class Rejected extends QuorateError {
 
 const MAX_QUOTE_LENGTH = 300;
 
-/** Cuts a string of a user for use in a refusal, because refusals are written to the log. */
+/** Cuts a string of a user for use in a rejection, because rejections are written to the log. */
 export function shortened(value: string): string {
   const short = value.length > MAX_QUOTE_LENGTH ? `${value.slice(0, MAX_QUOTE_LENGTH)}…` : value;
   return short.toWellFormed();
 }
 
-export function stateFull(maxBytes: number): Rejected {
+export function stateFull(maxBytes: number): RejectionError {
   const message = `the write would make the state larger than maxStateBytes (${maxBytes})`;
-  return new Rejected("QUORATE_STATE_FULL", message, { maxBytes });
+  return new RejectionError("QUORATE_STATE_FULL", message, { maxBytes });
 }
 
-export function tooLarge(maxBytes: number): Rejected {
+export function tooLarge(maxBytes: number): RejectionError {
   const message = `the writes and the answer are larger than maxEffectBytes (${maxBytes})`;
-  return new Rejected("QUORATE_TOO_LARGE", message, { maxBytes });
+  return new RejectionError("QUORATE_TOO_LARGE", message, { maxBytes });
 }
 
-export function releaseOutdated(missing: readonly string[]): Rejected {
+export function releaseOutdated(missing: readonly string[]): RejectionError {
   const message = `this release lacks a breaking migration that has begun: ${missing.join(", ")}`;
-  return new Rejected("QUORATE_RELEASE_OUTDATED", message, { missing });
+  return new RejectionError("QUORATE_RELEASE_OUTDATED", message, { missing });
 }
 
 export function unknownName(
   kind: "command" | "migration" | "query",
   name: string,
   known: Iterable<string>,
-): Rejected {
+): RejectionError {
   const isRead = kind === "query";
   const code = isRead ? "QUORATE_QUERY_UNKNOWN" : "QUORATE_COMMAND_UNKNOWN";
   const names = Array.from(known).join(", ") || "none";
   const owner = isRead ? "the member that answered" : "the leader";
   const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
-  return new Rejected(code, message, {});
+  return new RejectionError(code, message, {});
 }
 
 /** Does not list the known tables, because the application may hide their names from the caller. */
-export function unknownTable(name: string): Rejected {
+export function unknownTable(name: string): RejectionError {
   const message = `the release of the member that answered offers no table ${shortened(name)}`;
-  return new Rejected("QUORATE_QUERY_UNKNOWN", message, {});
+  return new RejectionError("QUORATE_QUERY_UNKNOWN", message, {});
 }
 
-export function commandFailed({ path, error }: CommandFailure): Refused {
+export function commandFailed({ path, error }: CommandFailure): Rejected {
   const message = `the command ${path} threw ${describeError(error)}`;
-  return rejection("QUORATE_COMMAND_FAILED", message, { path });
+  return rejectedOutcome("QUORATE_COMMAND_FAILED", message, { path });
 }
 
 /** Throws `QUORATE_STATE_INVALID` if a function of the user has returned a promise. */

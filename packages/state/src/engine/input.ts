@@ -1,9 +1,9 @@
 // Checks the input of a call on the leader, with the schema that `checked` gave to its command.
 
 import { type SchemaIssue, schemaOf, type SchemaResult } from "../definition/checked.ts";
-import { checkSynchronous, Rejected, shortened } from "./failures.ts";
+import { checkSynchronous, RejectionError, shortened } from "./failures.ts";
 
-/** A long list can have an issue in every element, and the refusal is written to the log. */
+/** A long list can have an issue in every element, and the rejection is written to the log. */
 const MAX_ISSUES = 20;
 
 /**
@@ -22,7 +22,7 @@ export function checkInput(path: string, command: object, input: unknown): unkno
   const problems = issues.map((issue) =>
     issue.path === "" ? issue.message : `${issue.path}: ${issue.message}`,
   );
-  throw new Rejected("QUORATE_INPUT_INVALID", `${path}: ${problems.join("; ")}`, { issues });
+  throw new RejectionError("QUORATE_INPUT_INVALID", `${path}: ${problems.join("; ")}`, { issues });
 }
 
 function plainIssue({ message, path = [] }: SchemaIssue): { path: string; message: string } {

@@ -3,7 +3,7 @@
 // with the next slice, and no record is migrated twice.
 
 import { copyData, type Data } from "../data/plain-data.ts";
-import { decodeValue } from "../data/reader.ts";
+import { decodeValue } from "../data/decoder.ts";
 import type { RecordStore, StoredRecord } from "../store/record-store.ts";
 import { checkSynchronous, describeError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";

@@ -8,7 +8,7 @@
 // This class never changes the committed state. So the engine undoes all pending writes by dropping
 // the object, which is safe even if a time limit has interrupted one of its methods.
 
-import { DataWriter } from "../data/writer.ts";
+import { Encoder } from "../data/encoder.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
 import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";
@@ -36,7 +36,7 @@ export class PendingState {
   /** The batches that wait for their commit, oldest first. */
   readonly #sealed: SealedBatch[] = [];
   /** The bytes of the next batch. */
-  readonly #effects = new DataWriter();
+  readonly #effects = new Encoder();
   #effectBytesBeforeCall = 0;
   /** The sums over all records, including every pending write. */
   #totals: Totals;

@@ -1,9 +1,9 @@
 // The built-in query `quorate.rows`, with which the cluster page shows any table. Its time and its
 // answer are bounded, because an open page repeats it every second.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { previewOf } from "../data/preview.ts";
-import { decodeValue } from "../data/reader.ts";
+import { decodeValue } from "../data/decoder.ts";
 import { unknownTable } from "./failures.ts";
 import { keyAfter } from "./sorted-keys.ts";
 import type { Reading } from "./queries.ts";
@@ -42,8 +42,8 @@ const MAX_DECODED_BYTES = 64 * 1024;
 /** A page ends with the row at which its keys and decoded values reach this size. */
 const MAX_PAGE_BYTES = 256 * 1024;
 
-const { exactObject, optional, string, text } = shape;
-const requestShape = exactObject<RowsRequest>({
+const { exactObject, optional, string, text } = schema;
+const requestSchema = exactObject<RowsRequest>({
   table: text,
   prefix: optional(string),
   after: optional(string),
@@ -59,7 +59,7 @@ export function readRows(
   { store, context, observer }: Reading,
 ): RowsPage {
   const hint = "pass { table, prefix, after }: three strings, of which only table is required";
-  check(requestShape, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
+  check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
   const { table, prefix = "", after } = input as RowsRequest; // checked above
   const name = tables.get(table);
   if (name === undefined) throw unknownTable(table);

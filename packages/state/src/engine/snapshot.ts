@@ -9,8 +9,8 @@
 // that the items need not be copied.
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { DataReader } from "../data/reader.ts";
-import { DataWriter } from "../data/writer.ts";
+import { Decoder } from "../data/decoder.ts";
+import { Encoder } from "../data/encoder.ts";
 import { isSameChecksum } from "../store/checksum.ts";
 import type { Chunk, ChunkHeader } from "./change-feed.ts";
 import type { CommittedTables } from "./committed-tables.ts";
@@ -20,7 +20,7 @@ const kinds = { records: 1, feed: 2, end: 3 } as const;
 
 /** Captures the current state. The pieces are built on demand, while writes continue. */
 export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Array> {
-  const end = new DataWriter();
+  const end = new Encoder();
   end.byte(kinds.end);
   feed.writeSummary(end);
   writeChecksum(end, store.checksum);
@@ -60,7 +60,7 @@ function* piecesOf(
   chunks: readonly Chunk[],
   lastPiece: Uint8Array,
 ): Generator<Uint8Array, undefined> {
-  const writer = new DataWriter();
+  const writer = new Encoder();
   for (let next = records.next(); next.done !== true; next = records.next()) {
     writer.byte(kinds.records);
     writer.raw(next.value);
@@ -91,7 +91,7 @@ class Loader {
       this.#header = undefined;
       return;
     }
-    const reader = new DataReader(piece);
+    const reader = new Decoder(piece);
     const kind = reader.byte();
     switch (kind) {
       case kinds.records:
@@ -109,7 +109,7 @@ class Loader {
     }
   }
 
-  #loadEnd(reader: DataReader): void {
+  #loadEnd(reader: Decoder): void {
     const { store, feed, hashes } = this.#state;
     feed.loadSummary(reader);
     const expected = readChecksum(reader);
@@ -129,6 +129,6 @@ function unknownKind(kind: number): QuorateError {
 }
 
 function corrupt(problem: string): QuorateError {
-  const message = `the snapshot of the tables is damaged: ${problem}`;
+  const message = `the snapshot of the tables is corrupted: ${problem}`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
 }

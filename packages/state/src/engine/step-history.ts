@@ -1,12 +1,12 @@
 // The stored progress of migrations, and the check that a release continues that history.
 //
 // A step is known only by its name, and code cannot be compared after a bundler has rewritten it.
-// So a renamed step looks like a new step beside a removed one. Both cases are refused, because the
-// first would convert the records a second time.
+// So a renamed step looks like a new step beside a removed one. Both cases are rejected, because
+// the first would convert the records a second time.
 
-import { decodeValue } from "../data/reader.ts";
+import { decodeValue } from "../data/decoder.ts";
 import type { RecordTable } from "../store/record-store.ts";
-import { Rejected } from "./failures.ts";
+import { RejectionError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";
 
 /** Holds a `Progress` for each step that has begun. */
@@ -77,7 +77,7 @@ function partsOf(name: string): { readonly table: string; readonly key: string }
   return { table: name.slice(0, dot), key: name.slice(dot + 1) };
 }
 
-function cannotBegin({ name }: Step, reason: string): Rejected {
+function cannotBegin({ name }: Step, reason: string): RejectionError {
   const message = `the migration ${name} cannot begin, because ${reason}`;
-  return new Rejected("QUORATE_MIGRATION_BLOCKED", message, { step: name });
+  return new RejectionError("QUORATE_MIGRATION_BLOCKED", message, { step: name });
 }

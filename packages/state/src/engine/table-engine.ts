@@ -6,11 +6,11 @@ import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { type Call, emptyQuery } from "../protocol/call.ts";
-import { rejection } from "../protocol/outcome.ts";
+import { rejectedOutcome } from "../protocol/outcome.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import type { ChangesPage, ChangesRequest } from "./change-feed.ts";
-import { CommandRunner, refusedRun, type RunnerOptions } from "./command-runner.ts";
+import { CommandRunner, rejectedRun, type RunnerOptions } from "./command-runner.ts";
 import { CommittedTables } from "./committed-tables.ts";
 import { describeChecksum } from "./effects.ts";
 import { expireSlice } from "./expiry.ts";
@@ -86,7 +86,7 @@ export class TableEngine implements Engine<Call> {
     const { missing } = this.migrations;
     if (missing.length > 0) {
       const { code, message } = releaseOutdated(missing);
-      return refusedRun(rejection(code, message, { missing }));
+      return rejectedRun(rejectedOutcome(code, message, { missing }));
     }
     const pending = this.#pending;
     return this.#around(() => this.#runner.run(request, pending, context));
@@ -195,13 +195,13 @@ export class TableEngine implements Engine<Call> {
     return { keys: size, bytes: sizeBytes };
   }
 
-  /** True if the state has no space left, or has refused a write at its present size. */
+  /** True if the state has no space left, or has rejected a write at its present size. */
   get isFull(): boolean {
     const { sizeBytes } = this.#committed.store;
     const freeBytes = this.#options.limits.maxStateBytes - sizeBytes;
-    // A state that is half empty is not full, even if it has refused one oversized write.
-    const hasRefused = sizeBytes === this.#runner.sizeBytesAtRefusal && freeBytes < sizeBytes;
-    return freeBytes <= 0 || hasRefused;
+    // A state that is half empty is not full, even if it has rejected one oversized write.
+    const hasRejected = sizeBytes === this.#runner.sizeBytesAtRejection && freeBytes < sizeBytes;
+    return freeBytes <= 0 || hasRejected;
   }
 
   /** The revision of the latest committed call that wrote a table, or 0. */
@@ -279,7 +279,7 @@ export class TableEngine implements Engine<Call> {
     }
   };
 
-  /** A mismatch alone stops nothing, because the damaged state may be the leader's. */
+  /** A mismatch alone stops nothing, because the corrupted state may be the leader's. */
   #compareChecksum(leaderChecksum: Checksum): void {
     if (isSameChecksum(this.#committed.store.checksum, leaderChecksum)) {
       this.#divergence = undefined;

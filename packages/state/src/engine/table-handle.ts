@@ -2,13 +2,13 @@
 // keys and values. Each run gets new objects, which throw if they are used after that run.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { copyData, type Data, isWellFormed } from "../data/plain-data.ts";
-import { DataReader, decodeValue } from "../data/reader.ts";
+import { Decoder, decodeValue } from "../data/decoder.ts";
 import { maxKeyLength, maxPageEntries } from "../definition/table.ts";
 import type { Page, PageRequest, SetOptions, WritableTable } from "../definition/table.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
-import { Rejected } from "./failures.ts";
+import { RejectionError } from "./failures.ts";
 import type { PendingTable, TableView } from "./pending-table.ts";
 import { keyAfter } from "./sorted-keys.ts";
 import type { Transaction } from "./transaction.ts";
@@ -24,14 +24,14 @@ const MAX_PAGE_BYTES = 1024 * 1024;
 /** About 30,000 years. With this limit, a deadline is always a safe integer. */
 const MAX_TTL_MS = 1e15;
 
-const optionsShape = shape.is(
+const optionsSchema = schema.is(
   "an object with no other property than ttlMs",
   (options) =>
     typeof options === "object" &&
     options !== null &&
     Object.keys(options).every((name) => name === "ttlMs"),
 );
-const ttlShape = shape.is(
+const ttlSchema = schema.is(
   `a number of milliseconds from 0 to ${MAX_TTL_MS}`,
   (ttlMs) => typeof ttlMs === "number" && ttlMs >= 0 && ttlMs <= MAX_TTL_MS,
 );
@@ -86,7 +86,7 @@ export class QueryTable implements WritableTable<Data> {
       if (!key.startsWith(prefix)) break;
       const next = entries.at(-1)?.[0];
       if (next !== undefined && entries.length === limit) return { entries, next };
-      const reader = new DataReader(value);
+      const reader = new Decoder(value);
       const data = reader.data();
       pageBytes += sizeBytes + reader.containerBytes;
       if (next !== undefined && pageBytes > MAX_PAGE_BYTES) return { entries, next };
@@ -181,10 +181,10 @@ function isPossibleKey(key: unknown): boolean {
 
 function deadlineOf(options: SetOptions | undefined, elapsedMs: number): number | undefined {
   if (options === undefined) return undefined;
-  checkArgument(optionsShape, "options", options);
+  checkArgument(optionsSchema, "options", options);
   const { ttlMs } = options;
   if (ttlMs === undefined) return undefined;
-  checkArgument(ttlShape, "ttlMs", ttlMs);
+  checkArgument(ttlSchema, "ttlMs", ttlMs);
   return Math.ceil(elapsedMs + ttlMs);
 }
 
@@ -218,7 +218,7 @@ function invalidKey(key: unknown): QuorateError {
   // `QUORATE_COMMAND_FAILED`.
   if (typeof key === "string" && key.length > maxKeyLength) {
     const message = `the key has ${key.length} code units, and the limit is ${maxKeyLength}`;
-    return new Rejected(code, message, { maxKeyLength });
+    return new RejectionError(code, message, { maxKeyLength });
   }
   const problem = typeof key === "string" ? "holds half a surrogate pair" : "is not a string";
   const hint = "use well-formed strings as keys";

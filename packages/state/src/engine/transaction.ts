@@ -2,7 +2,7 @@
 // `PendingState`.
 
 import type { Data } from "../data/plain-data.ts";
-import { encodeValue } from "../data/writer.ts";
+import { encodeValue } from "../data/encoder.ts";
 import { recordChecksum, recordSize } from "../store/record-store.ts";
 import { stateFull, tooLarge } from "./failures.ts";
 import type { PendingState } from "./pending-state.ts";

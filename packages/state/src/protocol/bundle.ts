@@ -6,8 +6,8 @@
 //
 // The leader may run only the first calls of a bundle. The others then have no outcome.
 
-import { DataReader } from "../data/reader.ts";
-import { bytesOf } from "../data/writer.ts";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf } from "../data/encoder.ts";
 
 export const maxBundleCalls = 64;
 
@@ -20,7 +20,7 @@ export function encodeBundle(bodies: readonly Uint8Array[]): Uint8Array {
 
 /** Returns the bodies, which share the memory of `bundle`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeBundle(bundle: Uint8Array): Uint8Array[] {
-  const reader = new DataReader(bundle);
+  const reader = new Decoder(bundle);
   const count = reader.wholeNumber(1);
   if (count > maxBundleCalls) reader.fail(`a bundle of more than ${maxBundleCalls} calls`);
   const bodies: Uint8Array[] = [];

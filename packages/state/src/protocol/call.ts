@@ -4,8 +4,8 @@
 //   batch         number of calls · path and input of each call
 
 import { copyData, type Data, maxDataBytes } from "../data/plain-data.ts";
-import { DataReader } from "../data/reader.ts";
-import { bytesOf, type DataWriter } from "../data/writer.ts";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf, type Encoder } from "../data/encoder.ts";
 
 /** A call of a command or query. */
 export type Call = {
@@ -49,7 +49,7 @@ export function encodeBody(call: Call | readonly Call[]): Uint8Array {
   return bytesOf((writer) => writeBody(writer, plain));
 }
 
-export function writeBody(writer: DataWriter, call: PlainCall | readonly PlainCall[]): void {
+export function writeBody(writer: Encoder, call: PlainCall | readonly PlainCall[]): void {
   if ("path" in call) {
     writer.value(SINGLE_CALL);
     writeCall(writer, call);
@@ -62,7 +62,7 @@ export function writeBody(writer: DataWriter, call: PlainCall | readonly PlainCa
 /** Reads the bytes of `encodeBody`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeBody(body: Uint8Array): PlainCall | readonly PlainCall[] {
   // Without the limit, one megabyte of empty objects would take 64 MB of the leader's heap.
-  const reader = new DataReader(body, maxDataBytes);
+  const reader = new Decoder(body, maxDataBytes);
   const count = reader.wholeNumber(0);
   if (count > maxBatchCalls) reader.fail(`a batch of more than ${maxBatchCalls} calls`);
   const call =
@@ -73,12 +73,12 @@ export function decodeBody(body: Uint8Array): PlainCall | readonly PlainCall[] {
   return call;
 }
 
-function writeCall(writer: DataWriter, { path, input }: PlainCall): void {
+function writeCall(writer: Encoder, { path, input }: PlainCall): void {
   writer.value(path);
   writer.value(input);
 }
 
-function readCall(reader: DataReader): PlainCall {
+function readCall(reader: Decoder): PlainCall {
   return { path: reader.name(), input: reader.value() };
 }
 

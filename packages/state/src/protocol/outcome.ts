@@ -1,44 +1,45 @@
-// The outcome of a call, which is an answer or a refusal, and its bytes. The log, the answers that
-// are stored for repetitions, and the messages to callers all contain the same bytes.
+// The outcome of a call, which is an answer or a rejection, and its bytes. The log, the answers
+// that are stored for repetitions, and the messages to callers all contain the same bytes.
 //
 //   answered   0 · answer
-//   refused    1 · code · facts · message
+//   rejected    1 · code · details · message
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "../data/plain-data.ts";
-import { DataReader } from "../data/reader.ts";
-import { bytesOf, type DataWriter } from "../data/writer.ts";
-import { refusalError } from "../definition/refusal.ts";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf, type Encoder } from "../data/encoder.ts";
+import { rejectionError } from "../definition/rejection.ts";
 
 /** The outcome of a call that had no effect. */
-export type Refused = {
-  readonly type: "refused";
+export type Rejected = {
+  readonly type: "rejected";
   readonly code: string;
-  readonly facts: Data | undefined;
-  /** Present if Quorate has refused the call, and absent if the command has. */
+  readonly details: Data | undefined;
+  /** Present if Quorate has rejected the call, and absent if the command has. */
   readonly message?: string;
 };
 
 export type CallOutcome =
   | { readonly type: "answered"; readonly answer: Data | undefined }
-  | Refused;
+  | Rejected;
 
-const kinds = { answered: 0, refused: 1 } as const;
+const kinds = { answered: 0, rejected: 1 } as const;
 
 /** The bytes of the most frequent outcome, encoded once. */
 const withoutAnswer = bytesOf((writer) => writer.values(kinds.answered, undefined));
 
-/** Returns a refusal by Quorate itself. Its caller gets `facts` as the details of the error. */
-export function rejection(
+/** Returns a rejection by Quorate itself. Its caller gets `details` with the error. */
+export function rejectedOutcome(
   code: string,
   message: string,
-  facts: { readonly [name: string]: Data } = {},
-): Refused {
-  return { type: "refused", code, facts, message: message.toWellFormed() };
+  details: { readonly [name: string]: Data } = {},
+): Rejected {
+  return { type: "rejected", code, details, message: message.toWellFormed() };
 }
 
 /**
- * Returns true for a refusal that a leader with another release of the application might not give.
+ * Returns true for a rejection that a leader with another release of the application might not
+ * give.
  */
 export function dependsOnRelease(outcome: CallOutcome): boolean {
   if (outcome.type === "answered" || outcome.message === undefined) return false;
@@ -52,7 +53,7 @@ export function encodeOutcome(outcome: CallOutcome): Uint8Array {
 }
 
 export function decodeOutcome(bytes: Uint8Array): CallOutcome {
-  return readOutcome(new DataReader(bytes));
+  return readOutcome(new Decoder(bytes));
 }
 
 /**
@@ -66,7 +67,7 @@ export function decodeOutcomes(answer: unknown, minCount: number): CallOutcome[]
     if (!(answer instanceof Uint8Array)) {
       throw new TypeError("the answer does not consist of bytes");
     }
-    const reader = new DataReader(answer);
+    const reader = new Decoder(answer);
     const outcomes: CallOutcome[] = [];
     while (!reader.isAtEnd || outcomes.length < minCount) outcomes.push(readOutcome(reader));
     return outcomes;
@@ -76,27 +77,28 @@ export function decodeOutcomes(answer: unknown, minCount: number): CallOutcome[]
   }
 }
 
-export function writeOutcome(writer: DataWriter, outcome: CallOutcome): void {
+export function writeOutcome(writer: Encoder, outcome: CallOutcome): void {
   writer.byte(kinds[outcome.type]);
   if (outcome.type === "answered") {
     writer.value(outcome.answer);
   } else {
-    writer.values(outcome.code, outcome.facts, outcome.message);
+    writer.values(outcome.code, outcome.details, outcome.message);
   }
 }
 
-export function readOutcome(reader: DataReader): CallOutcome {
+export function readOutcome(reader: Decoder): CallOutcome {
   const kind = reader.byte();
   if (kind === kinds.answered) return { type: "answered", answer: reader.value() };
-  if (kind !== kinds.refused) reader.fail(`unknown kind of outcome ${kind}`);
-  const refused = { type: "refused", code: reader.string(), facts: reader.value() } as const;
+  if (kind !== kinds.rejected) reader.fail(`unknown kind of outcome ${kind}`);
+  const rejected = { type: "rejected", code: reader.string(), details: reader.value() } as const;
   const message = reader.value();
-  return typeof message === "string" ? { ...refused, message } : refused;
+  return typeof message === "string" ? { ...rejected, message } : rejected;
 }
 
-/** Returns the error that a caller gets for a refusal. */
-export function errorOf({ code, facts, message }: Refused): QuorateError {
-  if (message === undefined) return refusalError(code, facts);
-  const details = typeof facts === "object" ? Object.fromEntries(Object.entries(facts ?? {})) : {};
-  return new QuorateError({ code, message, details });
+/** Returns the error that a caller gets for a rejection. */
+export function errorOf({ code, details, message }: Rejected): QuorateError {
+  if (message === undefined) return rejectionError(code, details);
+  const named =
+    typeof details === "object" ? Object.fromEntries(Object.entries(details ?? {})) : {};
+  return new QuorateError({ code, message, details: named });
 }

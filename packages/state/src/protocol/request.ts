@@ -5,9 +5,9 @@
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
-import { shape } from "@quorate/contracts/internal";
-import { DataReader } from "../data/reader.ts";
-import { bytesOf, type DataWriter } from "../data/writer.ts";
+import { schema } from "@quorate/contracts/internal";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf, type Encoder } from "../data/encoder.ts";
 import { decodeBundle } from "./bundle.ts";
 import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 
@@ -23,7 +23,7 @@ export type NumberedCall = SessionName & {
 };
 
 /** Identifies a call, so that a repetition gets the first answer and has no second effect. */
-export type CallName = {
+export type RequestId = {
   readonly numbered?: NumberedCall | undefined;
   /** An idempotency key of 1 to 128 bytes. Its answer is kept for the time `keyWindowMs`. */
   readonly key?: string | undefined;
@@ -47,7 +47,7 @@ export type CallName = {
 };
 
 /** A request to run a call. Only the engine with the number `engine` reads `body`. */
-export type CallRequest = CallName & {
+export type CallRequest = RequestId & {
   readonly type: "call";
   readonly engine: number;
   readonly body: Uint8Array;
@@ -96,7 +96,7 @@ const flags = {
 const utf8 = new TextEncoder();
 
 /** Accepts an idempotency key. Nodes and clients check the keys of their users with it. */
-export const keyShape: shape.Shape = shape.is(
+export const keySchema: schema.Schema = schema.is(
   `a string of 1 to ${MAX_KEY_BYTES} bytes`,
   (key) => typeof key === "string" && isKey(key),
 );
@@ -105,7 +105,7 @@ export const keyShape: shape.Shape = shape.is(
  * Returns the bytes of a request for a call or a batch. Without a number or a key in `name`, a
  * repetition takes effect again. Throws `QUORATE_DATA_INVALID`.
  */
-export function encodeCall(call: Call | readonly Call[], name: CallName = {}): Uint8Array {
+export function encodeCall(call: Call | readonly Call[], name: RequestId = {}): Uint8Array {
   const plain = copyCallOrBatch(call);
   return bytesOf((writer) => {
     writeCallHeader(writer, TABLES, name);
@@ -120,7 +120,7 @@ export function decodeCall(bytes: Uint8Array): Call {
     const call = decodeBody(request.body);
     if ("path" in call) return request.isRetry ? { ...call, isRetry: true } : call;
   }
-  return new DataReader(bytes).fail("expected a single call");
+  return new Decoder(bytes).fail("expected a single call");
 }
 
 /**
@@ -145,7 +145,7 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
  */
 export function markRetry(
   bytes: Uint8Array,
-  history: Pick<CallName, "wasLostTwice" | "survivals">,
+  history: Pick<RequestId, "wasLostTwice" | "survivals">,
 ): Uint8Array {
   const [first = 0] = bytes;
   if (!isCall(first)) return bytes;
@@ -170,7 +170,7 @@ export function encodeRequest(request: Request): Uint8Array {
 
 /** Reads a request. Its body shares the memory of `bytes`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeRequest(bytes: Uint8Array): Request {
-  const reader = new DataReader(bytes);
+  const reader = new Decoder(bytes);
   const first = reader.byte();
   if (isCall(first)) return readCallRequest(reader, first);
   const request = readSessionRequest(reader, first);
@@ -179,9 +179,9 @@ export function decodeRequest(bytes: Uint8Array): Request {
 }
 
 function writeCallHeader(
-  writer: DataWriter,
+  writer: Encoder,
   engine: number,
-  name: CallName & Pick<CallRequest, "isBundle" | "limitMs">,
+  name: RequestId & Pick<CallRequest, "isBundle" | "limitMs">,
 ): void {
   const { numbered, key, isRetry = false, isBundle = false } = name;
   let first: number = kinds.call;
@@ -200,9 +200,9 @@ function writeCallHeader(
 
 /** Writes the first byte of a call, with what its earlier attempts have shown. */
 function writeFlags(
-  writer: DataWriter,
+  writer: Encoder,
   otherFlags: number,
-  { wasLostTwice, survivals = 0 }: CallName,
+  { wasLostTwice, survivals = 0 }: RequestId,
 ): void {
   let first = otherFlags;
   if (wasLostTwice === true) first |= flags.lostTwice;
@@ -211,7 +211,7 @@ function writeFlags(
   if (survivals > 0) writer.value(survivals);
 }
 
-function readCallRequest(reader: DataReader, first: number): CallRequest {
+function readCallRequest(reader: Decoder, first: number): CallRequest {
   const survivals = (first & flags.survived) === 0 ? 0 : reader.wholeNumber(1);
   const engine = reader.wholeNumber(0);
   const limit = engine === TABLES ? undefined : reader.value();
@@ -240,7 +240,7 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
   };
 }
 
-function readNumber(reader: DataReader): NumberedCall {
+function readNumber(reader: Decoder): NumberedCall {
   return {
     session: reader.wholeNumber(1),
     secret: reader.string(),
@@ -249,7 +249,7 @@ function readNumber(reader: DataReader): NumberedCall {
   };
 }
 
-function readSessionRequest(reader: DataReader, kind: number): Request {
+function readSessionRequest(reader: Decoder, kind: number): Request {
   switch (kind) {
     case kinds.openSession:
       return { type: "openSession" };

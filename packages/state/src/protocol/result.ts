@@ -6,11 +6,11 @@
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyData } from "../data/plain-data.ts";
-import { DataReader } from "../data/reader.ts";
-import { bytesOf } from "../data/writer.ts";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf } from "../data/encoder.ts";
 import { type CallOutcome, errorOf, readOutcome, writeOutcome } from "./outcome.ts";
 
-/** The entry of the log in which a call took effect, or was refused. */
+/** The entry of the log in which a call took effect, or was rejected. */
 export type Place = { readonly index: number; readonly term: number };
 
 /** The committed outcome of a call. */
@@ -33,11 +33,11 @@ export function resultOf(
   { index, term }: Place,
   replayed: boolean,
 ): CallResult {
-  if (outcome.type === "refused") return { ...outcome, index, term, replayed };
+  if (outcome.type === "rejected") return { ...outcome, index, term, replayed };
   return { type: "answered", index, term, replayed, answer: outcome.answer };
 }
 
-/** Returns the answer of a call. If the call was refused, throws an error with that code. */
+/** Returns the answer of a call. If the call was rejected, throws an error with that code. */
 export function answerOf(result: CallResult): unknown {
   if (result.type === "answered") return result.answer;
   throw errorOf(result);
@@ -56,8 +56,14 @@ export function encodeResult(result: CallResult): Uint8Array {
 export function encodeFailure(error: unknown): Uint8Array {
   const failure = isQuorateError(error) ? error : unexpected(error);
   const { message, hint, retryable, outcome, details } = failure;
-  const facts = { code: codeOf(error) ?? "QUORATE_CALL_FAILED", message, hint, retryable, outcome };
-  const data = copyData({ ...facts, details: plainDetails(details) });
+  const fields = {
+    code: codeOf(error) ?? "QUORATE_CALL_FAILED",
+    message,
+    hint,
+    retryable,
+    outcome,
+  };
+  const data = copyData({ ...fields, details: plainDetails(details) });
   return bytesOf((writer) => {
     writer.byte(FAILURE);
     writer.value(data);
@@ -71,7 +77,7 @@ export function encodeFailure(error: unknown): Uint8Array {
 export function decodeResult(bytes: Uint8Array): CallResult {
   let response: CallResult | QuorateError;
   try {
-    response = readResponse(new DataReader(bytes));
+    response = readResponse(new Decoder(bytes));
   } catch (cause) {
     // Unlike a malformed request, a malformed response may belong to a call that took effect.
     const message = `the response cannot be read: ${messageOf(cause)}`;
@@ -83,7 +89,7 @@ export function decodeResult(bytes: Uint8Array): CallResult {
   return response;
 }
 
-function readResponse(reader: DataReader): CallResult | QuorateError {
+function readResponse(reader: Decoder): CallResult | QuorateError {
   const flag = reader.byte();
   if (flag === FAILURE) {
     // `encodeFailure` has written the argument of the constructor.

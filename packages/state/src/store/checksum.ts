@@ -1,5 +1,5 @@
 // The checksum of a record: two 32-bit lanes, mixed in the manner of MurmurHash3. It detects
-// accidental damage, not attacks. Snapshots and effects contain checksums, so a change of this
+// accidental corruption, not attacks. Snapshots and effects contain checksums, so a change of this
 // function changes their format.
 
 /** Two 32-bit integers. A sum of checksums wraps around in each lane. */

@@ -32,7 +32,9 @@ export function writeKey(bytes: Uint8Array, start: number, key: string): number 
   return offset;
 }
 
-/** Reads a key. `end` is exclusive. Damaged bytes yield a wrong key, which the checksum detects. */
+/**
+ * Reads a key. `end` is exclusive. Corrupted bytes yield a wrong key, which the checksum detects.
+ */
 export function readKey(bytes: Uint8Array, start: number, end: number): string {
   let key = "";
   let units: number[] = [];

@@ -108,7 +108,7 @@ export function readPiece(
 export function corruptSnapshot(reason: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `the tables in the snapshot are damaged: ${reason}`,
+    message: `the tables in the snapshot are corrupted: ${reason}`,
     hint: "rebuild this member from the other members, or restore a backup",
   });
 }

@@ -101,7 +101,7 @@ export class RecordStore {
    * give equal pieces.
    *
    * Writes may continue, and save copies of the old records for the snapshot. So read the iterator
-   * to its end, or call `return`. `next` throws `QUORATE_STATE_CORRUPT` if a record is damaged.
+   * to its end, or call `return`. `next` throws `QUORATE_STATE_CORRUPT` if a record is corrupted.
    */
   snapshot(): IterableIterator<Uint8Array> {
     const snapshot: Snapshot = new Snapshot(this.#live, this.#pool, () => {

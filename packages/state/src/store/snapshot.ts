@@ -129,8 +129,8 @@ export class Snapshot implements IterableIterator<Uint8Array> {
 }
 
 /**
- * Throws `QUORATE_STATE_CORRUPT` for a damaged record. Otherwise a fault of the memory would spread
- * to the disk and to other members.
+ * Throws `QUORATE_STATE_CORRUPT` for a corrupted record. Otherwise a fault of the memory would
+ * spread to the disk and to other members.
  */
 function verify(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
   if (isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) return;

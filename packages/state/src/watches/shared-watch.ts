@@ -4,7 +4,7 @@
 
 import type { Clock } from "@quorate/contracts";
 import { copyData, type Data } from "../data/plain-data.ts";
-import { bytesOf } from "../data/writer.ts";
+import { bytesOf } from "../data/encoder.ts";
 import { type Call, copyCall } from "../protocol/call.ts";
 import { costOfDelivery, costOfRun, maxCheapRunMs } from "./costs.ts";
 import { fingerprintOf } from "./fingerprint.ts";

@@ -1,4 +1,4 @@
-// The cases that random histories do not reach: limits, damage, and the memory in use.
+// The cases that random histories do not reach: limits, corruption, and the memory in use.
 
 import { afterEach, expect, test, vi } from "vitest";
 import { BlockPool, PAGE_BYTES, Pages } from "../../src/store/pages.ts";
@@ -36,7 +36,7 @@ test("the checksum depends on every part of a record, and on the borders between
   expect(new Set(checksums.flat()).size).toBe(2 * checksums.length);
 });
 
-test("a key that is too long is refused, and can still be searched for", () => {
+test("a key that is too long is rejected, and can still be searched for", () => {
   const table = new RecordStore().table("t");
   const longest = "€".repeat(4096);
   table.set(longest, Uint8Array.of(1), undefined);
@@ -56,7 +56,7 @@ test("a value of 32 MiB survives a snapshot", () => {
   expect(value.equals(copy.table("t").get("k")?.value ?? new Uint8Array())).toBe(true);
 });
 
-test("a snapshot reports a record that was damaged in memory", () => {
+test("a snapshot reports a record that was corrupted in memory", () => {
   const store = filled(new RecordStore(), { count: 3, valueBytes: 8 });
   store.table("t").get("1")?.value.fill(9);
 
@@ -71,8 +71,8 @@ test("loading reports a changed bit in any byte of a piece", () => {
   const [piece = new Uint8Array()] = store.snapshot();
 
   for (const offset of piece.keys()) {
-    const damaged = piece.map((byte, index) => (index === offset ? byte ^ 1 : byte));
-    expect(() => loaded([damaged]), `byte ${offset}`).toThrow(snapshotCorrupt);
+    const corrupted = piece.map((byte, index) => (index === offset ? byte ^ 1 : byte));
+    expect(() => loaded([corrupted]), `byte ${offset}`).toThrow(snapshotCorrupt);
   }
 });
 

@@ -203,12 +203,12 @@ export function overwrite(
 }
 
 /** Returns a handler for a rejection, which throws `QUORATE_STORAGE_FAILED`. */
-export function failedTo(facts: {
+export function failedTo(details: {
   readonly action: string;
   readonly path: string;
 }): (cause: unknown) => never {
   return (cause) => {
-    throw storageFailed({ ...facts, cause });
+    throw storageFailed({ ...details, cause });
   };
 }
 

@@ -1,5 +1,5 @@
 // The claims of the directory lock on Linux and macOS. A claim is a listening Unix socket, which
-// replies to a connection with its state. The socket of a dead process refuses the connection.
+// replies to a connection with its state. The socket of a dead process rejects the connection.
 
 import { once } from "node:events";
 import { rename } from "node:fs/promises";
@@ -16,7 +16,7 @@ export const socketClaims: Claims = {
   create,
   async probe(path, creatorId) {
     const state = await withSocketPath(path, probe);
-    // macOS also refuses a connection if the queue of the socket is full. Repeated starts beside a
+    // macOS also rejects a connection if the queue of the socket is full. Repeated starts beside a
     // suspended process fill that queue, and the next start would take the lock from it.
     const isInDoubt = state === "dead" && process.platform === "darwin";
     return isInDoubt && (await creatorMayLive(path, creatorId)) ? "held" : state;

@@ -42,7 +42,7 @@ import {
 } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
-import { NotesFile } from "./notes-file.ts";
+import { MetadataFile } from "./metadata-file.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "../options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
 import {
@@ -79,7 +79,7 @@ type LoadedLog = {
   readonly place: LogPlace;
   readonly index: EntryIndex;
   readonly writer: LogWriter;
-  readonly notes: NotesFile;
+  readonly metadata: MetadataFile;
 };
 
 class FileLogStorage implements LogStorage {
@@ -114,8 +114,8 @@ class FileLogStorage implements LogStorage {
     return this.#settings.directory;
   }
 
-  get isShortOfSpace(): boolean {
-    return this.#lifecycle.loaded?.writer.supply.isShortOfSpace === true;
+  get isDiskLow(): boolean {
+    return this.#lifecycle.loaded?.writer.supply.isDiskLow === true;
   }
 
   get freeBytes(): number | undefined {
@@ -152,12 +152,12 @@ class FileLogStorage implements LogStorage {
     }
   }
 
-  async writeNotes(notes: string): Promise<void> {
+  async writeMetadata(metadata: string): Promise<void> {
     const log = this.#lifecycle.use();
     try {
-      await log.notes.write(notes);
+      await log.metadata.write(metadata);
     } catch (error) {
-      throw codeOf(error) === "QUORATE_WRITE_REFUSED" ? error : this.#fail(error);
+      throw codeOf(error) === "QUORATE_WRITE_REJECTED" ? error : this.#fail(error);
     }
   }
 
@@ -185,10 +185,10 @@ class FileLogStorage implements LogStorage {
   }
 
   close(): Promise<void> {
-    return this.#lifecycle.close(async ({ writer, notes, place }) => {
+    return this.#lifecycle.close(async ({ writer, metadata, place }) => {
       await this.#initialising?.catch(() => undefined);
       await writer.close();
-      await notes.settled();
+      await metadata.settled();
       await this.#removal.catch(() => undefined);
       await place.lock.release();
     });
@@ -213,8 +213,8 @@ class FileLogStorage implements LogStorage {
     const onCompacted = (neededId: number) => this.#removeSegments(place, neededId);
     const parts = { place, settings: this.#settings, index, slots, onFailure, onCompacted };
     const writer = new LogWriter(parts, hardState, log);
-    const notes = new NotesFile(place, writer.supply);
-    const noted = await notes.read(names);
+    const metadata = new MetadataFile(place, writer.supply);
+    const noted = await metadata.read(names);
     // Make the recovered state durable before it is reported. The slot may lack the last vote, if
     // the process crashed between writing the log and writing the slot.
     await slots.persistAgain();
@@ -238,9 +238,9 @@ class FileLogStorage implements LogStorage {
       hardState,
       log: index.summary,
       configurations: kept,
-      notes: noted,
+      metadata: noted,
     };
-    return { stored, place, index, writer, notes };
+    return { stored, place, index, writer, metadata };
   }
 
   /**
@@ -294,7 +294,7 @@ class FileLogStorage implements LogStorage {
    * Deletes the segments before `neededId` in the background, oldest first.
    *
    * Each deletion is durable before the next begins. Otherwise a loss of power could bring back an
-   * older segment without its successor, and recovery would reject the gap as damage.
+   * older segment without its successor, and recovery would reject the gap as corruption.
    */
   #removeSegments(place: LockedPlace, neededId: number): void {
     const remove = async (): Promise<void> => {

@@ -1,4 +1,4 @@
-// Creates the files that an open log needs: its segments and its notes.
+// Creates the files that an open log needs: its segments and its metadata.
 //
 // A full disk does not fail the log. The supply reports the shortage and retries, and the calls
 // that need the file wait until there is space.
@@ -50,7 +50,7 @@ export class FileSupply {
   readonly #observer: SupplyObserver;
   /** The files that are being created, or wait for space. */
   readonly #pending = new Set<PlannedFile>();
-  #isShortOfSpace = false;
+  #isDiskLow = false;
   readonly #closing = new AbortController();
   /** Resolves at the next attempt; shared by all waiting files. */
   #pause: Promise<void> | undefined;
@@ -60,8 +60,8 @@ export class FileSupply {
   }
 
   /** Whether the disk has no space for a file. */
-  get isShortOfSpace(): boolean {
-    return this.#isShortOfSpace;
+  get isDiskLow(): boolean {
+    return this.#isDiskLow;
   }
 
   /** Creates a file ahead of time. */
@@ -70,7 +70,7 @@ export class FileSupply {
       if (isForLackOfSpace(error)) return;
       // The error is not a full disk, so stop retrying. The call that needs the file makes one more
       // attempt, and fails the store if the error remains.
-      this.#isShortOfSpace = false;
+      this.#isDiskLow = false;
       this.#observer.onFailed(error);
     });
   }
@@ -83,10 +83,10 @@ export class FileSupply {
     if (file.create === undefined) return;
     this.#pending.add(file);
     await this.#create(file, freeSpace).finally(() => this.#pending.delete(file));
-    if (!this.#isShortOfSpace) return;
+    if (!this.#isDiskLow) return;
     const isAnotherWaiting = [...this.#pending].some(({ create }) => create !== undefined);
     if (isAnotherWaiting) return;
-    this.#isShortOfSpace = false;
+    this.#isDiskLow = false;
     this.#observer.onSpaceReturned(file);
   }
 
@@ -102,8 +102,8 @@ export class FileSupply {
         return await ensureFile(file);
       } catch (error) {
         if (!isForLackOfSpace(error) || signal.aborted) throw error;
-        if (!this.#isShortOfSpace) this.#observer.onFailed(error);
-        this.#isShortOfSpace = true;
+        if (!this.#isDiskLow) this.#observer.onFailed(error);
+        this.#isDiskLow = true;
         await freeSpace?.();
         this.#pause ??= delay(tryAgainMs, undefined, { signal }).catch(() => undefined);
         await this.#pause;

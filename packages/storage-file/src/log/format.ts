@@ -11,7 +11,7 @@ import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../bytes.ts
 
 export const FORMAT_VERSION = 2;
 
-/** The header has a page of its own, so that a torn write of a batch cannot damage the header. */
+/** The header has a page of its own, so that a torn write of a batch cannot corrupt the header. */
 export const SEGMENT_HEADER_BYTES = 4096;
 export const BATCH_HEADER_BYTES = 52;
 const RECORD_HEADER_BYTES = 24;
@@ -71,7 +71,7 @@ export type BatchHeader = {
   readonly sequence: number;
   /**
    * The number of the last batch that was durable when this batch was written. If a batch up to
-   * that number is invalid, the cause is damage and not a crash.
+   * that number is invalid, the cause is corruption and not a crash.
    */
   readonly durableSequence: number;
 };

@@ -1,6 +1,6 @@
 // A second copy of term and vote, in `hard-state.bin`.
 //
-// Suppose the last write of the log holds a vote, and the disk damages it. Recovery cannot tell
+// Suppose the last write of the log holds a vote, and the disk corrupts it. Recovery cannot tell
 // this from a write that a crash has torn. It would drop the vote, and the server could vote twice
 // in one term. A slot prevents that: it is written after the vote is durable in the log and before
 // the write is acknowledged, so it proves that the log must contain the vote.
@@ -21,7 +21,7 @@ import type { RecoveredLog } from "./recovery.ts";
 
 export const hardStateFileName = "hard-state.bin";
 const SLOTS_VERSION = 1;
-/** Each slot has a page of its own, so that a torn write of one slot cannot damage the other. */
+/** Each slot has a page of its own, so that a torn write of one slot cannot corrupt the other. */
 const pageBytes = 4096;
 const baseAt = 40 + LOG_ID_BYTES;
 const nameAt = baseAt + 16;
@@ -63,7 +63,7 @@ export class HardStateSlots {
   /**
    * Writes term and vote over the older slot, unless the newest slot already has them. Batch
    * `sequence`, which holds them in the log, must be durable. Otherwise a crash could leave a slot
-   * that is ahead of the log, and recovery would report damage.
+   * that is ahead of the log, and recovery would report corruption.
    */
   async record(hardState: HardState, sequence: number): Promise<void> {
     const newest = this.#newest;
@@ -81,7 +81,7 @@ export class HardStateSlots {
    * segments before that entry may be deleted afterwards.
    *
    * Both slots are written, because the log has no record of this base yet. With only one copy,
-   * damage to that slot would make the deleted segments look lost.
+   * corruption of that slot would make the deleted segments look lost.
    */
   async recordBase(base: EntryId): Promise<void> {
     const newest = this.#newest;
@@ -125,7 +125,7 @@ export class HardStateSlots {
  * Returns the newest valid slot, or undefined if the file does not exist.
  *
  * Throws `QUORATE_LOG_CORRUPT` if neither slot is valid. A crash can tear only the slot that is
- * being written, so two invalid slots mean damage.
+ * being written, so two invalid slots mean corruption.
  */
 export async function readHardStateSlots(
   { fileSystem, directory }: Place,

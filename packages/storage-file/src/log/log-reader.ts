@@ -1,7 +1,7 @@
 // Reads entries from the segments, or from the writer's queue if they are not on disk yet.
 //
 // Each record is verified against its checksum and the index. Otherwise a leader would replicate
-// data that the disk has damaged since `load`.
+// data that the disk has corrupted since `load`.
 
 import type { Entry, LogRange } from "@quorate/contracts";
 import { checkRange, logCorrupt } from "@quorate/contracts/adapter-kit";

@@ -2,7 +2,7 @@
 // group (write-group.ts). While one group is written and synced, new calls join the next group.
 //
 // Only one group is in flight at a time, so a crash can tear only the last group. Recovery relies
-// on this to tell a torn write from damage.
+// on this to tell a torn write from corruption.
 //
 // A batch and a seal are parts of the file format here. They are unrelated to the
 // leader's sealed batches of calls.
@@ -163,7 +163,7 @@ export class LogWriter {
 
   /**
    * Appends a seal, an empty batch which proves that all earlier batches were durable. Without a
-   * seal, recovery would mistake damage to the last write for a torn write and drop the write.
+   * seal, recovery would mistake corruption of the last write for a torn write and drop the write.
    *
    * Does nothing while writes are queued.
    */
@@ -305,8 +305,8 @@ export class LogWriter {
       "Free space on the disk that holds the directory: " +
       `${remainingBytes} bytes can still be written. ` +
       "Until then a leader accepts no commands. A restart is not necessary.";
-    const facts = { file: String(path), reason: String(reason), remainingBytes, hint };
-    this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...facts });
+    const details = { file: String(path), reason: String(reason), remainingBytes, hint };
+    this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...details });
   }
 
   // Returns the group that accepts the next batch, and begins a new group if necessary.

@@ -1,7 +1,7 @@
 // Reads the segments of a log at the start, and decides where the log ends.
 //
 // A crash can tear the last write, which was never acknowledged and may be dropped. Any other
-// invalid data is damage, and is rejected: dropping it could lose acknowledged entries.
+// invalid data is corruption, and is rejected: dropping it could lose acknowledged entries.
 // `measureTornWrite` tells the two apart. This file only reads; file-log-storage.ts repairs.
 
 import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
@@ -45,8 +45,8 @@ type OpenedSegment = {
 };
 
 /**
- * One pass over the segments of a directory. If `run` finds damage, the fields describe the log up
- * to the damage.
+ * One pass over the segments of a directory. If `run` finds corruption, the fields describe the log
+ * up to the corruption.
  */
 export class Recovery {
   readonly replay: LogReplay = new LogReplay();
@@ -68,7 +68,7 @@ export class Recovery {
 
   /**
    * Replays all segments. Returns undefined if there are none, and throws `QUORATE_LOG_CORRUPT` if
-   * the log is damaged. `slotBaseIndex` is the index of the newest slot's `base`.
+   * the log is corrupted. `slotBaseIndex` is the index of the newest slot's `base`.
    */
   async run(slotBaseIndex = 0): Promise<RecoveredLog | undefined> {
     const { replay, segmentIds } = this;
@@ -96,7 +96,10 @@ export class Recovery {
         // segment has content, no crash explains the missing end batch.
         const isUsed = endOfContent(bytes, SEGMENT_HEADER_BYTES) > SEGMENT_HEADER_BYTES;
         if (isUsed) {
-          throw damageAt(end, `${end.problem}, although segment ${segmentId} continues the log`);
+          throw corruptionAt(
+            end,
+            `${end.problem}, although segment ${segmentId} continues the log`,
+          );
         }
         // A long queue may have created several spare segments. Only the first spare is reused.
         spare ??= segment;
@@ -179,7 +182,7 @@ export class Recovery {
 
 /**
  * Returns the number of bytes that a torn write left after the last valid batch. Throws
- * `QUORATE_LOG_CORRUPT` if the bytes there are damage and not a torn write.
+ * `QUORATE_LOG_CORRUPT` if the bytes there are corruption and not a torn write.
  *
  * Each batch header names the last batch that was durable when it was written. Suppose batch 7 is
  * invalid. If a later header says that batch 7 was durable, no crash can have torn it, and its
@@ -188,17 +191,17 @@ export class Recovery {
  */
 function measureTornWrite(bytes: Uint8Array, end: SegmentScan): number {
   // A crash cannot cause inconsistent content with correct checksums.
-  if (end.isInconsistent === true) throw damageAt(end, `${end.problem}`);
+  if (end.isInconsistent === true) throw corruptionAt(end, `${end.problem}`);
   const proof = findProofOfDurability(bytes, end);
   if (proof === undefined) return endOfContent(bytes, end.offset) - end.offset;
   const { sequence, offset } = proof;
-  throw damageAt(
+  throw corruptionAt(
     end,
     `${end.problem}, and batch ${sequence} at offset ${offset} proves that it was durable`,
   );
 }
 
-function damageAt({ segment, offset, sequence }: LogEnd, found: string): Error {
+function corruptionAt({ segment, offset, sequence }: LogEnd, found: string): Error {
   return logCorrupt({ file: segment.path, offset, expected: `batch ${sequence + 1}`, found });
 }
 

@@ -1,8 +1,8 @@
 // Names, creates and deletes the segment files of a log.
 //
 // A segment is filled with zeros to its full size and synced before it gets its final name. So a
-// crash never leaves a short segment, and a short segment is always damage. It also makes appending
-// cheap: the file's size does not change, so a sync writes no metadata.
+// crash never leaves a short segment, and a short segment is always corruption. It also makes
+// appending cheap: the file's size does not change, so a sync writes no metadata.
 
 import { join } from "node:path";
 import { asStorageFailure, creationFailed } from "@quorate/contracts/adapter-kit";

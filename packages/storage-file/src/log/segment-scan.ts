@@ -1,5 +1,5 @@
 // Scans the bytes of one segment and finds where its valid batches end. recovery.ts decides whether
-// the bytes after that point are a torn write or damage.
+// the bytes after that point are a torn write or corruption.
 
 import { CRC_BYTES, viewOf } from "../bytes.ts";
 import {

@@ -2,7 +2,7 @@
 // blocks.
 //
 // Each block has its own checksum, so a read verifies its bytes without reading the whole file.
-// Otherwise a leader could send a follower data that the disk has damaged since `load`.
+// Otherwise a leader could send a follower data that the disk has corrupted since `load`.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";

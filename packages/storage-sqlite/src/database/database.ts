@@ -10,9 +10,9 @@ import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported, storageFailed } from "@quorate/contracts/adapter-kit";
-import { findHeaderDamage, findWalDamage, withFile } from "./file-checks.ts";
+import { findHeaderCorruption, findWalCorruption, withFile } from "./file-checks.ts";
 import { type DatabaseKind, stateTable } from "./formats.ts";
-import { mayMeanDamagedHeader } from "./sqlite-errors.ts";
+import { mayMeanCorruptedHeader } from "./sqlite-errors.ts";
 
 /** `maxPages` limits the database, for tests of a full disk. */
 export type DatabasePlace = { readonly directory: string; readonly maxPages?: number | undefined };
@@ -40,8 +40,8 @@ export class Database {
   readonly #statements = new Map<string, StatementSync>();
 
   /**
-   * Opens the database, or creates it with `initialState`. If the database is damaged or unusable,
-   * closes it and throws.
+   * Opens the database, or creates it with `initialState`. If the database is corrupted or
+   * unusable, closes it and throws.
    */
   constructor(kind: DatabaseKind, { directory, maxPages }: DatabasePlace, initialState: object) {
     const file = join(directory, kind.fileName);
@@ -75,8 +75,8 @@ export class Database {
       if (maxPages !== undefined) this.#sqlite.exec(`PRAGMA max_page_count = ${maxPages}`);
     } catch (error) {
       this.close();
-      const damage = mayMeanDamagedHeader(error) ? findHeaderDamage(file) : undefined;
-      throw damage === undefined ? error : kind.damaged({ file, ...damage });
+      const corruption = mayMeanCorruptedHeader(error) ? findHeaderCorruption(file) : undefined;
+      throw corruption === undefined ? error : kind.corrupted({ file, ...corruption });
     }
   }
 
@@ -125,7 +125,7 @@ export class Database {
     this.putText(1, JSON.stringify(state));
   }
 
-  /** Returns the value that `putState` has stored. Throws if the row is missing or damaged. */
+  /** Returns the value that `putState` has stored. Throws if the row is missing or corrupted. */
   getState(): unknown {
     const text = this.getText(1, "the state");
     if (text === undefined) throw this.corrupt("the state", "no such row");
@@ -143,9 +143,9 @@ export class Database {
     });
   }
 
-  /** Returns the error for damage in this database. */
+  /** Returns the error for corruption in this database. */
   corrupt(expected: string, found: string): Error {
-    return this.#kind.damaged({ file: this.#file, expected, found });
+    return this.#kind.corrupted({ file: this.#file, expected, found });
   }
 
   close(): void {
@@ -182,7 +182,7 @@ export class Database {
 
   /**
    * Creates the tables and the state in one transaction. Otherwise a crash could leave tables
-   * without a state, which the next `load` would reject as damage.
+   * without a state, which the next `load` would reject as corruption.
    */
   #createTables(state: object): void {
     const { applicationId, formatVersion: version, table } = this.#kind;
@@ -194,7 +194,7 @@ export class Database {
   }
 
   /**
-   * Verifies SQLite's page structure. If damage marked a used page as free, a later write would
+   * Verifies SQLite's page structure. If corruption marked a used page as free, a later write would
    * overwrite entries whose checksums are still correct now.
    */
   #checkPages(): void {
@@ -240,24 +240,24 @@ function makeDirectory(directory: string): void {
 }
 
 /**
- * Throws if the write-ahead log is damaged or has no database.
+ * Throws if the write-ahead log is corrupted or has no database.
  *
  * This must run before SQLite opens the database. SQLite would keep only the valid beginning of a
- * damaged log, and would delete a log without a database. Acknowledged writes would be lost
+ * corrupted log, and would delete a log without a database. Acknowledged writes would be lost
  * silently.
  */
 function checkWal(kind: DatabaseKind, file: string): void {
   const wal = `${file}-wal`;
   const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (sizeOf(file) === 0 && sizeOf(wal) > 0) {
-    throw kind.damaged({
+    throw kind.corrupted({
       file,
       expected: "a database",
       found: "a write-ahead log without its database",
     });
   }
-  if (findWalDamage(wal) === undefined) return;
-  // The writes of another running process can look like damage. In that case the probe throws
+  if (findWalCorruption(wal) === undefined) return;
+  // The writes of another running process can look like corruption. In that case the probe throws
   // SQLite's error for a locked database. The probe is read-only, so it does not change the files.
   const probe = new DatabaseSync(file, { readOnly: true });
   try {
@@ -265,7 +265,7 @@ function checkWal(kind: DatabaseKind, file: string): void {
   } finally {
     probe.close();
   }
-  // That process may have ended just before the probe, so only a second scan proves damage.
-  const damage = findWalDamage(wal);
-  if (damage !== undefined) throw kind.damaged({ file: wal, ...damage });
+  // That process may have ended just before the probe, so only a second scan proves corruption.
+  const corruption = findWalCorruption(wal);
+  if (corruption !== undefined) throw kind.corrupted({ file: wal, ...corruption });
 }

@@ -1,9 +1,9 @@
-// Finds damage in SQLite's files that SQLite itself misreads or ignores
+// Finds corruption in SQLite's files that SQLite itself misreads or ignores
 // (https://sqlite.org/fileformat2.html).
 
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 
-type Damage = { readonly expected: string; readonly found: string };
+type Corruption = { readonly expected: string; readonly found: string };
 type Checksum = readonly [number, number];
 
 const walHeaderBytes = 32;
@@ -12,12 +12,12 @@ const magicLittleEndian = 0x377f0682;
 const magicBigEndian = 0x377f0683;
 
 /**
- * Checks two fields of the database header. SQLite misreports damage to them as a read-only file or
- * an invalid statement.
+ * Checks two fields of the database header. SQLite misreports corruption of them as a read-only
+ * file or an invalid statement.
  *
  * Call this only while the database is closed: closing the file here would release SQLite's lock.
  */
-export function findHeaderDamage(path: string): Damage | undefined {
+export function findHeaderCorruption(path: string): Corruption | undefined {
   const header = Buffer.alloc(100);
   withFile(path, (descriptor) => readSync(descriptor, header, { position: 0 }));
   const version = header.readUint8(18);
@@ -32,16 +32,16 @@ export function findHeaderDamage(path: string): Damage | undefined {
 }
 
 /**
- * Finds damage in the durable part of a write-ahead log. Returns undefined if there is no damage or
- * no file. No process may write to the file meanwhile.
+ * Finds corruption in the durable part of a write-ahead log. Returns undefined if there is no
+ * corruption or no file. No process may write to the file meanwhile.
  *
  * SQLite treats the first invalid frame as the point of a crash, and drops everything after it.
- * That loses acknowledged writes if the frame was durable and the disk damaged it later.
+ * That loses acknowledged writes if the frame was durable and the disk corrupted it later.
  *
  * Every commit is synced before the next frame is written. So if the invalid frame is followed by a
  * commit and then by another frame, the invalid frame was durable and no crash can have torn it.
  */
-export function findWalDamage(path: string): Damage | undefined {
+export function findWalCorruption(path: string): Corruption | undefined {
   const sizeBytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (sizeBytes <= walHeaderBytes) return undefined;
   return withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
@@ -57,7 +57,7 @@ export function withFile<Result>(path: string, work: (descriptor: number) => Res
   }
 }
 
-function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
+function scanWal(descriptor: number, sizeBytes: number): Corruption | undefined {
   const header = Buffer.alloc(walHeaderBytes);
   readSync(descriptor, header, { position: 0 });
   const magic = header.readUint32BE(0);
@@ -81,7 +81,7 @@ function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
       firstBad = number;
     }
     // SQLite reuses the file with two new random salts. A leftover frame from before differs in
-    // both salts, while a damaged frame of the current log usually still has one of them.
+    // both salts, while a corrupted frame of the current log usually still has one of them.
     if (!hasFirstSalt && !hasSecondSalt) continue;
     if (wasDurable) {
       return {

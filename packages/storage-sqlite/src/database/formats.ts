@@ -3,7 +3,7 @@
 
 import type { QuorateError } from "@quorate/contracts";
 import {
-  type DamageFacts,
+  type CorruptionDetails,
   logCorrupt,
   markerFileName,
   snapshotCorrupt,
@@ -16,7 +16,7 @@ export type DatabaseKind = {
   readonly formatVersion: number;
   /** The statement that creates the table, exactly as SQLite stores it. */
   readonly table: string;
-  readonly damaged: (facts: DamageFacts) => QuorateError;
+  readonly corrupted: (details: CorruptionDetails) => QuorateError;
 };
 
 export const stateTable: string =
@@ -34,7 +34,7 @@ export const logDatabase: DatabaseKind = {
   table:
     "CREATE TABLE entries (entry_index INTEGER PRIMARY KEY, term INTEGER NOT NULL, " +
     "kind TEXT NOT NULL, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
-  damaged: logCorrupt,
+  corrupted: logCorrupt,
 };
 
 export const snapshotDatabase: DatabaseKind = {
@@ -45,7 +45,7 @@ export const snapshotDatabase: DatabaseKind = {
   table:
     "CREATE TABLE blocks (block_id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, " +
     "data BLOB NOT NULL) STRICT",
-  damaged: snapshotCorrupt,
+  corrupted: snapshotCorrupt,
 };
 
 /** Bytes of content in every block of a snapshot except the last. */

@@ -14,9 +14,9 @@ const resultCodes = {
   /** PERM, READONLY, CANTOPEN, AUTH */
   inaccessible: [3, 8, 14, 23],
   /** CORRUPT, NOTADB */
-  damaged: [11, 26],
+  corrupted: [11, 26],
   /** ERROR, READONLY */
-  maybeDamagedHeader: [1, 8],
+  maybeCorruptedHeader: [1, 8],
   diskIo: 10,
   full: 13,
 };
@@ -24,29 +24,29 @@ const resultCodes = {
 /**
  * Translates an error that SQLite, the system or this package has thrown.
  *
- * Only a clear sign of damage is reported as damage, because a rebuild then sets the files aside.
- * Any other error, such as a full disk, fails the store but leaves its data in use.
+ * Only a clear sign of corruption is reported as corruption, because a rebuild then sets the files
+ * aside. Any other error, such as a full disk, fails the store but leaves its data in use.
  */
 export function translateError(
   error: unknown,
   context: {
     readonly action: string;
     readonly file: string;
-    readonly damaged: (found: string) => QuorateError;
+    readonly corrupted: (found: string) => QuorateError;
   },
 ): QuorateError {
   if (isQuorateError(error)) return error;
   const { action, file } = context;
   // Node throws this for a row with an integer beyond 2^53, which this package never writes.
-  if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.damaged("an integer beyond 2^53");
+  if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.corrupted("an integer beyond 2^53");
   const code = resultCodeOf(error);
   const failed = (reason: string) => storageFailed({ action, path: file, reason, cause: error });
   if (code === undefined) return storageFailed({ action, path: file, cause: error });
   if (resultCodes.locked.includes(code)) {
     return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
   }
-  if (resultCodes.damaged.includes(code)) {
-    return context.damaged(`an error of SQLite: ${String(error)}`);
+  if (resultCodes.corrupted.includes(code)) {
+    return context.corrupted(`an error of SQLite: ${String(error)}`);
   }
   if (resultCodes.inaccessible.includes(code)) return failed(whyInaccessible(file) ?? "EACCES");
   if (code === resultCodes.full) return failed("ENOSPC");
@@ -54,11 +54,11 @@ export function translateError(
 }
 
 /**
- * Returns whether a damaged header may have caused the error. SQLite reports such damage as a
+ * Returns whether a corrupted header may have caused the error. SQLite reports such corruption as a
  * read-only database or an invalid statement.
  */
-export function mayMeanDamagedHeader(error: unknown): boolean {
-  return resultCodes.maybeDamagedHeader.includes(resultCodeOf(error) ?? 0);
+export function mayMeanCorruptedHeader(error: unknown): boolean {
+  return resultCodes.maybeCorruptedHeader.includes(resultCodeOf(error) ?? 0);
 }
 
 function resultCodeOf(error: unknown): number | undefined {

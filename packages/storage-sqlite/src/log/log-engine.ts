@@ -1,9 +1,10 @@
 // The SQL side of the log, which runs in the worker thread. It executes each group of calls from
 // log-storage.ts as one transaction with one sync.
 //
-// SQLite would return a damaged row as if it were intact. So each entry has a checksum that covers
-// its index and the previous entry's checksum. This chain exposes damaged, missing and moved rows.
-// The state holds both ends of the chain, so entries lost at either end are detected too.
+// SQLite would return a corrupted row as if it were intact. So each entry has a checksum that
+// covers its index and the previous entry's checksum. This chain exposes corrupted, missing and
+// moved rows. The state holds both ends of the chain, so entries lost at either end are detected
+// too.
 
 import { randomUUID } from "node:crypto";
 import { crc32 } from "node:zlib";
@@ -27,7 +28,7 @@ import {
 /** An entry's index and term, with the checksum of the chain up to that entry. */
 type ChainLink = { readonly index: number; readonly term: number; readonly checksum: number };
 
-/** Everything except the entries and the notes. Each transaction rewrites this row. */
+/** Everything except the entries and the metadata. Each transaction rewrites this row. */
 type LogState = {
   /** A random id, chosen when the log is created, so that entries of two logs cannot be mixed. */
   readonly logId: string;
@@ -48,10 +49,10 @@ type Leftovers = { readonly hasLeftovers: boolean };
 /** Number of compacted rows that a transaction deletes in addition to its own changes. */
 const collectedAtOnce = 1000;
 /**
- * The row of the notes in the table `state`. With a row of their own, the notes are not rewritten
- * by every transaction.
+ * The row of the metadata in the table `state`. With a row of their own, the metadata is not
+ * rewritten by every transaction.
  */
-const notesRow = 2;
+const metadataRow = 2;
 const kindCodes: Readonly<Record<EntryKind, number>> = { command: 1, configuration: 2, empty: 3 };
 
 /** An open log database. Once a method has thrown, only `close` may be called. */
@@ -96,7 +97,7 @@ export class LogEngine {
       hardState: { term, votedFor: votedFor ?? undefined },
       log: { base: { index: base.index, term: base.term }, lastIndex: last.index, termRuns },
       configurations,
-      notes: database.getText(notesRow, "notes"),
+      metadata: database.getText(metadataRow, "metadata"),
       hasLeftovers: this.#hasLeftovers,
     };
   }
@@ -116,7 +117,7 @@ export class LogEngine {
         if (operation.type === "write") this.#write(operation);
         if (operation.type === "compact") this.#compact(operation);
         if (operation.type === "initialise") this.#state.identity = operation.identity;
-        if (operation.type === "notes") this.#database.putText(notesRow, operation.notes);
+        if (operation.type === "metadata") this.#database.putText(metadataRow, operation.metadata);
       }
       if (!hasChanges) return;
       this.#database.putState(this.#state);
@@ -197,7 +198,7 @@ export class LogEngine {
     );
   }
 
-  /** Yields the entries after a link, each with its own link. Throws at the first damaged row. */
+  /** Yields the entries after a link, each with its own link. Throws at the first corrupted row. */
   *#checkedRows(
     after: ChainLink,
     lastIndex: number,

@@ -28,7 +28,7 @@ export type LogOperation =
   | ({ readonly type: "write"; readonly entries: PackedEntries } & Omit<LogWrite, "entries">)
   | { readonly type: "compact"; readonly base: EntryId; readonly keepsEntries: boolean }
   | { readonly type: "initialise"; readonly identity: StoreIdentity }
-  | { readonly type: "notes"; readonly notes: string }
+  | { readonly type: "metadata"; readonly metadata: string }
   | ({ readonly type: "read" } & LogRange)
   /** Moves the contents of the write-ahead log into the database. */
   | { readonly type: "seal" }

@@ -25,7 +25,7 @@ import {
   StoreLifecycle,
   writeTooLarge,
 } from "@quorate/contracts/adapter-kit";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { logDatabase, storageKind } from "../database/formats.ts";
 import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";
@@ -65,10 +65,10 @@ const maxWriteBytes = 512 * mebibyte;
 /** Memory of a queued entry in addition to its data. */
 const entryOverheadBytes = 64;
 
-const logOptions = shape.exactObject<SqliteLogStorageOptions>({
-  directory: shape.text,
-  maxQueuedBytes: shape.optional(shape.wholeNumber({ from: mebibyte })),
-  sealAfterMs: shape.optional(shape.wholeNumber({ from: 1, to: 60_000 })),
+const logOptions = schema.exactObject<SqliteLogStorageOptions>({
+  directory: schema.text,
+  maxQueuedBytes: schema.optional(schema.wholeNumber({ from: mebibyte })),
+  sealAfterMs: schema.optional(schema.wholeNumber({ from: 1, to: 60_000 })),
 });
 
 /**
@@ -185,8 +185,8 @@ class SqliteLogStorage implements LogStorage {
     );
   }
 
-  async writeNotes(notes: string): Promise<void> {
-    await this.#enqueue({ type: "notes", notes });
+  async writeMetadata(metadata: string): Promise<void> {
+    await this.#enqueue({ type: "metadata", metadata });
   }
 
   async read(range: LogRange): Promise<readonly Entry[]> {
@@ -269,8 +269,8 @@ class SqliteLogStorage implements LogStorage {
       }
     } catch (error) {
       const failure = this.#lifecycle.fail(error);
-      // Reads of this group reject with the damage that was found; all other calls reject with the
-      // failure of the store.
+      // Reads of this group reject with the corruption that was found; all other calls reject with
+      // the failure of the store.
       for (const { operation, result } of calls) {
         result.reject(operation.type === "read" ? error : failure);
       }

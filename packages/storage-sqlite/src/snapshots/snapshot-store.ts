@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
 import { createSnapshotStore, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
 import { WorkerLink } from "../worker-link.ts";
@@ -39,7 +39,7 @@ export function openSqliteSnapshotStore(
   maxPages?: number,
 ): SnapshotStore {
   const hint = "Correct this option of the store.";
-  check(shape.exactObject<SqliteSnapshotStoreOptions>({ directory: shape.text }), {
+  check(schema.exactObject<SqliteSnapshotStoreOptions>({ directory: schema.text }), {
     name: "",
     value: options,
     hint,

@@ -9,7 +9,7 @@ export const deployBenchmark: Benchmark = {
   unit: "ms",
   async open(resources) {
     const fleet = resources.use(await Fleet.create());
-    await fleet.add(3, { formUntil: inOneHour() });
+    await fleet.add(3, { bootstrapUntil: inOneHour() });
     return async (_sampleMs, isWarmUp) => {
       if (isWarmUp) return 0;
       const earlier = new Map(fleet.processes.map((each) => [each, each.reported("wrote").length]));

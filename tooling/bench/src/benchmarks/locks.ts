@@ -21,7 +21,7 @@ const TTL_MS = 3000;
 /** The time for which a resumed holder is observed. */
 const RESUMED_MS = 1000;
 // Each kind of lock, the system that provides it, and the number of servers to start. Contenders of
-// the kind `member` form a cluster themselves.
+// the kind `member` bootstrap a cluster themselves.
 const contenders: readonly (readonly [kind: string, system: System, count: number])[] = [
   ["member", quorate(builtCommand), 0],
   ["service", quorate(builtCommand), 3],

@@ -65,11 +65,11 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   const mark = `This is the patch ${version}.`;
   appendFileSync(join(folder, "src/index.ts"), `console.log("${mark}");\n`);
   writeFiles(checkout, { ".changeset/rehearsal.md": `---\n"${name}": patch\n---\n\n${mark}\n` });
-  await check("a release refuses uncommitted changes", () =>
+  await check("a release rejects uncommitted changes", () =>
     assert.rejects(release(rehearsal), /Commit these/),
   );
   await commit(checkout);
-  await check("a release refuses waiting changesets", () =>
+  await check("a release rejects waiting changesets", () =>
     assert.rejects(release(rehearsal), /Changesets are waiting/),
   );
   await commitVersions(checkout);

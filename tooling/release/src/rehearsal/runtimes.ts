@@ -19,7 +19,7 @@ const runtimes = Object.entries<Command>({
 const demo = "node_modules/@quorate/demo/dist/main.js";
 /** The example of `@quorate/sqlite`, which runs only in Node 24 and later. */
 const sqliteExample = "sqlite.js";
-const refusal = /QUORATE_RUNTIME_UNSUPPORTED/;
+const rejection = /QUORATE_RUNTIME_UNSUPPORTED/;
 
 export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   const project = await install(rehearsal, npm);
@@ -27,11 +27,11 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
     await check(`the first example of every README runs in ${name}`, () =>
       runExamples(runtime, project, [sqliteExample]),
     );
-    await check(`@quorate/sqlite refuses ${name}, and names the reason`, () =>
-      assert.rejects(runExample(runtime, project, sqliteExample), refusal),
+    await check(`@quorate/sqlite rejects ${name}, and names the reason`, () =>
+      assert.rejects(runExample(runtime, project, sqliteExample), rejection),
     );
   }
-  await check("the demo refuses --app sqlite in the oldest supported Node", () =>
+  await check("the demo rejects --app sqlite in the oldest supported Node", () =>
     assert.rejects(
       run([...tools.oldestNode, demo, "--app", "sqlite"], project),
       /demo: --app sqlite needs Node 24/,
@@ -39,7 +39,7 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   );
   // Each runtime has its own TLS, and must derive the same certificate from the secret.
   const commands = runtimes.map(([, command]) => command);
-  await check("the README's ten lines form one cluster of Node, Bun and Deno", () =>
+  await check("the README's ten lines bootstrap one cluster of Node, Bun and Deno", () =>
     runTenLines(rehearsal, project, commands),
   );
   // Node's TLS and SQLite differ between its versions.

@@ -36,7 +36,7 @@ export async function checkThirdParty(cwd: string): Promise<void> {
     env: { DIARY_MISTAKE: mistake, DIARY_FOLDER: cwd },
   });
   await Promise.all([
-    check("a correct storage passes the tests of crashes and damaged files", () =>
+    check("a correct storage passes the tests of crashes and corrupted files", () =>
       run(suite, placeOf("none")),
     ),
     forAll(expectedFailures, (expected) =>

@@ -57,6 +57,6 @@ test.each([
   { publishConfig: { provenance: true } },
   { dependencies: { pino: "catalog:" } },
   { exports: { ".": { "quorate-source": "./src/index.ts" } } },
-])("a manifest with %j is refused", (fields) => {
+])("a manifest with %j is rejected", (fields) => {
   expect(manifestProblems({ name: "@quorate/core", version: "1.0.0", ...fields })).toHaveLength(1);
 });

@@ -45,7 +45,7 @@ test.each([
     index: "export const RaftNode = { start: (options) => options.oldPort.open() };",
     reason: "open",
   },
-])("a commit that fails for the lack of $lacks is refused", async ({ index, reason }) => {
+])("a commit that fails for the lack of $lacks is rejected", async ({ index, reason }) => {
   await expect(buildsWithCommit({ package: "raft", index })).rejects.toThrow(
     new RegExp(`does not run in the current simulator.*${reason}.*Choose a later version`, "s"),
   );

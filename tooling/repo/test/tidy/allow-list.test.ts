@@ -32,6 +32,6 @@ test("an exception needs a reason", () => {
   expect(checkAllowances([{ ...allowance, reason: " " }], ["size"])).toHaveLength(1);
 });
 
-test("an exception to a rule that does not exist is refused", () => {
+test("an exception to a rule that does not exist is rejected", () => {
   expect(checkAllowances([allowance], ["syntax"])).toHaveLength(1);
 });

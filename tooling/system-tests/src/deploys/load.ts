@@ -19,7 +19,7 @@ const TIMEOUT_MS = 300;
 export class Load {
   readonly acknowledged = new Map<string, Payment>();
   /** The ids of calls that were reported to have no effect. */
-  readonly refused: string[] = [];
+  readonly rejected: string[] = [];
   readonly #cluster: Cluster;
   readonly #callers: Promise<void>[];
   #calls = 0;
@@ -58,7 +58,7 @@ export class Load {
       await member.ask("call", name, key, TIMEOUT_MS).then(
         (payment) => this.acknowledged.set(key, payment as Payment),
         (error: { outcome?: string }) => {
-          if (error.outcome === "none") this.refused.push(key);
+          if (error.outcome === "none") this.rejected.push(key);
         },
       );
     }

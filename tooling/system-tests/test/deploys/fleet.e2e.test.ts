@@ -13,14 +13,14 @@ async function emptyFleet(): Promise<Fleet> {
   return fleet;
 }
 
-/** Only the first three instances may form a cluster. */
+/** Only the first three instances may bootstrap a cluster. */
 async function fleetOfThree(): Promise<Fleet> {
   const fleet = await emptyFleet();
-  await fleet.add(3, { formUntil: inOneHour() });
+  await fleet.add(3, { bootstrapUntil: inOneHour() });
   return fleet;
 }
 
-test("a cluster forms, and survives a rolling deploy and a blue/green deploy", async () => {
+test("a cluster bootstraps, and survives a rolling deploy and a blue/green deploy", async () => {
   const fleet = await fleetOfThree();
   expect(await audit(fleet)).toEqual([]);
 
@@ -68,7 +68,7 @@ test("after a rotation, an instance with the old secret can neither read nor cha
   const next = newSecret();
   const fleet = await emptyFleet();
   fleet.template = { ...fleet.template, secret: old };
-  await fleet.add(3, { formUntil: inOneHour() });
+  await fleet.add(3, { bootstrapUntil: inOneHour() });
   for (const secret of [[old, next], [next, old], [next]]) {
     fleet.template = { ...fleet.template, secret };
     await fleet.restartInTurn();
@@ -76,8 +76,8 @@ test("after a rotation, an instance with the old secret can neither read nor cha
   const members = fleet.running;
   const { leader, status } = await fleet.settle(3);
 
-  const outsider = fleet.launch({ secret: old, voters: 1, formUntil: inOneHour() });
-  await expect.poll(() => outsider.output).toMatch(/QUORATE_NOT_FORMED.*the secrets differ/);
+  const outsider = fleet.launch({ secret: old, voters: 1, bootstrapUntil: inOneHour() });
+  await expect.poll(() => outsider.output).toMatch(/QUORATE_NOT_BOOTSTRAPPED.*the secrets differ/);
   for (const member of members) {
     await expect.poll(() => member.output.match(/QUORATE_SECRET_MISMATCH/g)).toHaveLength(1);
   }
@@ -87,7 +87,7 @@ test("after a rotation, an instance with the old secret can neither read nor cha
   await fleet.stop(outsider);
 
   expect(outsider.output).not.toMatch(new RegExp([clusterId, ...voters].join("|")));
-  expect(outsider.output.match(/QUORATE_NOT_FORMED/g)).toHaveLength(1);
+  expect(outsider.output.match(/QUORATE_NOT_BOOTSTRAPPED/g)).toHaveLength(1);
   expect(fleet.describe()).not.toContain(old);
   expect(fleet.describe()).not.toContain(next);
   expect(await audit(fleet)).toEqual([]);

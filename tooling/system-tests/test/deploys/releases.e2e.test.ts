@@ -130,7 +130,7 @@ test("three releases, a migration and a rollback under load keep every value", a
   const { payments, calls } = await shopAt(cluster, "a");
   const migrated = [...load.acknowledged].map(([id, paid]) => [id, { currency: "EUR", ...paid }]);
   expect(payments).toMatchObject(Object.fromEntries(migrated));
-  expect(load.refused.filter((id) => id in payments)).toEqual([]);
+  expect(load.rejected.filter((id) => id in payments)).toEqual([]);
   expect(calls, "each call has taken effect once").toBe(Object.keys(payments).length);
   const prices = new Set([...load.acknowledged.values()].map(({ cents }) => cents));
   expect(prices, "every release has led").toEqual(new Set([9900, 9500, 9000, 100, 0]));

@@ -15,7 +15,7 @@ import { skipped } from "../../src/faults/obstacle.ts";
 const obstacle = await whyNoLoopDisks();
 const expectedCodes = ["SQLITE_FULL", "QUORATE_STORAGE_FULL"];
 const MiB = 2 ** 20;
-const shortOfSpace = /^spaceChanged.*"isShort":true/;
+const diskLow = /^spaceChanged.*"isShort":true/;
 const applyFailed = /QUORATE_STORAGE_FULL.*cannot apply further writes/;
 const checkpointFailed = /QUORATE_STORAGE_FULL.*checkpoint/;
 
@@ -24,14 +24,14 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
     await using cluster = await DatabaseCluster.start({ diskMebibytes: 64 });
     const follower = await cluster.follower();
 
-    await keepFullUntil(cluster, follower, [shortOfSpace, applyFailed]);
+    await keepFullUntil(cluster, follower, [diskLow, applyFailed]);
     await offerLeadership(cluster, follower);
     await recover(cluster, follower);
 
     const leader = await cluster.leader();
     // If the WAL were full before a checkpoint is due, no checkpoint would ever begin.
     await reserveWal(cluster, leader, 2 * MiB);
-    await keepFullUntil(cluster, leader, [checkpointFailed, shortOfSpace]);
+    await keepFullUntil(cluster, leader, [checkpointFailed, diskLow]);
     await recover(cluster, leader);
 
     expect(await cluster.problems(expectedCodes)).toEqual([]);
@@ -126,7 +126,7 @@ async function reserveWal(cluster: DatabaseCluster, id: string, bytes: number): 
 /** Gives a member space for its WAL, but not for a second block of the index. */
 async function fillIndex(cluster: DatabaseCluster, id: string): Promise<void> {
   await reserveWal(cluster, id, 24 * MiB);
-  await keepFullUntil(cluster, id, [shortOfSpace]);
+  await keepFullUntil(cluster, id, [diskLow]);
   const walBytes = await cluster.member(id).call("walBytesWhenFull");
   // The first block of the index ends at a WAL of 16 MiB.
   expect(walBytes).toBeGreaterThan(15 * MiB);
@@ -149,8 +149,8 @@ async function recover(cluster: DatabaseCluster, id: string): Promise<void> {
   await cluster.writesOn(allExcept(id), 10);
   free(cluster.dataOf(id));
   await cluster.until(`${id} to have space`, async () => {
-    const { isShortOfSpace } = await cluster.member(id).call("status");
-    return !isShortOfSpace || undefined;
+    const { isDiskLow } = await cluster.member(id).call("status");
+    return !isDiskLow || undefined;
   });
   await cluster.writesOn(ids);
 }

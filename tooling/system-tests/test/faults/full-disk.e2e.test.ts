@@ -57,10 +57,10 @@ describe("when a disk is full", () => {
         await observer.leader();
         await client.call.counters.add({ name: "hits", by: 7 });
         for (const { data } of cluster.members) fill(data);
-        const acknowledged = await writeUntilRefused(client);
+        const acknowledged = await writeUntilRejected(client);
         expect(acknowledged).toBeGreaterThan(0);
-        await until({ what: "a refusal that names the full disks", withinMs: 60_000 }, () =>
-          isRefusedAsFull(client),
+        await until({ what: "a rejection that names the full disks", withinMs: 60_000 }, () =>
+          isRejectedAsFull(client),
         );
         await expect(client.read.counters.get("hits")).resolves.toBe(7);
         expect(cluster.members.filter(({ id }) => !cluster.isRunning(id))).toEqual([]);
@@ -115,9 +115,9 @@ async function prepare(): Promise<
  * Returns true if a write was rejected without effect because the disk is full. At first, a node
  * whose segment still has room may accept the write.
  */
-async function isRefusedAsFull(client: StateClient<ServiceState>): Promise<true | undefined> {
+async function isRejectedAsFull(client: StateClient<ServiceState>): Promise<true | undefined> {
   try {
-    await client.call.registers.set({ key: "refused", value: big });
+    await client.call.registers.set({ key: "rejected", value: big });
     return undefined;
   } catch (error) {
     const isFull =
@@ -130,7 +130,7 @@ async function isRefusedAsFull(client: StateClient<ServiceState>): Promise<true 
  * Writes large values to `big-1`, `big-2` and so on, until a write is not acknowledged. Returns the
  * number of acknowledged writes.
  */
-async function writeUntilRefused(client: StateClient<ServiceState>): Promise<number> {
+async function writeUntilRejected(client: StateClient<ServiceState>): Promise<number> {
   for (let number = 1; ; number += 1) {
     try {
       await client.call.registers.set({ key: `big-${number}`, value: big });

@@ -62,8 +62,8 @@ function noteAcknowledgements(output: string, acknowledged: Acknowledged): void 
 
 async function expectAllOf(acknowledged: Acknowledged, directory: string): Promise<void> {
   const inspection = await inspectFileLog(directory);
-  const { damage, base, last, hardState } = inspection.report;
-  expect(damage).toBeUndefined();
+  const { corruption, base, last, hardState } = inspection.report;
+  expect(corruption).toBeUndefined();
   expect(last.index).toBeGreaterThanOrEqual(acknowledged.entry);
   expect(base.index).toBeGreaterThanOrEqual(acknowledged.base);
   expect(hardState).toEqual({ term: termAt(last.index), votedFor: "n1" });
@@ -79,7 +79,7 @@ async function expectAllOf(acknowledged: Acknowledged, directory: string): Promi
   const { snapshots } = await inspectFileSnapshots(directory);
   const latest = snapshots.at(-1);
   expect(latest?.index ?? 0).toBeGreaterThanOrEqual(Math.max(acknowledged.snapshot, base.index));
-  for (const { damage: rot, stored } of snapshots) {
+  for (const { corruption: rot, stored } of snapshots) {
     expect(rot).toBeUndefined();
     expect(stored?.sizeBytes).toBe(snapshotAt(stored?.index ?? 0).length);
   }

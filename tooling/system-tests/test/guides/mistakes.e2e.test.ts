@@ -42,7 +42,7 @@ test.each([
   [block("sh", "quorate counter get a --consistency weak"), "'weak' is invalid"],
   ["Run `quorate snapshot load`.", "unknown command load"],
   ["Run `quorate members add ID --await`.", "unknown option --await"],
-])("%j is refused", async (text, problem) => {
+])("%j is rejected", async (text, problem) => {
   expect(await commandProblems(guide(text))).toEqual([expect.stringContaining(problem)]);
 });
 

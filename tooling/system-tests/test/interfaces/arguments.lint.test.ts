@@ -36,7 +36,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "server/http requestError",
       "simulator SimulationFailure",
       ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt alreadyStarted
-        queueFull snapshotCorrupt storageFailed storeClosed writeRefused writeTooLarge`
+        queueFull snapshotCorrupt storageFailed storeClosed writeRejected writeTooLarge`
         .split(/\s+/)
         .map((name) => `contracts/adapter-kit ${name}`),
     ],
@@ -50,9 +50,9 @@ const acceptingAnything = [
   "contracts rootCauseOf",
   "contracts messageOf",
   "server/http isRequestError",
-  "state isRefusal",
+  "state isRejection",
   "state isSameData",
-  "state refusalOf",
+  "state rejectionOf",
 ];
 
 const values = [undefined, null, 5, "text", true, {}, [], () => {}];

@@ -59,8 +59,8 @@ export class Authority {
 
   /** Returns another certificate of this authority with the same key and issuer, as PEM. */
   renewed(validDays: readonly [number, number]): string {
-    const facts = { name: this.#name, validDays, extensions: ofAuthority };
-    const { certificate } = makePair({ ...facts, key: this.#pair.privateKey }, this.#parent);
+    const details = { name: this.#name, validDays, extensions: ofAuthority };
+    const { certificate } = makePair({ ...details, key: this.#pair.privateKey }, this.#parent);
     return pki.certificateToPem(certificate);
   }
 
@@ -88,7 +88,7 @@ export class Authority {
 }
 
 function makePair(
-  facts: {
+  details: {
     readonly name: string;
     readonly validDays: readonly [number, number];
     readonly extensions: object[];
@@ -96,16 +96,16 @@ function makePair(
   },
   issuer?: Pair,
 ): Pair {
-  const privateKey = facts.key ?? newKey();
+  const privateKey = details.key ?? newKey();
   const publicKey = createPublicKey(privateKey).export({ type: "spki", format: "pem" });
   const certificate = pki.createCertificate();
   certificate.publicKey = pki.publicKeyFromPem(publicKey);
   certificate.serialNumber = `01${randomBytes(8).toString("hex")}`;
-  certificate.validity.notBefore = new Date(Date.now() + facts.validDays[0] * dayMs);
-  certificate.validity.notAfter = new Date(Date.now() + facts.validDays[1] * dayMs);
-  certificate.setSubject(facts.name === "" ? [] : [{ name: "commonName", value: facts.name }]);
+  certificate.validity.notBefore = new Date(Date.now() + details.validDays[0] * dayMs);
+  certificate.validity.notAfter = new Date(Date.now() + details.validDays[1] * dayMs);
+  certificate.setSubject(details.name === "" ? [] : [{ name: "commonName", value: details.name }]);
   certificate.setIssuer((issuer?.certificate ?? certificate).subject.attributes);
-  certificate.setExtensions(facts.extensions);
+  certificate.setExtensions(details.extensions);
   certificate.sign(
     pki.privateKeyFromPem(issuer?.privateKey ?? privateKey),
     forge.md.sha256.create(),

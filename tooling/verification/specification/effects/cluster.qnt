@@ -26,7 +26,7 @@ module cluster {
     calls: Set[Call],          // every call so far; any of them may arrive again
     attempts: int,
     // What callers were told: these calls, and these attempts, have no effect.
-    refusedCalls: Set[Call],
+    rejectedCalls: Set[Call],
     droppedAttempts: Set[int],
   }
 
@@ -38,7 +38,7 @@ module cluster {
     cluster' = {
       members: MEMBERS.mapBy(_ => started(EMPTY, 0)),
       term: 0, log: [], proposals: Set(), calls: Set(), attempts: 0,
-      refusedCalls: Set(), droppedAttempts: Set(),
+      rejectedCalls: Set(), droppedAttempts: Set(),
     },
   }
 
@@ -54,13 +54,13 @@ module cluster {
   pure def update(c: Cluster, id: str, rule: Member => Member): Cluster =
     val m = rule(c.members.get(id))
     val answers = setOf(m.released)
-    val refused = answers.filter(a => Set(Refused, Failed, UnknownCommand).contains(a.outcome))
+    val rejected = answers.filter(a => Set(Rejected, Failed, UnknownCommand).contains(a.outcome))
     val dropped = answers.filter(a => a.outcome == Dropped)
     {
       ...c,
       members: c.members.set(id, m),
       proposals: c.proposals.union(setOf(m.proposed)),
-      refusedCalls: c.refusedCalls.union(refused.map(a => a.attempt.call)),
+      rejectedCalls: c.rejectedCalls.union(rejected.map(a => a.attempt.call)),
       droppedAttempts: c.droppedAttempts.union(dropped.map(a => a.attempt.id)),
     }
 

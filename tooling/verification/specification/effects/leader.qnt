@@ -51,7 +51,7 @@ module leader {
   // The state that queries see. Pending writes may still be lost.
   pure def query(m: Member): Values = m.committed.values
 
-  // Every answer waits for the open batch. Even a refusal or a repeated answer may rest on a
+  // Every answer waits for the open batch. Even a rejection or a repeated answer may rest on a
   // pending write that is lost.
   pure def hold(m: Member, answer: Answer): Member =
     { ...m, open: { ...m.open, held: m.open.held.append(answer) } }

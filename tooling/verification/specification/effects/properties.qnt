@@ -39,10 +39,10 @@ module properties {
     Set(Dropped, Forgotten, Unknown).contains(answer.outcome)
       or m.serialRun().outcomes.contains((answer.attempt.call, answer.outcome))))
 
-  // A refused call never succeeds, and a dropped attempt is never applied.
+  // A rejected call never succeeds, and a dropped attempt is never applied.
   val noEffectIsTrue = everyMember(m => and {
     m.serialRun().outcomes.forall(((call, outcome)) =>
-      outcome.isValue() implies not(cluster.refusedCalls.contains(call))),
+      outcome.isValue() implies not(cluster.rejectedCalls.contains(call))),
     m.committed.history.select(attempt => cluster.droppedAttempts.contains(attempt.id)) == [],
   })
 

@@ -4,7 +4,7 @@
 module replica {
   // The application has counters. Its answers show a wrong order, a lost write and a double run.
   //   Add      adds one, and returns the new value
-  //   Take     subtracts one and returns the new value, but refuses if the value is 0
+  //   Take     subtracts one and returns the new value, but rejects if the value is 0
   //   Throw    adds one, and then throws
   //   Missing  is a command that the leader's release does not have
   type Command = Add(str) | Take(str) | Throw(str) | Missing
@@ -12,7 +12,7 @@ module replica {
 
   type Outcome =
     | Value(int)
-    | Refused | Failed | UnknownCommand // The call has no effect, and never will.
+    | Rejected | Failed | UnknownCommand // The call has no effect, and never will.
     | Dropped                           // This attempt has no effect. Another attempt may have.
     | Forgotten                         // The caller has acknowledged the number of this call.
     | Unknown                           // This attempt may have taken effect, or may still do so.
@@ -60,7 +60,7 @@ module replica {
     pure def reject(outcome) = { outcome: outcome, writes: Map() }
     match command {
       | Add(key) => write(key, values.get(key) + 1)
-      | Take(key) => if (values.get(key) > 0) write(key, values.get(key) - 1) else reject(Refused)
+      | Take(key) => if (values.get(key) > 0) write(key, values.get(key) - 1) else reject(Rejected)
       | Throw(_) => reject(Failed)
       | Missing => reject(UnknownCommand)
     }
@@ -73,7 +73,7 @@ module replica {
     ...state,
     values: state.values.overwrite(effect.writes),
     revision: effect.revision,
-    // Refusals and errors are kept too. Otherwise a late duplicate could succeed after the caller
+    // Rejections and errors are kept too. Otherwise a late duplicate could succeed after the caller
     // was told that the call has no effect.
     kept: state.kept.union(Set(effect)),
     history: state.history.append(effect.attempt),

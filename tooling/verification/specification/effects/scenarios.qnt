@@ -39,8 +39,8 @@ module scenarios {
     send(2, Add("y")), send(3, Add("y")), Log(2), ApplyEntry, Log(5), ApplyEntry,
   ])
 
-  // Call 3 is refused because of call 2, whose batch is lost. Its repetition succeeds.
-  action lostRefusal = play([
+  // Call 3 is rejected because of call 2, whose batch is lost. Its repetition succeeds.
+  action lostRejection = play([
     send(1, Add("x")), Log(2), ApplyEntry,
     send(2, Take("x")), send(3, Take("x")), Reject(3), Log(5), ApplyEntry,
     send(3, Take("x")), Log(6), ApplyEntry,
@@ -50,8 +50,8 @@ module scenarios {
   action pendingDuplicate =
     play([send(1, Add("x")), send(1, Add("x")), Log(2), ApplyEntry, Log(3), ApplyEntry])
 
-  // The duplicate of a refused call arrives when it would succeed.
-  action refusedDuplicate = play([
+  // The duplicate of a rejected call arrives when it would succeed.
+  action rejectedDuplicate = play([
     send(1, Take("x")), Log(2), ApplyEntry,
     send(2, Add("x")), Log(3), ApplyEntry,
     send(1, Take("x")), Log(4), ApplyEntry,
@@ -65,8 +65,8 @@ module scenarios {
   ])
 
   action anyScenario = any {
-    lostPredecessor, lateBatch, lostRefusal,
-    pendingDuplicate, refusedDuplicate, acknowledgedDuplicate,
+    lostPredecessor, lateBatch, lostRejection,
+    pendingDuplicate, rejectedDuplicate, acknowledgedDuplicate,
   }
 
   action step = all {

@@ -27,16 +27,16 @@ module additions {
     incarnations: c.incarnations.put(id, incarnation),
   }
 
-  // FORMING keeps `oneCluster`.
+  // BOOTSTRAPPING keeps `oneCluster`.
   // An empty log records no incarnations, so its server cannot tell a new disk from a lost disk.
 
   pure def isElectedBy(s: Server, ids: Set[Id]): bool =
-    if (s.log == []) FOUNDERS.subseteq(ids) else s.log.configuration().isQuorum(ids)
+    if (s.log == []) INITIAL_VOTERS.subseteq(ids) else s.log.configuration().isQuorum(ids)
 
-  pure def lacksPermission(s: Server): bool = s.log == [] and not(s.mayForm)
+  pure def lacksPermission(s: Server): bool = s.log == [] and not(s.mayBootstrap)
 
-  pure def permit(s: Server, mayForm: bool): Server = {
-    val t = { ...s, mayForm: mayForm }
+  pure def permit(s: Server, mayBootstrap: bool): Server = {
+    val t = { ...s, mayBootstrap: mayBootstrap }
     if (t.lacksPermission()) t.becomeFollower() else t
   }
 
@@ -53,7 +53,7 @@ module additions {
   /// The first entry of a cluster records the disks that voted. Later terms begin with an empty
   /// entry (thesis 6.4).
   pure def firstEntryOfTerm(s: Server): Content =
-    if (s.log == []) Members({ ...FOUNDING, incarnations: s.votes }) else Empty
+    if (s.log == []) Members({ ...BOOTSTRAP_ENTRY, incarnations: s.votes }) else Empty
 
   // PROMISED LEASES keep `leaseReadsAreFresh`.
   // The thesis (6.4.1) assumes one election timeout for all servers. Here each follower states

@@ -2,8 +2,8 @@
 // A message may arrive late, twice or never.
 //
 // Not modelled: snapshots, the timeout of a read, clock drift, CheckQuorum, the abort of a
-// transfer, the time of automatic readmissions and promotions, founders with different lists,
-// restarts with other options, damaged or restored disks, and whether the cluster makes progress.
+// transfer, the time of automatic readmissions and promotions, initial voters with different lists,
+// restarts with other options, corrupted or restored disks, and whether the cluster makes progress.
 module cluster {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -39,7 +39,7 @@ module cluster {
     | Persist               // the oldest write completes
     | Restart
     | Wipe                  // a restart with an empty disk
-    | Permit(bool)          // allows or forbids forming a cluster
+    | Permit(bool)          // allows or forbids bootstrapping a cluster
     | Wait(int)             // the clock of all servers advances
 
   pure val NEW_CLUSTER: Cluster = {
@@ -90,16 +90,16 @@ module cluster {
       | HandOver(target) => s.mayHandOver(target)
       | Disconnect => s.role == Follower
       | Persist => s.writes != []
-      // An assumption: while a server may form a cluster, at most one disk is lost.
-      | Wipe => w.lostDisks() == 0 or IDS.forall(other => not(w.servers.get(other).mayForm))
-      | Permit(mayForm) => not(mayForm) or w.lostDisks() <= 1
+      // An assumption: while a server may bootstrap a cluster, at most one disk is lost.
+      | Wipe => w.lostDisks() == 0 or IDS.forall(other => not(w.servers.get(other).mayBootstrap))
+      | Permit(mayBootstrap) => not(mayBootstrap) or w.lostDisks() <= 1
       | _ => true
     }
   }
 
   /// An assumption: a server never repeats the number of a request. The code starts at random.
   pure def restart(s: Server, incarnation: int, stored: Stored, now: int): Server =
-    { ...start(s.id, incarnation, stored, s.mayForm, now), lastRequest: s.lastRequest }
+    { ...start(s.id, incarnation, stored, s.mayBootstrap, now), lastRequest: s.lastRequest }
 
   pure def handle(s: Server, event: Event, nextRead: int, now: int): Server = match event {
     | Receive(m) => s.receive(m, now)
@@ -116,7 +116,7 @@ module cluster {
     | Persist => s.completeWrite()
     | Restart => s.restart(s.incarnation, s.disk, now)
     | Wipe => s.restart(s.incarnation + 1, EMPTY_DISK, now)
-    | Permit(mayForm) => s.permit(mayForm)
+    | Permit(mayBootstrap) => s.permit(mayBootstrap)
     | Wait(_) => s
   }
 

@@ -6,8 +6,8 @@ module disk {
   pure val EMPTY_DISK: Stored = { term: 0, votedFor: NOBODY, log: [] }
 
   /// Returns a server that has just started on the given disk.
-  pure def start(id: Id, incarnation: int, stored: Stored, mayForm: bool, now: int): Server = {
-    id: id, incarnation: incarnation, mayForm: mayForm,
+  pure def start(id: Id, incarnation: int, stored: Stored, mayBootstrap: bool, now: int): Server = {
+    id: id, incarnation: incarnation, mayBootstrap: mayBootstrap,
     term: stored.term, votedFor: stored.votedFor, log: stored.log, disk: stored, writes: [],
     role: Follower, commitIndex: 0, votedForDisk: 0, votes: Map(), preVotes: Map(),
     peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,

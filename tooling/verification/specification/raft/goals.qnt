@@ -102,11 +102,11 @@ module goals {
       "a heartbeat would commit an entry of an old leader" -> received.exists(m =>
         m.commitIndexIn() > 0 and m.commitIndexIn() <= s.log.length()
           and not(w.servers.get(m.sender).log.holds(s.log.idAt(m.commitIndexIn())))),
-      "a majority does not suffice to form a cluster" ->
+      "a majority does not suffice to bootstrap a cluster" ->
         (s.log == [] and w.lostDisks() > 0 and s.votes.keys().size() == 2),
       "a first election gets the vote of a later disk" ->
         (s.role == Candidate and received.exists(m => m.isVote() and s.isFromLaterDisk(m))),
-      "an empty server lacks the permission to form" -> (event == Timeout and s.lacksPermission()),
+      "an empty server lacks the permission to bootstrap" -> (event == Timeout and s.lacksPermission()),
       "a first leader asks for its term again with a new disk" -> received.exists(m =>
         m.isRequestForVote() and m.term == s.term and m.sender == s.votedFor
           and s.votedForDisk > 0 and s.hasVotedForOtherDisk(m)),

@@ -80,9 +80,10 @@ module properties {
   val lostDisksLoseNoCommit =
     servers.forall(s => s.disk.log == [] or s.disk.log.isComplete() or not(s.couldWin()))
 
-  /// Once an entry is committed, no founder with an empty log could form another cluster.
+  /// Once an entry is committed, no initial voter with an empty log could bootstrap another
+  /// cluster.
   val oneCluster = history.commits == Set() or servers.forall(s =>
-    s.disk.log != [] or not(FOUNDERS.contains(s.id) and s.mayForm and s.couldWin()))
+    s.disk.log != [] or not(INITIAL_VOTERS.contains(s.id) and s.mayBootstrap and s.couldWin()))
 
   /// While a server has a lease, no later leader exists, and the server knows every commit.
   val leaseReadsAreFresh = servers.forall(s => s.hasLease(world.now) implies

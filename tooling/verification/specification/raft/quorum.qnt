@@ -2,12 +2,12 @@
 module quorum {
   import state.* from "./state"
 
-  pure val FOUNDING: Configuration =
-    { voters: FOUNDERS, outgoing: Set(), learners: Set(), incarnations: Map() }
+  pure val BOOTSTRAP_ENTRY: Configuration =
+    { voters: INITIAL_VOTERS, outgoing: Set(), learners: Set(), incarnations: Map() }
 
   /// Thesis 4.1: a server uses the latest configuration in its log, committed or not.
   pure def configuration(log: List[Entry]): Configuration =
-    log.foldl(FOUNDING, (latest, entry) => match entry.content {
+    log.foldl(BOOTSTRAP_ENTRY, (latest, entry) => match entry.content {
       | Members(c) => c
       | _ => latest
     })
@@ -21,7 +21,8 @@ module quorum {
   pure def isChanging(s: Server): bool = s.uncommittedConfigurations() != Set()
 
   /// The latest committed configuration and all later ones. Other servers may use any of them.
-  /// The first entry replaces `FOUNDING` at once, because `FOUNDING` lets every disk count.
+  /// The first entry replaces `BOOTSTRAP_ENTRY` at once, because `BOOTSTRAP_ENTRY` lets every disk
+  /// count.
   pure def configurationsInUse(s: Server): Set[Configuration] = {
     val settled = s.log.slice(0, min(max(s.commitIndex, 1), s.log.length()))
     s.uncommittedConfigurations().union(Set(settled.configuration()))

@@ -12,7 +12,7 @@ module reads {
   pure def confirm(s: Server, numbers: Set[int], index: int): Server =
     { ...s, confirmed: s.confirmed.union(numbers.map(read => { read: read, index: index })) }
 
-  /// The index 0 refuses the request.
+  /// The index 0 rejects the request.
   pure def respond(s: Server, asker: Id, request: int, index: int): Server =
     s.send(asker, ReadResponse({ request: request, index: index }))
 

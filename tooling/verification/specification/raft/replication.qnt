@@ -22,7 +22,7 @@ module replication {
         round: t.rounds.length(),
         commitIndex: min(s.commitIndex, progress.matchIndex),
         pause: pause,
-        // No rule here reads it. The code needs it to tell a damaged disk from a new one.
+        // No rule here reads it. The code needs it to tell a corrupted disk from a new one.
         matchIncarnation: progress.incarnation,
       }))
     })

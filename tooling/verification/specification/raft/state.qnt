@@ -3,8 +3,8 @@
 module state {
   type Id = str
   pure val NOBODY = ""
-  pure val FOUNDERS = Set("a", "b", "c")
-  pure val IDS = FOUNDERS.union(Set("d"))
+  pure val INITIAL_VOTERS = Set("a", "b", "c")
+  pure val IDS = INITIAL_VOTERS.union(Set("d"))
 
   /// The minimum election timeout in ticks of the clock. It differs between servers on purpose.
   pure val TIMEOUT = Map("a" -> 3, "b" -> 2, "c" -> 4, "d" -> 2)
@@ -48,7 +48,7 @@ module state {
   type Server = {
     id: Id,
     incarnation: int,         // counts the disks of this server, from 1
-    mayForm: bool,            // it may campaign with an empty log, to form a new cluster
+    mayBootstrap: bool,            // it may campaign with an empty log, to bootstrap a new cluster
     term: int,
     votedFor: Id,
     log: List[Entry],
@@ -63,7 +63,7 @@ module state {
     rounds: List[int],        // of a leader: when it sent each round of heartbeats
     leaseAfterRound: int,     // of a leader: its last round before the latest configuration
     hasHandedOver: bool,      // of a leader: it has sent TimeoutNow in this term
-    promisedUntil: int,       // the server refuses votes before this time
+    promisedUntil: int,       // the server rejects votes before this time
     pause: int,               // the pause that the last heartbeat has announced
     timerAt: int,             // the election timer may fire at this time, or at any later time
     queued: Set[QueuedRead],  // of a leader: the reads that no round covers yet

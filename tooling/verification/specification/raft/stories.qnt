@@ -9,7 +9,7 @@ module stories {
   pure val AC = Set("a", "c")
   pure val AD = Set("a", "d")
   pure val BC = Set("b", "c")
-  pure val FORMED = lead("a", FOUNDERS)
+  pure val BOOTSTRAPPED = lead("a", INITIAL_VOTERS)
 
   pure def deliver(sender: Id, receiver: Id): Cue = Deliver((sender, receiver))
   pure def feed(sender: Id, receiver: Id): Cue = Feed((sender, receiver))
@@ -28,10 +28,10 @@ module stories {
   pure def setVoters(ids: Set[Id]): Event = Reconfigure(SetVoters(ids))
 
   pure val WITH_LEARNER = inTurn([
-    FORMED, act("a", Reconfigure(AddLearner("d")), IDS), beat("a", IDS), spread("a", Set("a", "d")),
+    BOOTSTRAPPED, act("a", Reconfigure(AddLearner("d")), IDS), beat("a", IDS), spread("a", Set("a", "d")),
   ])
 
-  /// All founders have voted for "a", but their votes are still in the network.
+  /// All initial voters have voted for "a", but their votes are still in the network.
   pure val FIRST_VOTES = [
     Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"), deliver("b", "a"),
     deliver("c", "a"), at("a", Persist), deliver("a", "b"), deliver("a", "c"), Talk(BC),
@@ -39,75 +39,75 @@ module stories {
 
   pure val STORIES: List[(str, List[Cue])] = [
     ("figure 3.7", inTurn([
-      FORMED, act("a", Propose(1), Set("a")), [at("a", Restart)],
+      BOOTSTRAPPED, act("a", Propose(1), Set("a")), [at("a", Restart)],
       elect("b", BC), [at("b", Restart)],
       elect("a", AC), elect("a", AC), [at("a", part("c", 1, 2)), Talk(AC), at("a", Restart)],
       elect("b", BC), elect("b", BC), [at("b", part("c", 2, 3)), at("b", part("c", 1, 1))],
       [Talk(BC)], spread("b", BC), [at("b", part("a", 1, 1)), Talk(AB)], spread("b", AB),
     ])),
     ("a crash loses a vote", inTurn([
-      FORMED, [at("a", Restart), Expire(IDS), at("a", Timeout), at("b", Timeout)],
+      BOOTSTRAPPED, [at("a", Restart), Expire(IDS), at("a", Timeout), at("b", Timeout)],
       [deliver("a", "c"), deliver("b", "c"), deliver("c", "a"), deliver("c", "b")],
       [at("a", Persist), at("b", Persist), deliver("b", "c"), at("c", Restart), deliver("c", "b")],
-      [Expire(IDS), Talk(AC), Talk(FOUNDERS)],
+      [Expire(IDS), Talk(AC), Talk(INITIAL_VOTERS)],
     ])),
     ("a crash loses the leader's entry", inTurn([
-      FORMED, [at("a", Propose(1)), feed("a", "b"), deliver("a", "b"), at("b", Persist)],
-      [deliver("b", "a"), at("a", Restart)], lead("c", AC), spread("c", FOUNDERS),
+      BOOTSTRAPPED, [at("a", Propose(1)), feed("a", "b"), deliver("a", "b"), at("b", Persist)],
+      [deliver("b", "a"), at("a", Restart)], lead("c", AC), spread("c", INITIAL_VOTERS),
       [at("c", part("a", 0, 1)), Talk(AC)],
     ])),
     ("a joint configuration", inTurn([
       WITH_LEARNER, act("a", setVoters(Set("b", "d")), AB), [at("a", setVoters(AB))],
-      [at("a", Restart)], elect("b", FOUNDERS), [deliver("b", "d"), Talk(IDS)],
+      [at("a", Restart)], elect("b", INITIAL_VOTERS), [deliver("b", "d"), Talk(IDS)],
       [at("b", setVoters(Set("b")))], spread("b", IDS), spread("b", IDS),
       act("b", setVoters(Set("d")), IDS), [Talk(IDS), at("d", Propose(1)), at("d", Persist)],
     ])),
-    ("a removed founder campaigns", inTurn([
-      FORMED, act("a", setVoters(BC), Set("a")), [at("a", Restart)], lead("a", FOUNDERS),
+    ("a removed initial voter campaigns", inTurn([
+      BOOTSTRAPPED, act("a", setVoters(BC), Set("a")), [at("a", Restart)], lead("a", INITIAL_VOTERS),
     ])),
     ("a server campaigns between its promotion and its removal", inTurn([
       WITH_LEARNER, act("a", setVoters(IDS), IDS), [at("a", HandOver("d")), Talk(IDS)],
-      [at("d", setVoters(FOUNDERS))], spread("d", IDS), act("d", setVoters(FOUNDERS), Set("d")),
+      [at("d", setVoters(INITIAL_VOTERS))], spread("d", IDS), act("d", setVoters(INITIAL_VOTERS), Set("d")),
       [at("d", Restart)], lead("d", IDS),
     ])),
     ("a voter loses its disk", inTurn([
-      FORMED, act("a", Propose(1), AB), [at("b", Wipe)], elect("c", BC),
+      BOOTSTRAPPED, act("a", Propose(1), AB), [at("b", Wipe)], elect("c", BC),
       [at("a", part("b", 0, 1)), Talk(AB)], elect("b", BC),
-      act("a", readmit("b"), AB), spread("a", AC), beat("a", FOUNDERS),
-      act("a", setVoters(FOUNDERS), AB), [at("a", Restart)], lead("b", BC),
+      act("a", readmit("b"), AB), spread("a", AC), beat("a", INITIAL_VOTERS),
+      act("a", setVoters(INITIAL_VOTERS), AB), [at("a", Restart)], lead("b", BC),
     ])),
     ("a readmission precedes the first response", inTurn([
-      FORMED, [at("b", Wipe)], act("a", readmit("b"), AC), spread("a", AB),
+      BOOTSTRAPPED, [at("b", Wipe)], act("a", readmit("b"), AC), spread("a", AB),
     ])),
     ("an old leader fills a new disk", inTurn([
-      elect("a", FOUNDERS), spread("a", AB), act("a", Propose(1), Set("a")),
+      elect("a", INITIAL_VOTERS), spread("a", AB), act("a", Propose(1), Set("a")),
       lead("b", BC), [at("c", Wipe)], spread("a", AC), beat("b", BC), spread("b", BC),
       spread("a", AC), beat("a", AC),
     ])),
     ("an old leader readmits a new disk", inTurn([
-      FORMED, lead("b", BC), act("b", Propose(1), BC), act("b", Propose(2), BC),
+      BOOTSTRAPPED, lead("b", BC), act("b", Propose(1), BC), act("b", Propose(2), BC),
       [at("c", Wipe)], act("a", readmit("c"), AC), beat("b", BC),
     ])),
     ("an old leader readmits the new leader", inTurn([
-      FORMED, elect("c", BC), [at("c", Wipe)], act("a", readmit("c"), AC),
-      [at("a", Restart), at("c", Restart), Talk(AC)], elect("c", FOUNDERS),
+      BOOTSTRAPPED, elect("c", BC), [at("c", Wipe)], act("a", readmit("c"), AC),
+      [at("a", Restart), at("c", Restart), Talk(AC)], elect("c", INITIAL_VOTERS),
     ])),
     ("a learner loses its disk", inTurn([
       WITH_LEARNER, [at("a", Propose(1)), feed("a", "d"), deliver("a", "d"), at("d", Persist)],
       [at("d", Wipe), at("a", Heartbeat(0)), deliver("a", "d"), Talk(IDS)], spread("a", IDS),
       act("a", setVoters(IDS), IDS),
     ])),
-    ("a founder loses its disk", inTurn([
-      elect("a", FOUNDERS), spread("a", AB), [at("b", Wipe)], lead("c", BC),
+    ("an initial voter loses its disk", inTurn([
+      elect("a", INITIAL_VOTERS), spread("a", AB), [at("b", Wipe)], lead("c", BC),
       IDS.inOrder().foldl([], (cues, id) => cues.append(at(id, Permit(false)))),
-      [at("a", Wipe)], lead("c", FOUNDERS),
+      [at("a", Wipe)], lead("c", INITIAL_VOTERS),
     ])),
-    ("a founder withdraws its pre-vote", [
+    ("an initial voter withdraws its pre-vote", [
       Expire(IDS), at("a", Timeout), deliver("a", "b"), at("a", Timeout), deliver("b", "a"),
       at("b", Restart), Talk(AB), Talk(AC), at("a", Permit(false)),
     ]),
     ("the first leader loses its disk", inTurn([
-      elect("a", FOUNDERS), [at("a", Wipe)], elect("a", FOUNDERS), lead("a", FOUNDERS),
+      elect("a", INITIAL_VOTERS), [at("a", Wipe)], elect("a", INITIAL_VOTERS), lead("a", INITIAL_VOTERS),
     ])),
     ("votes for a lost disk arrive late", FIRST_VOTES.concat([
       at("a", Wipe), Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"),
@@ -121,37 +121,37 @@ module stories {
       [arrive("a", 2, "b", 2, VOTE), Talk(AB)],
     ])),
     ("leases with unequal timeouts", inTurn([
-      lead("c", FOUNDERS), beat("c", BC), [at("a", Wait(1)), at("a", Wait(1))], lead("a", AB),
+      lead("c", INITIAL_VOTERS), beat("c", BC), [at("a", Wait(1)), at("a", Wait(1))], lead("a", AB),
       beat("a", AC), spread("a", AC), beat("a", AC), [at("a", Wait(3))],
       [at("a", Heartbeat(0)), deliver("a", "b"), at("a", Wait(1)), deliver("b", "a")],
       [at("a", Wait(1))], beat("a", AB), act("a", Reconfigure(AddLearner("d")), AB),
     ])),
     ("a restart during a lease", inTurn([
-      FORMED, [Expire(IDS)], beat("a", AB), [at("b", Restart), at("c", Timeout), Talk(BC)],
+      BOOTSTRAPPED, [Expire(IDS)], beat("a", AB), [at("b", Restart), at("c", Timeout), Talk(BC)],
       [Talk(AC)],
     ])),
     ("a transfer during a lease", inTurn([
-      FORMED, beat("a", FOUNDERS), [at("a", HandOver("b")), at("a", Propose(1))],
+      BOOTSTRAPPED, beat("a", INITIAL_VOTERS), [at("a", HandOver("b")), at("a", Propose(1))],
       [deliver("a", "b"), Talk(BC), at("b", Reconfigure(AddLearner("d")))],
       [feed("b", "c"), deliver("b", "c"), feed("a", "c")],
       [deliver("a", "c")], spread("b", BC), beat("a", AC),
     ])),
     ("advice during a lease", inTurn([
-      FORMED, [Expire(IDS), at("a", Heartbeat(2)), Talk(AC), at("c", Disconnect)],
+      BOOTSTRAPPED, [Expire(IDS), at("a", Heartbeat(2)), Talk(AC), at("c", Disconnect)],
       [at("c", Campaign), at("a", Wait(2)), at("c", Timeout), Talk(BC), at("a", Wait(2))],
       [at("c", Timeout), Talk(BC)],
     ])),
     ("a new disk reads at an old leader", inTurn([
-      FORMED, lead("b", BC), [at("c", Wipe)], beat("a", AC), readAt("c", AC),
+      BOOTSTRAPPED, lead("b", BC), [at("c", Wipe)], beat("a", AC), readAt("c", AC),
       act("a", readmit("c"), AC), [at("a", Wait(1))], beat("a", AC),
-      beat("b", AB), readAt("a", AB), act("b", readmit("c"), FOUNDERS), readAt("c", FOUNDERS),
+      beat("b", AB), readAt("a", AB), act("b", readmit("c"), INITIAL_VOTERS), readAt("c", INITIAL_VOTERS),
     ])),
     ("a read begins during a request", inTurn([
-      FORMED, [at("c", Read), deliver("c", "a")], act("a", Propose(1), AB), readAt("c", AC),
+      BOOTSTRAPPED, [at("c", Read), deliver("c", "a")], act("a", Propose(1), AB), readAt("c", AC),
       readAt("a", AB), lead("b", BC), readAt("a", AC),
     ])),
     ("a copy of a request outlasts a restart", inTurn([
-      FORMED, [at("c", Read), at("a", ReceiveCopy(FIRST_REQUEST)), deliver("a", "c")],
+      BOOTSTRAPPED, [at("c", Read), at("a", ReceiveCopy(FIRST_REQUEST)), deliver("a", "c")],
       lead("b", BC), [at("a", Read), at("c", Restart)], beat("b", BC), readAt("c", AC), [Talk(BC)],
     ])),
     ("an old leader promotes a reader", inTurn([
@@ -164,7 +164,7 @@ module stories {
       readAt("b", IDS),
     ])),
     ("reads during a transfer", inTurn([
-      FORMED, act("a", Propose(1), FOUNDERS), [at("a", HandOver("b"))], readAt("c", AC),
+      BOOTSTRAPPED, act("a", Propose(1), INITIAL_VOTERS), [at("a", HandOver("b"))], readAt("c", AC),
       [deliver("a", "b"), Talk(BC)], beat("b", BC), readAt("c", BC), spread("b", BC),
       [at("c", Read), at("b", Restart), Talk(AB)], lead("b", AB), [deliver("c", "b"), Talk(AB)],
     ])),

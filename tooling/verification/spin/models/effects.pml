@@ -6,7 +6,7 @@
 // reported as unknown.
 //
 // The state is the set of calls that have written. A call answers with the state that it has seen.
-// It writes if that set has an even size, and is refused otherwise, like a call that takes a lock.
+// It writes if that set has an even size, and is rejected otherwise, like a call that takes a lock.
 //
 // Properties:
 // - A batch takes effect only on the state from which it was computed.
@@ -17,7 +17,7 @@
 // Assumptions:
 // - The calls belong to one session, which does not expire.
 // - A batch is one entry. The barrier is left out, and so is the record that starts a retry: they
-//   only hold calls back, or refuse them with an answer like any other.
+//   only hold calls back, or reject them with an answer like any other.
 //
 // Bounds: MAX_CALLS calls, at most 3, with any number of repetitions. MAX_BATCHES batches of this
 // member, at most 5, and MAX_FOREIGN batches of other leaders.
@@ -97,7 +97,7 @@ inline decide(c, value) {
   truth[c] = value
 }
 
-// Deduplicator: an acknowledged answer is discarded, and its number is refused.
+// Deduplicator: an acknowledged answer is discarded, and its number is rejected.
 inline acknowledge(state) {
   do
   :: state.acknowledgedBelow < MAX_CALLS && has(answered, state.acknowledgedBelow) ->
@@ -112,7 +112,7 @@ inline acknowledge(state) {
 inline execute(state) {
   result = state.written;
   when(isEven(result), state.written = result | only(call));
-  when(isEven(result) || !planted(FORGETS_REFUSALS), state.answer[call] = result)
+  when(isEven(result) || !planted(FORGETS_REJECTIONS), state.answer[call] = result)
 }
 
 // `Pipeline.run`. A request may be a late duplicate of a call that is answered already.
@@ -124,7 +124,7 @@ inline runCall() {
     printf("call %d runs in batch %d on the state %d\n", call, open, result);
     check(call_is_decided_once, !has(batch[open].ran, call));
     batch[open].ran = batch[open].ran | only(call);
-    when(!isEven(result) && planted(RELEASES_REFUSAL_AT_ONCE), respond(call, result))
+    when(!isEven(result) && planted(RELEASES_REJECTION_AT_ONCE), respond(call, result))
   :: else ->
     printf("call %d is repeated in batch %d\n", call, open);
     witness(a_repetition_finds_a_pending_answer, truth[call] == NONE);

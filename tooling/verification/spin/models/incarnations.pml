@@ -8,14 +8,14 @@
 //
 // Assumptions:
 // - A new store has a new incarnation, and the old store never runs again.
-// - The cluster has formed: all three servers have the first entry.
+// - The cluster has bootstrapped: all three servers have the first entry.
 // - The only changes of the members are readmissions and promotions.
 //
 // Bounds: three servers, MAX_TERM terms, MAX_WIPES lost disks, and MAX_PROPOSALS commands and
 // changes, besides the first entry of each term.
 
-// A server with an empty log would need the votes of all three. forming.pml covers that.
-#define MAY_FORM false
+// A server with an empty log would need the votes of all three. bootstrap.pml covers that.
+#define MAY_BOOTSTRAP false
 #include "stores.h"
 
 #define isNewVoter(entry, id) (has(votersAt[entry], id) && recorded(entry, id) > 0)

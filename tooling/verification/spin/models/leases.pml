@@ -8,7 +8,7 @@
 // - While a leader's clock advances by one tick, no other clock advances by more than two. That is
 //   a `maxClockDrift` of 0.5.
 // - A follower does not campaign before its promise ends. timing.pml checks that.
-// - The members do not change. Every log is up to date, so no vote is refused because of a log.
+// - The members do not change. Every log is up to date, so no vote is rejected because of a log.
 //
 // Each server has a minimum election timeout of 2 or 4 ticks, and may restart with the other one.
 // Heartbeats, responses, vote requests and `timeoutNow` take any time. A leader may vote although
@@ -143,7 +143,7 @@ inline sendTimeoutNow() {
 #define obeysTimeoutNow (toldIn[s] > 0 && toldIn[s] < MAX_TERM && role[s] != leader \
   && (toldIn[s] >= term[s] || (planted(OBEYS_OLD_TIMEOUT_NOW) && term[s] < MAX_TERM)))
 
-// The core refuses votes for its present timeout, and the node first waits for the rest of the
+// The core rejects votes for its present timeout, and the node first waits for the rest of the
 // earlier one. It hears no leader during that wait.
 #define isRunning (promiseLeft[s] <= timeoutOf[s])
 

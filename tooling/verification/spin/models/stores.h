@@ -1,5 +1,5 @@
 // Raft on the three servers S0, S1 and S2, whose disks can be wiped. The models incarnations.pml
-// and forming.pml run these rules from different beginnings.
+// and bootstrap.pml run these rules from different beginnings.
 //
 // The network is not a queue. Every beginning of a leader's log, every heartbeat and every vote may
 // arrive at any later time, repeatedly, or never, also after its sender or receiver was wiped. An
@@ -35,7 +35,7 @@ byte store[3];
 byte term[3];
 byte votedFor[3] = NOBODY;
 byte votedForStore[3] = NOBODY; // not persisted, and only needed while the log is empty
-byte founderStores[3]; // of a candidate with an empty log: the stores in its pre-votes
+byte initialVoterStores[3]; // of a candidate with an empty log: the stores in its pre-votes
 short log[3];
 byte last[3]; // the last entry of a log that is not empty
 mtype role[3] = follower;
@@ -55,7 +55,7 @@ short grants[12];
 short committed; // the longest log that a leader has committed
 byte wipes, proposals;
 
-// A cluster is known by its first entry. After a majority have lost their disks, they may form
+// A cluster is known by its first entry. After a majority have lost their disks, they may bootstrap
 // another one. The search ends where that cluster would use a term of the old one again.
 short replaced; // the first entries of clusters after which another cluster has committed
 #define hasLostMajority ((store[0] > 0) + (store[1] > 0) + (store[2] > 0) >= 2)
@@ -73,7 +73,7 @@ inline endRole() {
   when(!planted(COUNTS_VOTE_FOR_OLD_STORE), votes(term[s], s) = 0);
   when(role[s] == leader,
     for (i : 0 .. 2) { match(term[s], i) = match(term[s], i) & commitOfTerm[term[s]] });
-  founderStores[s] = 0;
+  initialVoterStores[s] = 0;
   role[s] = follower
 }
 
@@ -101,7 +101,7 @@ inline restart() {
 // Elections: rules/election.ts
 
 // `Server.mayCampaign`. A restart resets the commit index, so any configuration of the log may be
-// in use. A server with an empty log uses the founders, and learns their stores from pre-votes.
+// in use. A server with an empty log uses the initial voters, and learns their stores from pre-votes.
 inline campaign() {
   mayCampaign = log[s] == 0;
   for (i : 0 .. last[s]) {
@@ -112,7 +112,7 @@ inline campaign() {
     setTerm(term[s] + 1);
     printf("S%d (store %d) campaigns in term %d\n", s, store[s], term[s]);
     votedFor[s] = s;
-    when(log[s] == 0, founderStores[s] = store[0] | store[1] << 2 | store[2] << 4);
+    when(log[s] == 0, initialVoterStores[s] = store[0] | store[1] << 2 | store[2] << 4);
     role[s] = candidate)
 }
 
@@ -129,8 +129,8 @@ inline grantVote() {
   when(term[other] > term[s], setTerm(term[other]));
   when(votedFor[s] == NOBODY && log[s] == 0, votedForStore[s] = store[other]);
   votedFor[s] = other;
-  when(planted(FORMS_WITH_NEWER_STORE) && log[other] == 0,
-    founderStores[other] = withStore(founderStores[other], s, store[s]));
+  when(planted(BOOTSTRAPS_WITH_NEWER_STORE) && log[other] == 0,
+    initialVoterStores[other] = withStore(initialVoterStores[other], s, store[s]));
   votes(term[s], other) = votes(term[s], other) | vote(s, store[s])
 }
 
@@ -283,7 +283,7 @@ inline step() {
   if
   :: action(wipes < MAX_WIPES && (wipes > 0 || s != 1), wipe()) // S1 and S2 are alike at first.
   :: action(votedForStore[s] != NOBODY, restart())
-  :: action(term[s] < MAX_TERM && (log[s] != 0 || MAY_FORM), campaign())
+  :: action(term[s] < MAX_TERM && (log[s] != 0 || MAY_BOOTSTRAP), campaign())
   :: action(role[s] == candidate && log[s] != 0 && hasWon && !reusesTermOfOtherCluster,
        becomeLeader(votersAt[last[s]], storesAt[last[s]]))
   :: action(mayPropose, proposeCommand())

@@ -126,13 +126,13 @@ inline onDisconnect() {
 #define usualLeft (usualTimeout + (planted(BEHIND_ENDS_PAUSE) -> 0 : announcedGrace) - silence)
 
 inline onCandidateBehind() {
-  printf("it refuses a candidate whose log is behind\n");
+  printf("it rejects a candidate whose log is behind\n");
   witness(an_extension_is_dropped, deadline > max(0, usualLeft));
   deadline = min(deadline, max(0, usualLeft))
 }
 
 // `hasActiveLeader` and `grantVote`
-#define refusesVotes (planted(DISCONNECT_FREES_THE_VOTE) && isDisconnected -> false : \
+#define rejectsVotes (planted(DISCONNECT_FREES_THE_VOTE) && isDisconnected -> false : \
   promiseLeft + grace > 0)
 
 inline grantVote() {
@@ -176,7 +176,7 @@ active proctype server() {
        :: action(true, hearLeader(0))
        :: action(announced < MAX_EXTENSION, hearLeader(announced + 1))
        :: action(hasLeader && !isDisconnected, onDisconnect())
-       :: action(!refusesVotes, grantVote())
+       :: action(!rejectsVotes, grantVote())
        :: action(true, printf("it votes in a transfer\n"); adoptTerm(); restartTimer())
        :: action(true, printf("it receives timeoutNow\n"); becomeCandidate())
        :: action(isCandidate && !hasYielded,

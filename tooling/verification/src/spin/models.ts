@@ -33,7 +33,7 @@ export const models: readonly Model[] = [
     },
   },
   {
-    name: "forming",
+    name: "bootstrap",
     short: [
       { MAX_TERM: 3, MAX_WIPES: 1, MAX_PROPOSALS: 0 },
       { MAX_TERM: 2, MAX_WIPES: 2, MAX_PROPOSALS: 0 },
@@ -43,21 +43,21 @@ export const models: readonly Model[] = [
       { MAX_TERM: 2, MAX_WIPES: 2, MAX_PROPOSALS: 1 },
     ],
     mistakes: {
-      MAJORITY_FORMS: "a majority of the founders wins the first election",
+      MAJORITY_BOOTSTRAPS: "a majority of the initial voters wins the first election",
       VOTES_FOR_BOTH_STORES: "a voter does not compare the stores of a candidate",
       COUNTS_VOTE_FOR_OLD_STORE: "a candidate counts a duplicate of a vote for its old store",
-      FORMS_WITH_NEWER_STORE: "the first election counts a store that was created during it",
+      BOOTSTRAPS_WITH_NEWER_STORE: "the first election counts a store that was created during it",
       RESTART_FREES_THE_VOTE: "a voter that has forgotten the candidate's store accepts any store",
     },
   },
   {
-    name: "founders",
+    name: "initialVoters",
     short: [{ MAX_SERVERS: 5 }],
     long: [{ MAX_SERVERS: 6 }],
     mistakes: {
       IGNORES_LISTS: "the voters change although a member lists too few of them",
       TRUSTS_PROMISED_VOTERS: "learners on the list excuse a majority of voters that it omits",
-      READMITS_ANY_FOUNDER: "a readmission leaves a majority of voters that the list omits",
+      READMITS_ANY_INITIAL_VOTER: "a readmission leaves a majority of voters that the list omits",
     },
   },
   {
@@ -90,8 +90,8 @@ export const models: readonly Model[] = [
       CAMPAIGNS_WHEN_TOLD: "a server campaigns at once when its caller asks for that",
       DISCONNECT_ENDS_PROMISE: "a server campaigns two heartbeats after a disconnect",
       DISCONNECT_FREES_THE_VOTE: "a server votes at once after a disconnect",
-      BEHIND_ENDS_PROMISE: "a server campaigns at once after refusing a candidate",
-      BEHIND_ENDS_PAUSE: "refusing a candidate drops the announced pause too",
+      BEHIND_ENDS_PROMISE: "a server campaigns at once after rejecting a candidate",
+      BEHIND_ENDS_PAUSE: "rejecting a candidate drops the announced pause too",
     },
   },
   {
@@ -106,10 +106,10 @@ export const models: readonly Model[] = [
       COUNTS_BATCHES: "a batch names its predecessor by a count",
       KEEPS_PENDING_WRITES: "the leader does not undo when it applies another batch",
       ANSWERS_AT_COMMIT: "the callers of a skipped batch receive their answers",
-      RELEASES_REFUSAL_AT_ONCE: "a refusal does not wait for its batch",
+      RELEASES_REJECTION_AT_ONCE: "a rejection does not wait for its batch",
       RELEASES_REPETITION_AT_ONCE: "the answer to a repetition does not wait for its batch",
       IGNORES_PENDING_ANSWERS: "the leader looks a repetition up only in the committed answers",
-      FORGETS_REFUSALS: "a refusal is not cached",
+      FORGETS_REJECTIONS: "a rejection is not cached",
       RUNS_ACKNOWLEDGED_CALL: "a late duplicate runs after its answer was discarded",
       UNKNOWN_MEANS_NO_EFFECT: "a proposal with an unknown outcome is reported as without effect",
     },

@@ -53,7 +53,7 @@ const sentences: {
   clonedStore: ({ node, of }) => `${node} is started on a copy of the disk of ${of}`,
   revert: ({ node, forMs }) =>
     `the machine of ${node} is saved with its memory, and may be reverted after ${time(forMs)}`,
-  wipeFounders: ({ node }) => `all members in the list of ${node} lose their disks`,
+  wipeInitialVoters: ({ node }) => `all members in the list of ${node} lose their disks`,
   recover: ({ node, from }) => `a new cluster is recovered from the ${from} of ${node}`,
   wrongCluster: ({ node }) => `${node} is started under another cluster's name`,
 };

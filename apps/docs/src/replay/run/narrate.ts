@@ -70,8 +70,8 @@ function lineOf(event: StepEvent): Line {
         kind: "client",
         text: `${event.client} does not learn whether its operation took effect`,
       };
-    case "refused":
-      return { kind: "client", text: `${event.client} is refused: the operation had no effect` };
+    case "rejected":
+      return { kind: "client", text: `${event.client} is rejected: the operation had no effect` };
   }
 }
 

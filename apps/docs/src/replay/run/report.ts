@@ -68,4 +68,4 @@ export type WorkerReport =
   | { readonly type: "running"; readonly atMs: number }
   | { readonly type: "finished"; readonly run: FinishedRun }
   /** The link or the options are invalid, or the worker failed. */
-  | { readonly type: "refused"; readonly message: string };
+  | { readonly type: "rejected"; readonly message: string };

@@ -57,7 +57,7 @@ async function run<Query, Answer, Result>(
     finish({ type: "held", simulatedMs, recoveryMs, traceHash, committed, operations }, result);
   } catch (error) {
     if (!(error instanceof SimulationFailure)) {
-      send({ type: "refused", message: String(error) });
+      send({ type: "rejected", message: String(error) });
       return;
     }
     const { property, finding, atMs } = error;

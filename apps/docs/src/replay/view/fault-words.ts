@@ -52,7 +52,7 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
     foreignStore: "of another cluster",
     clonedStore: "of another member",
     revert: "reverted with memory",
-    wipeFounders: "all founders lost",
+    wipeInitialVoters: "all initial voters lost",
     recover: "recovered as a new cluster",
   },
 };

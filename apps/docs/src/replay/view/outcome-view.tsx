@@ -1,4 +1,4 @@
-// Shows whether the run is in progress, was refused, passed or failed. Text and a symbol carry the
+// Shows whether the run is in progress, was rejected, passed or failed. Text and a symbol carry the
 // result, so that it does not depend on colour.
 
 import { useSignal } from "@preact/signals";
@@ -27,7 +27,7 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
           </p>
         </div>
       )}
-      {phase.type === "refused" && (
+      {phase.type === "rejected" && (
         <div class="outcome broken">
           <Verdict sign="!" title="This cannot be run" text={phase.message} />
         </div>

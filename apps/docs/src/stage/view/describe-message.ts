@@ -10,7 +10,7 @@ export function titleOf(message: Message, texts: Texts): string {
 }
 
 export function detailOf(message: Message, texts: Texts): string | undefined {
-  if ("reason" in message && message.reason !== undefined) return texts.refusals[message.reason];
+  if ("reason" in message && message.reason !== undefined) return texts.rejections[message.reason];
   if (message.type === "heartbeatRequest") return texts.commit(message.commitIndex);
   if (message.type === "appendRequest" && message.prevLogIndex > 0) {
     return texts.after(message.prevLogIndex, message.prevLogTerm);

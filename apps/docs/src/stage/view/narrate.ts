@@ -7,7 +7,7 @@ export function narrate(events: readonly NodeEvent[], texts: Texts): readonly st
 }
 
 function sentenceOf({ id, event, isLeader }: NodeEvent, texts: Texts): string | undefined {
-  const { events, refusals } = texts;
+  const { events, rejections } = texts;
   if (event.type === "electionStarted") {
     return event.preVote ? events.asks(id) : events.campaigns(id, event.term);
   }
@@ -15,7 +15,7 @@ function sentenceOf({ id, event, isLeader }: NodeEvent, texts: Texts): string | 
     return event.reason === "quorumLost" ? events.losesQuorum(id) : events.seesHigherTerm(id);
   }
   if (event.type === "stopped" || event.type === "restarted") return events[event.type](id);
-  if (event.type === "voteRefused") return events.refuses(id, event.to, refusals[event.reason]);
+  if (event.type === "voteRejected") return events.rejects(id, event.to, rejections[event.reason]);
   if (event.type === "electionWon") return events.wins(id, event.term);
   if (event.type === "entriesTruncated") return events.truncates(id, event.fromIndex);
   if (event.type === "commitAdvanced" && isLeader) return events.commits(id, event.commitIndex);

@@ -26,7 +26,7 @@ const impatient: Settings = {
   mixedSettings: false,
   lastingDelay: false,
   startsAlone: false,
-  formUntil: true,
+  bootstrapUntil: true,
   changingLists: false,
   mayLoseCluster: true,
   snapshots: false,
@@ -98,7 +98,7 @@ describe("a link", () => {
 
   for (const { fragment, words } of [
     { fragment: "#rain", words: "not a playground link" },
-    { fragment: "#v1.rain", words: "the playground link is damaged" },
+    { fragment: "#v1.rain", words: "the playground link is corrupted" },
     { fragment: "#v7.q1YqS8wpTVWyUqpVqgUA", words: "a playground link of version 7: expected 1" },
   ]) {
     browserTest(`that cannot be read says what is wrong with it: ${fragment}`, async () => {
@@ -110,7 +110,7 @@ describe("a link", () => {
   }
 
   browserTest(
-    "with values that cannot be is refused in words, and its text stays text",
+    "with values that cannot be is rejected in words, and its text stays text",
     async () => {
       const hostile = { ...impatient, seed: "<img src=x onerror=alert(1)>" } as unknown as Settings;
       const page = await openRun(hostile);

@@ -1,7 +1,7 @@
 // The replicated state. The cluster may run a command several times, and only one of these runs
 // takes effect. So a command must change nothing but its tables.
 
-import { checked, defineState, refusal, table } from "quorate";
+import { checked, defineState, rejection, table } from "quorate";
 import * as v from "valibot";
 
 // Other programs can send any input, whatever its type says. `checked` validates the input against
@@ -15,7 +15,7 @@ const seats = defineState({
   tables: { guests: table<string>("guests") },
   commands: {
     book: checked(booking, ({ guests }, { seat, guest }) => {
-      if (guests.has(seat)) return refusal("SEAT_TAKEN", { seat });
+      if (guests.has(seat)) return rejection("SEAT_TAKEN", { seat });
       guests.set(seat, guest);
       return seat;
     }),

@@ -6,7 +6,15 @@ import { isQuorateError, start } from "quorate";
 import { state } from "./index.ts";
 import { routes } from "./routes.ts";
 
-const { PORT = "8080", HOST = "127.0.0.1", DATA, PEERS, SECRET, LISTEN, FORM_UNTIL } = process.env;
+const {
+  PORT = "8080",
+  HOST = "127.0.0.1",
+  DATA,
+  PEERS,
+  SECRET,
+  LISTEN,
+  BOOTSTRAP_UNTIL,
+} = process.env;
 if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
   exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
@@ -18,7 +26,7 @@ const node = await start({
   peers: PEERS,
   secret: SECRET,
   listen: LISTEN,
-  formUntil: FORM_UNTIL,
+  bootstrapUntil: BOOTSTRAP_UNTIL,
 }).catch(exitWith);
 const server = createServer(routes(node)).listen(Number(PORT), HOST);
 

@@ -1,7 +1,7 @@
 // The HTTP interface. Every instance answers every request, so any load balancer works.
 
 import type { IncomingMessage, RequestListener } from "node:http";
-import { isQuorateError, refusalOf, type StateNode } from "quorate";
+import { isQuorateError, rejectionOf, type StateNode } from "quorate";
 import type { state } from "./index.ts";
 
 type Node = StateNode<typeof state>;
@@ -58,8 +58,8 @@ function failure(error: unknown): Answer {
   if (error instanceof SyntaxError) {
     return { status: 400, body: { message: "the body is not JSON" } };
   }
-  const refused = refusalOf<typeof state>(error);
-  if (refused !== undefined) return { status: 409, body: refused };
+  const rejected = rejectionOf<typeof state>(error);
+  if (rejected !== undefined) return { status: 409, body: rejected };
   if (!isQuorateError(error)) {
     console.error(error);
     return { status: 500, body: { message: "see the log of the server" } };

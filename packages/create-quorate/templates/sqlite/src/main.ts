@@ -9,7 +9,15 @@ import { codeOf, isQuorateError } from "quorate";
 import { prepare } from "./index.ts";
 import { routes } from "./routes.ts";
 
-const { PORT = "8080", HOST = "127.0.0.1", DATA, PEERS, SECRET, LISTEN, FORM_UNTIL } = process.env;
+const {
+  PORT = "8080",
+  HOST = "127.0.0.1",
+  DATA,
+  PEERS,
+  SECRET,
+  LISTEN,
+  BOOTSTRAP_UNTIL,
+} = process.env;
 if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
   exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
@@ -32,7 +40,7 @@ async function run(): Promise<void> {
     peers: PEERS,
     secret: SECRET,
     listen: LISTEN,
-    formUntil: FORM_UNTIL,
+    bootstrapUntil: BOOTSTRAP_UNTIL,
     signal: stopping.signal,
     onStarted: () => console.log("starting"),
   });

@@ -37,11 +37,11 @@ export function journalLogStorage(path: string): LogStorage {
  */
 async function rewrite(
   path: string,
-  { identity, base, hardState, entries, notes }: LogContent,
+  { identity, base, hardState, entries, metadata }: LogContent,
 ): Promise<void> {
   const changes: LogChange[] = [{ compact: base }, { write: { hardState, entries } }];
   if (identity !== undefined) changes.push({ initialise: identity });
-  if (notes !== undefined) changes.push({ writeNotes: notes });
+  if (metadata !== undefined) changes.push({ writeMetadata: metadata });
   await replaceFile(path, lineOf(changes));
 }
 

@@ -32,7 +32,7 @@ snapshotStoreConformance(
     open: (directory) => journal(directory).snapshots.store,
     isDurable: true,
     cannotLock,
-    // Lets the suite damage the file.
+    // Lets the suite corrupt the file.
     files: {
       list: (directory) => readdir(directory),
       read: async (directory, name) => new Uint8Array(await readFile(join(directory, name))),

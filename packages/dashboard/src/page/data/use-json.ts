@@ -11,7 +11,7 @@ export type Loaded<Body> = { readonly body?: Body | undefined; readonly error?: 
 
 /**
  * Requests `path` again and again, unless it is undefined. If the node cannot be reached or is
- * busy, the previous body stays. If the node refuses the request, the body is dropped.
+ * busy, the previous body stays. If the node rejects the request, the body is dropped.
  */
 export function useJson<Body>(path: string | undefined, pollMs: number = 1000): Loaded<Body> {
   const [loaded, setLoaded] = useState<Loaded<Body> & { readonly path?: string }>({});
@@ -27,7 +27,7 @@ export function useJson<Body>(path: string | undefined, pollMs: number = 1000): 
         body = await response.json();
       } catch (caught) {
         error = caught;
-        if (isRefusal(caught)) body = undefined;
+        if (isRejection(caught)) body = undefined;
       }
       if (!isCurrent) return;
       setLoaded({ path, body, error });
@@ -44,7 +44,7 @@ export function useJson<Body>(path: string | undefined, pollMs: number = 1000): 
 
 /**
  * Prefers GET, because a POST through a proxy needs the proxy's name in `http.hosts`. But the input
- * of a query can contain keys so long that the server would refuse the address.
+ * of a query can contain keys so long that the server would reject the address.
  */
 function read(path: string): Promise<Response> {
   if (path.length <= MAX_ADDRESS_LENGTH) return request(path);
@@ -54,6 +54,6 @@ function read(path: string): Promise<Response> {
   return request(url.href, "POST", { json });
 }
 
-function isRefusal(error: unknown): boolean {
+function isRejection(error: unknown): boolean {
   return error instanceof ResponseError && error.status < 500 && error.status !== 429;
 }

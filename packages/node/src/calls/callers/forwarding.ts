@@ -8,8 +8,8 @@ import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { callTypes, failureOf, outcomeUnknown, type PeerCalls } from "@quorate/raft/internal";
 import {
-  DataReader,
-  DataWriter,
+  Decoder,
+  Encoder,
   decodeRequest,
   decodeResult,
   encodeFailure,
@@ -56,7 +56,7 @@ const BYTES_PER_REQUEST = 512;
 const SHORT_OUTCOME_BYTES = 256;
 const kinds = { result: 0, failure: 1, readFromLog: 2 } as const;
 
-const writer = new DataWriter();
+const writer = new Encoder();
 
 /**
  * Returns limits that keep a message smaller than the largest command, so that every transport
@@ -143,7 +143,7 @@ export class Forwarder {
     let replies: readonly Reply[];
     try {
       const response = await this.#dependencies.peers.call(to, message, { timeoutMs });
-      const reader = new DataReader(response);
+      const reader = new Decoder(response);
       replies = submissions.map(() => readReply(reader));
     } catch (error) {
       const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
@@ -164,7 +164,7 @@ export async function answerForwarded(
   message: Uint8Array,
   { layer, callers, limits, notLeading }: ForwardingLeader,
 ): Promise<Uint8Array> {
-  const reader = new DataReader(message);
+  const reader = new Decoder(message);
   reader.byte(); // the type of the message
   const term = reader.wholeNumber(0);
   const from = reader.string();
@@ -181,7 +181,7 @@ export async function answerForwarded(
     });
   });
   for (const submission of submissions) {
-    // A refusal promises that the request has no effect. Suppose that this member refuses the
+    // A rejection promises that the request has no effect. Suppose that this member rejects the
     // message, is elected again, and then receives a duplicate of it. Without this check of the
     // term, the duplicate would run.
     if (layer.leadingTerm !== term) submission.onFailure(notLeading(term));
@@ -247,7 +247,7 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
   writer.block(outcome);
 }
 
-function readReply(reader: DataReader): Reply {
+function readReply(reader: Decoder): Reply {
   const kind = reader.byte();
   if (kind === kinds.failure) return readFailure(reader.block());
   if (kind === kinds.readFromLog) return outcomeUnknown("this member has not received the answer");

@@ -7,7 +7,7 @@
 
 import type { Clock } from "@quorate/contracts";
 import { callTypes } from "@quorate/raft/internal";
-import { bytesOf, DataReader, type NumberedCall } from "@quorate/state/internal";
+import { bytesOf, Decoder, type NumberedCall } from "@quorate/state/internal";
 
 export type CallNumber = Pick<NumberedCall, "session" | "sequence">;
 
@@ -92,7 +92,7 @@ function encodeKeepAlive({ sessions, cancelled }: KeepAlive): Uint8Array {
 
 /** Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeKeepAlive(message: Uint8Array): KeepAlive {
-  const reader = new DataReader(message);
+  const reader = new Decoder(message);
   reader.byte(); // the type of the message
   const sessions = new Set<number>();
   for (let left = reader.wholeNumber(0); left > 0; left -= 1) sessions.add(reader.wholeNumber(0));

@@ -47,7 +47,7 @@ type MemberCallsDependencies = {
   readonly forwarder: Pick<Forwarder, "submit" | "withdraw" | "cancel">;
   readonly clock: Clock;
   readonly operation: Operation;
-  /** New calls are refused while the bodies of all unanswered calls have this size. */
+  /** New calls are rejected while the bodies of all unanswered calls have this size. */
   readonly maxBytes: number;
   /** Limits the calls that wait for a session to open. An open session has a limit of its own. */
   readonly maxCalls: number;
@@ -78,7 +78,7 @@ export class MemberCalls implements CallOwner {
   }
 
   /**
-   * Resolves with the committed result, which may be a refusal. Throws if the member is closed or
+   * Resolves with the committed result, which may be a rejection. Throws if the member is closed or
    * busy, or if the signal is already aborted.
    */
   submit(task: Task, options: MemberCallOptions): Promise<CallResult> {
@@ -144,14 +144,14 @@ export class MemberCalls implements CallOwner {
     } else if (call.start?.correctBy(result) === true) {
       this.send(call);
     } else if (dependsOnRelease(result)) {
-      // The next leader may run a release that accepts the call. The refusal is cached under the
+      // The next leader may run a release that accepts the call. The rejection is cached under the
       // current number, so the next attempt needs a new number.
       call.dropNumber();
       this.#repeatLater(call, errorOf(result));
     } else if (result.code === "QUORATE_SESSION_UNKNOWN") {
       this.#onSessionLost(call, errorOf(result));
     } else if (result.code === "QUORATE_BUSY" || result.code === "QUORATE_SESSION_WINDOW") {
-      // These refusals are not cached, so an earlier attempt may still run. Keep the number.
+      // These rejections are not cached, so an earlier attempt may still run. Keep the number.
       this.#repeatLater(call, errorOf(result));
     } else if (request.type === "call") {
       call.resolve(result);
@@ -239,8 +239,8 @@ export class MemberCalls implements CallOwner {
   }
 
   /**
-   * One old call can hold the whole window, for example while it waits for a write lock. Refusing
-   * the later calls would also refuse the call that releases this lock. So they get a new session.
+   * One old call can hold the whole window, for example while it waits for a write lock. Rejecting
+   * the later calls would also reject the call that releases this lock. So they get a new session.
    */
   #onWindowFull(call: OutgoingCall, full: CallerSession): void {
     call.dropNumber();

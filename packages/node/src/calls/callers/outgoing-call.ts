@@ -112,7 +112,7 @@ export class OutgoingCall implements Wakeable {
     return this.#current === attempt;
   }
 
-  /** A result removes the doubt: either it ends the call, or it is a refusal without effect. */
+  /** A result removes the doubt: either it ends the call, or it is a rejection without effect. */
   onResult(attempt: Attempt, result: EncodedResult): void {
     if (!this.attempts.open.includes(attempt)) return;
     this.attempts.ruleOut(attempt);

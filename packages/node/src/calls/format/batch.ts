@@ -1,7 +1,7 @@
 // A batch contains the effects and answers of the calls that a leader has run in one turn. This
 // file defines the batch and its bytes.
 
-import { DataReader, DataWriter } from "@quorate/state/internal";
+import { Decoder, Encoder } from "@quorate/state/internal";
 import { CacheChanges } from "./cache-changes.ts";
 import { type BatchName, encodeEntry, readName } from "./entries.ts";
 import { split } from "./fragments.ts";
@@ -24,7 +24,7 @@ export type Batch = {
   readonly sections: readonly Uint8Array[];
 };
 
-const writer = new DataWriter();
+const writer = new Encoder();
 
 /** Returns the log entries of a batch. Each carries at most `fragmentBytes` of the batch. */
 export function encodeBatch(batch: Batch, fragmentBytes: number): Uint8Array[] {
@@ -39,7 +39,7 @@ export function encodeBatch(batch: Batch, fragmentBytes: number): Uint8Array[] {
 }
 
 export function decodeBatch(name: BatchName, bytes: Uint8Array): Batch {
-  const reader = new DataReader(bytes);
+  const reader = new Decoder(bytes);
   return {
     name,
     predecessor: readName(reader),

@@ -1,7 +1,7 @@
 // The changes that one batch makes to the sessions and the cached answers, and their bytes.
 // committed/answer-cache.ts applies them.
 
-import type { DataReader, DataWriter, OpenedSession } from "@quorate/state/internal";
+import type { Decoder, Encoder, OpenedSession } from "@quorate/state/internal";
 
 /** The first answer to a call. Every duplicate of the call receives it. */
 export type CachedAnswer = {
@@ -59,7 +59,7 @@ export class CacheChanges {
     this.keyWindowMs = keyWindowMs;
   }
 
-  static read(reader: DataReader): CacheChanges {
+  static read(reader: Decoder): CacheChanges {
     const changes = new CacheChanges(reader.wholeNumber(1));
     for (const opened of reader.list(() => readOpened(reader))) changes.opened.push(opened);
     const sessionCount = reader.wholeNumber(0);
@@ -83,7 +83,7 @@ export class CacheChanges {
     return changes;
   }
 
-  write(writer: DataWriter): void {
+  write(writer: Encoder): void {
     writer.values(this.keyWindowMs, this.opened.length);
     for (const opened of this.opened) writeOpened(writer, opened);
     writer.value(this.used.size);
@@ -121,11 +121,11 @@ export class CacheChanges {
   }
 }
 
-export function writeOpened(writer: DataWriter, opened: OpenedSession): void {
+export function writeOpened(writer: Encoder, opened: OpenedSession): void {
   writer.values(opened.session, opened.secret, opened.maxInFlight, opened.timeoutMs);
 }
 
-export function readOpened(reader: DataReader): OpenedSession {
+export function readOpened(reader: Decoder): OpenedSession {
   return {
     session: reader.wholeNumber(1),
     secret: reader.string(),
@@ -134,13 +134,13 @@ export function readOpened(reader: DataReader): OpenedSession {
   };
 }
 
-export function writeAnswer(writer: DataWriter, answer: CachedAnswer): void {
+export function writeAnswer(writer: Encoder, answer: CachedAnswer): void {
   writer.value(answer.requestHash);
   writer.value(answer.outcome);
   if (answer.outcome === undefined) writer.value(answer.survivals ?? 0);
 }
 
-export function readAnswer(reader: DataReader): CachedAnswer {
+export function readAnswer(reader: Decoder): CachedAnswer {
   const requestHash = reader.wholeNumber(0);
   // `value` copies the bytes. A view would keep the whole entry in memory while the answer is
   // cached.
@@ -152,6 +152,6 @@ export function readAnswer(reader: DataReader): CachedAnswer {
   return { requestHash, outcome, index: 0, term: 0 };
 }
 
-function readRepetition(reader: DataReader): Repetition {
+function readRepetition(reader: Decoder): Repetition {
   return { session: reader.wholeNumber(1), sequence: reader.wholeNumber(1), key: reader.string() };
 }

@@ -1,8 +1,8 @@
 // The entries that the call layer appends to the log, and their bytes.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
-import { DataReader, DataWriter } from "@quorate/state/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
+import { Decoder, Encoder } from "@quorate/state/internal";
 
 /**
  * The unique name of a batch: the term of its leader, and a counter within that term.
@@ -38,7 +38,7 @@ const kinds = { fragment: 0x30, barrier: 0x31, restore: 0x32 } as const;
 const LAST_RESERVED_KIND = 0x3f;
 
 // The annotation keeps the encoder out of bundles that use only `RaftNode`.
-const writer = /* @__PURE__ */ new DataWriter();
+const writer = /* @__PURE__ */ new Encoder();
 
 export function isSameName(one: BatchName, other: BatchName): boolean {
   return one.term === other.term && one.counter === other.counter;
@@ -64,7 +64,7 @@ export function encodeEntry(entry: LayerEntry): Uint8Array {
  */
 export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   try {
-    return readEntry(new DataReader(bytes));
+    return readEntry(new Decoder(bytes));
   } catch (error) {
     if (codeOf(error) === "QUORATE_BYTES_MALFORMED") return undefined;
     throw error;
@@ -83,11 +83,11 @@ export function databaseFound(place: "log" | "snapshot"): QuorateError {
   return new QuorateError({ code: "QUORATE_DATABASE_FOUND", message });
 }
 
-export function readName(reader: DataReader): BatchName {
+export function readName(reader: Decoder): BatchName {
   return { term: reader.wholeNumber(0), counter: reader.wholeNumber(0) };
 }
 
-function readEntry(reader: DataReader): LayerEntry | undefined {
+function readEntry(reader: Decoder): LayerEntry | undefined {
   const kind = reader.byte();
   switch (kind) {
     case kinds.fragment:
@@ -113,6 +113,6 @@ function readEntry(reader: DataReader): LayerEntry | undefined {
  * `restoredAt` counts ms since 1970. Default: now.
  */
 export function restoreCommand(restoredAt: number = Date.now()): Uint8Array {
-  checkArgument(shape.count, "restoredAt", restoredAt);
+  checkArgument(schema.count, "restoredAt", restoredAt);
   return encodeEntry({ type: "restore", restoredAt });
 }

@@ -6,7 +6,7 @@
 import { QuorateError } from "@quorate/contracts";
 
 const HEADER_BYTES = 5;
-/** Far above the largest real piece. It keeps a damaged length from allocating gigabytes. */
+/** Far above the largest real piece. It keeps a corrupted length from allocating gigabytes. */
 const MAX_PIECE_BYTES = 256 * 1024 * 1024;
 
 /** Yields each piece after its header. */

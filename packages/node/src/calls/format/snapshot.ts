@@ -7,7 +7,7 @@
 //   engines     one section for each engine
 
 import { codeOf, messageOf } from "@quorate/contracts";
-import { DataReader, DataWriter } from "@quorate/state/internal";
+import { Decoder, Encoder } from "@quorate/state/internal";
 import { AnswerCache, type Session } from "../committed/answer-cache.ts";
 import type { CommittedState } from "../committed/committed-state.ts";
 import type { CachedKey } from "../committed/key-cache.ts";
@@ -114,14 +114,14 @@ async function loadSections(state: CommittedState, frames: FrameReader): Promise
 
 function encodePosition(state: CommittedState): Uint8Array {
   const { lastBatch, revision, elapsedMs, restoredAt, answers } = state;
-  const writer = new DataWriter();
+  const writer = new Encoder();
   writer.values(FORMAT, lastBatch.term, lastBatch.counter, revision, elapsedMs);
   writer.values(answers.lastSession, answers.keys.completeSinceMs, restoredAt);
   return writer.take();
 }
 
 function loadPosition(state: CommittedState, piece: Uint8Array): void {
-  const reader = new DataReader(piece);
+  const reader = new Decoder(piece);
   const format = reader.string();
   if (format !== FORMAT) throw versionUnknown(`a snapshot in the format "${format}"`);
   state.lastBatch = readName(reader);
@@ -135,7 +135,7 @@ function loadPosition(state: CommittedState, piece: Uint8Array): void {
 
 function decodeFragment(piece: Uint8Array): Fragment {
   const entry = decodeEntry(piece);
-  if (entry?.type !== "fragment") throw snapshotCorrupt("a fragment of a batch is damaged");
+  if (entry?.type !== "fragment") throw snapshotCorrupt("a fragment of a batch is corrupted");
   return entry;
 }
 
@@ -147,7 +147,7 @@ function* encodeAnswers(
   sessions: readonly SessionView[],
   keys: readonly CachedKey[],
 ): Generator<Uint8Array> {
-  const writer = new DataWriter();
+  const writer = new Encoder();
   for (const { opened, usedAtMs, acknowledgedBelow, answers } of sessions) {
     writer.byte(records.session);
     writeOpened(writer, opened);
@@ -168,7 +168,7 @@ function* encodeAnswers(
 }
 
 function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
-  const reader: DataReader = new DataReader(piece);
+  const reader: Decoder = new Decoder(piece);
   while (!reader.isAtEnd) {
     const kind = reader.byte();
     if (kind === records.session) {
@@ -195,12 +195,12 @@ function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
 }
 
 /** Writes an answer with its index and term. In a batch, these follow from the entry. */
-function writePlacedAnswer(writer: DataWriter, answer: CachedAnswer): void {
+function writePlacedAnswer(writer: Encoder, answer: CachedAnswer): void {
   writeAnswer(writer, answer);
   writer.values(answer.index, answer.term);
 }
 
-function readPlacedAnswer(reader: DataReader): CachedAnswer {
+function readPlacedAnswer(reader: Decoder): CachedAnswer {
   const answer = readAnswer(reader);
   answer.index = reader.wholeNumber(1);
   answer.term = reader.wholeNumber(1);

@@ -5,7 +5,7 @@ import type { Engine } from "@quorate/contracts";
 import { outcomeUnknown } from "@quorate/raft/internal";
 import { numberOf, sizeOf, type Submission } from "../submission.ts";
 
-/** Under overload, a search for each refused call would take quadratic time. */
+/** Under overload, a search for each rejected call would take quadratic time. */
 const SWEEP_EVERY_MS = 10;
 
 export class BlockedCalls {
@@ -48,7 +48,7 @@ export class BlockedCalls {
       return;
     }
     this.#calls.set(call, inPlaceOf(earlier, submission));
-    // A refusal would promise that the call has no effect. But if the transport has duplicated a
+    // A rejection would promise that the call has no effect. But if the transport has duplicated a
     // message, the caller knows of only one attempt, and its call still runs.
     earlier.onFailure(outcomeUnknown("a later attempt of the call waits in its place"));
   }

@@ -11,7 +11,7 @@ import {
   type CallOutcome,
   type CallRequest,
   type NumberedCall,
-  rejection,
+  rejectedOutcome,
   type SessionName,
   tooLateForKey,
 } from "@quorate/state/internal";
@@ -29,8 +29,8 @@ export type Lookup =
       readonly outcome: Uint8Array;
       readonly isByKey: boolean;
     }
-  /** The call must not run. This refusal is not cached. */
-  | { readonly type: "refused"; readonly outcome: CallOutcome }
+  /** The call must not run. This rejection is not cached. */
+  | { readonly type: "rejected"; readonly outcome: CallOutcome }
   /** The key belongs to another request until it expires. */
   | { readonly type: "keyTaken"; readonly outcome: CallOutcome; readonly requestHash: number };
 
@@ -86,13 +86,13 @@ export class Deduplicator {
     // The key may have been deleted while this call was on its way, or waited in a queue.
     const { completeSinceMs } = this.#committed.keys;
     if (key !== undefined && beganMs < completeSinceMs) {
-      return { type: "refused", outcome: tooLateForKey({ elapsedMs, completeSinceMs }) };
+      return { type: "rejected", outcome: tooLateForKey({ elapsedMs, completeSinceMs }) };
     }
-    // Evicting an answer would let its call run twice. So a full cache refuses new calls.
+    // Evicting an answer would let its call run twice. So a full cache rejects new calls.
     const { maxAnswerBytes } = this.#limits;
     if (this.#sizeBytes >= maxAnswerBytes && !this.#unblocksAcknowledgement(numbered)) {
       const message = `the answers that are kept for repetitions fill ${maxAnswerBytes} bytes`;
-      return refused("QUORATE_BUSY", message, { maxAnswerBytes });
+      return rejected("QUORATE_BUSY", message, { maxAnswerBytes });
     }
     return numbered === undefined ? byKey : byNumber;
   }
@@ -122,7 +122,7 @@ export class Deduplicator {
     const pending = this.#changes.reduce((sum, { opened }) => sum + opened.length, 0);
     const limit = isForClient ? maxSessions : maxSessions + RESERVED_SESSIONS;
     if (this.#committed.sessions.size + pending >= limit) {
-      return rejection("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
+      return rejectedOutcome("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
     }
     // Session numbers can be guessed. Without the secret, a caller could read the answers of
     // another session, or occupy its sequence numbers so that its calls never run.
@@ -173,7 +173,7 @@ export class Deduplicator {
    * acknowledge later answers.
    *
    * Suppose that call 1 of a session is delayed, and the answers to calls 2 to 100 fill the cache.
-   * The caller can acknowledge them only after call 1. Refusing call 1 would block all sessions.
+   * The caller can acknowledge them only after call 1. Rejecting call 1 would block all sessions.
    */
   #unblocksAcknowledgement(numbered: NumberedCall | undefined): boolean {
     if (numbered === undefined || numbered.sequence !== numbered.acknowledgedBelow) return false;
@@ -189,7 +189,7 @@ export class Deduplicator {
   #lookUpNumber(numbered: NumberedCall, requestHash: number): Lookup {
     const { sequence } = numbered;
     const session = this.#findSession(numbered);
-    if (session === undefined) return { type: "refused", outcome: sessionUnknown(numbered) };
+    if (session === undefined) return { type: "rejected", outcome: sessionUnknown(numbered) };
     this.#open.use(numbered.session, numbered.acknowledgedBelow);
     let { acknowledgedBelow } = session;
     let answer: CachedAnswer | undefined;
@@ -199,16 +199,16 @@ export class Deduplicator {
       acknowledgedBelow = Math.max(acknowledgedBelow, use.acknowledgedBelow);
       answer ??= use.answers.get(sequence);
     }
-    // An acknowledged answer is no longer cached. Without this refusal, a late duplicate would look
-    // like a new call, and run again.
+    // An acknowledged answer is no longer cached. Without this rejection, a late duplicate would
+    // look like a new call, and run again.
     if (sequence < acknowledgedBelow) {
       const message = `the answer to call ${sequence} was acknowledged and is no longer kept`;
-      return refused("QUORATE_ANSWER_DISCARDED", message, { sequence });
+      return rejected("QUORATE_ANSWER_DISCARDED", message, { sequence });
     }
     const { maxInFlight } = session.opened;
     if (sequence - acknowledgedBelow >= maxInFlight) {
       const message = `call ${sequence} is ${maxInFlight} or more ahead of the oldest open call`;
-      return refused("QUORATE_SESSION_WINDOW", message, { maxInFlight });
+      return rejected("QUORATE_SESSION_WINDOW", message, { maxInFlight });
     }
     return compare(answer ?? session.answers.get(sequence), requestHash, false);
   }
@@ -239,8 +239,8 @@ function compare(answer: CachedAnswer | undefined, requestHash: number, isByKey:
   if (answer === undefined) return unknownCall;
   if (answer.requestHash !== requestHash) {
     const code = "QUORATE_KEY_REUSED";
-    if (!isByKey) return refused(code, "the number in the session belongs to another request");
-    const outcome = rejection(code, "the idempotency key belongs to another request");
+    if (!isByKey) return rejected(code, "the number in the session belongs to another request");
+    const outcome = rejectedOutcome(code, "the idempotency key belongs to another request");
     return { type: "keyTaken", outcome, requestHash };
   }
   if (answer.outcome === undefined) return { type: "new", started: answer };
@@ -256,11 +256,11 @@ function isSameSecret(known: string, given: string): boolean {
   return difference === 0;
 }
 
-function refused(code: string, message: string, facts?: Record<string, number>): Lookup {
-  return { type: "refused", outcome: rejection(code, message, facts) };
+function rejected(code: string, message: string, details?: Record<string, number>): Lookup {
+  return { type: "rejected", outcome: rejectedOutcome(code, message, details) };
 }
 
 function sessionUnknown({ session }: SessionName): CallOutcome {
   const message = `session ${session} was closed, or was not used for too long`;
-  return rejection("QUORATE_SESSION_UNKNOWN", message, { session });
+  return rejectedOutcome("QUORATE_SESSION_UNKNOWN", message, { session });
 }

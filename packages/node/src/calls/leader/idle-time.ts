@@ -7,7 +7,7 @@ const MIN_INTERVAL_MS = 1000;
 const MAX_INTERVAL_MS = 60_000;
 
 /** All times are values of `elapsedMs`. */
-type IdleFacts = {
+type IdleDetails = {
   readonly termBeganMs: number;
   readonly loggedMs: number;
   /** The earliest deadline of an engine; Infinity if there is none. */
@@ -22,7 +22,7 @@ export function nextLoggingMs({
   loggedMs,
   deadlineMs,
   hasAnswers,
-}: IdleFacts): number {
+}: IdleDetails): number {
   if (deadlineMs === Infinity) return hasAnswers ? loggedMs + MAX_INTERVAL_MS : Infinity;
   // With this interval, an election loses at most half of the term's duration, and at most a
   // quarter of the time until the deadline.

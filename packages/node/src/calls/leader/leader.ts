@@ -42,7 +42,7 @@ type Phase =
   | { readonly type: "needsBarrier" }
   | { readonly type: "awaitsBarrier"; readonly name: BatchName }
   | Running
-  | { readonly type: "refusing"; readonly error: QuorateError }
+  | { readonly type: "rejecting"; readonly error: QuorateError }
   | { readonly type: "ended" };
 
 type Running = {
@@ -97,9 +97,9 @@ export class Leader {
     return this.#origin.elapsedMs + Math.floor(ledMs);
   }
 
-  /** The error with which this leader refuses all writes after `onRestore` has failed. */
-  get refusal(): QuorateError | undefined {
-    return this.#phase.type === "refusing" ? this.#phase.error : undefined;
+  /** The error with which this leader rejects all writes after `onRestore` has failed. */
+  get rejection(): QuorateError | undefined {
+    return this.#phase.type === "rejecting" ? this.#phase.error : undefined;
   }
 
   get blockedCalls(): number {
@@ -184,7 +184,7 @@ export class Leader {
   #turn(): void {
     const phase = this.#phase;
     if (phase.type === "needsBarrier") this.#proposeBarrier();
-    if (phase.type === "refusing") this.#failWaiting(phase.error);
+    if (phase.type === "rejecting") this.#failWaiting(phase.error);
     if (phase.type !== "running") {
       this.#expectPause(false);
       return;
@@ -242,7 +242,7 @@ export class Leader {
   }
 
   /**
-   * Blocked calls have a limit of their own. If they filled the queue, the leader would refuse the
+   * Blocked calls have a limit of their own. If they filled the queue, the leader would reject the
    * call that ends their wait.
    */
   #block(submission: Submission): void {
@@ -336,17 +336,17 @@ export class Leader {
   }
 
   /**
-   * Runs `onRestore`. If it throws, this leader refuses all writes, because they would continue as
+   * Runs `onRestore`. If it throws, this leader rejects all writes, because they would continue as
    * if no data had been lost. Reads continue.
    */
   #runRestore(pipeline: Pipeline, restoredAt: number): void {
     try {
       pipeline.runRestore(restoredAt, this.#now());
     } catch (cause) {
-      const message = `onRestore threw an error, so writes are refused: ${messageOf(cause)}`;
+      const message = `onRestore threw an error, so writes are rejected: ${messageOf(cause)}`;
       const error = new QuorateError({ code: "QUORATE_RESTORE_FAILED", message, cause });
       this.undo();
-      this.#phase = { type: "refusing", error };
+      this.#phase = { type: "rejecting", error };
       this.#dependencies.onWarning(error);
     }
   }

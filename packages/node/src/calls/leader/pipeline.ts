@@ -9,7 +9,7 @@ import {
   type CallRequest,
   decodeBundle,
   encodeOutcome,
-  rejection,
+  rejectedOutcome,
   type Request,
   TABLES,
 } from "@quorate/state/internal";
@@ -142,7 +142,7 @@ export class Pipeline {
     this.#finishComplete();
   }
 
-  /** Records the start of a retry. Returns false if the call was answered or refused instead. */
+  /** Records the start of a retry. Returns false if the call was answered or rejected instead. */
   start(submission: Submission, elapsedMs: number): boolean {
     const { request } = submission;
     if (request.type !== "call") return false;
@@ -323,15 +323,16 @@ export class Pipeline {
     } catch (error) {
       return this.#encodeAndHold(
         call.submission,
-        rejection("QUORATE_BYTES_MALFORMED", messageOf(error)),
+        rejectedOutcome("QUORATE_BYTES_MALFORMED", messageOf(error)),
       );
     }
     return this.#finishOrKeep(new RunningCall(call, bodies));
   }
 
   /**
-   * Caches the outcome of a call, and lets its caller wait for the batch. Refusals are cached too.
-   * Otherwise a late duplicate could succeed after the caller was told that the call had no effect.
+   * Caches the outcome of a call, and lets its caller wait for the batch. Rejections are cached
+   * too. Otherwise a late duplicate could succeed after the caller was told that the call had no
+   * effect.
    */
   #finish(running: RunningCall): RunResult {
     const { submission, request, requestHash } = running.call;
@@ -356,7 +357,7 @@ export class Pipeline {
    * Caches an answer under the sequence number and the key of its call.
    *
    * A numbered call saves only a final answer under its key. If this release lacks the command, the
-   * caller repeats the call under a new number and the same key, and must not find that refusal.
+   * caller repeats the call under a new number and the same key, and must not find that rejection.
    */
   #save({ numbered, key }: CallRequest, answer: CachedAnswer, isFinal: boolean): void {
     if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, answer);
@@ -374,12 +375,12 @@ export class Pipeline {
     { numbered, key }: CallRequest,
     lookup: Exclude<Lookup, { type: "new" }>,
   ): RunResult {
-    if (lookup.type === "refused") return this.#encodeAndHold(submission, lookup.outcome);
+    if (lookup.type === "rejected") return this.#encodeAndHold(submission, lookup.outcome);
     if (lookup.type === "keyTaken") {
-      // Cache this refusal. Otherwise a late duplicate could run after the key has expired.
+      // Cache this rejection. Otherwise a late duplicate could run after the key has expired.
       const outcome = encodeOutcome(lookup.outcome).slice();
-      const refusal = { requestHash: lookup.requestHash, outcome, index: 0, term: 0 };
-      if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, refusal);
+      const rejection = { requestHash: lookup.requestHash, outcome, index: 0, term: 0 };
+      if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, rejection);
       return this.#hold(submission, outcome);
     }
     const { answer, outcome, isByKey } = lookup;
@@ -416,9 +417,12 @@ function abandoned(hasTimedOut: boolean): CallOutcome {
   const message = hasTimedOut
     ? `the call was repeated after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
     : "the call was repeated after its leader was lost, and the next leader was lost with it too";
-  return rejection("QUORATE_COMMAND_ABANDONED", message);
+  return rejectedOutcome("QUORATE_COMMAND_ABANDONED", message);
 }
 
 function engineUnknown({ engine }: CallRequest): CallOutcome {
-  return rejection("QUORATE_BYTES_MALFORMED", `the leader has no engine with the number ${engine}`);
+  return rejectedOutcome(
+    "QUORATE_BYTES_MALFORMED",
+    `the leader has no engine with the number ${engine}`,
+  );
 }

@@ -58,7 +58,7 @@ export class Retries {
 
   /**
    * Starts the next calls in the batch with this counter, unless earlier retries have not run yet.
-   * `start` returns false for a call that was answered or refused instead.
+   * `start` returns false for a call that was answered or rejected instead.
    */
   startNext(counter: number, nowMs: number, start: (submission: Submission) => boolean): void {
     if (this.#waiting.size === 0 || this.isStarting) return;

@@ -9,7 +9,7 @@
 // effect.
 
 import type { Engine, EngineRun } from "@quorate/contracts";
-import { type CallRequest, DataWriter, encodeOutcome } from "@quorate/state/internal";
+import { type CallRequest, Encoder, encodeOutcome } from "@quorate/state/internal";
 import type { Submission } from "../submission.ts";
 
 /** A call that is no duplicate. */
@@ -20,7 +20,7 @@ export type NewCall = {
   readonly engine: Engine;
 };
 
-const writer = new DataWriter();
+const writer = new Encoder();
 
 export class RunningCall {
   readonly call: NewCall;

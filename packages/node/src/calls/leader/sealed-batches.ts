@@ -105,7 +105,7 @@ type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly Wai
 /**
  * The callers of the sealed batches that are neither applied nor lost yet.
  *
- * Refusals and errors wait too, because they may depend on a pending write that never commits.
+ * Rejections and errors wait too, because they may depend on a pending write that never commits.
  *
  * The callers go on waiting after an undo. A batch that was proposed before a transfer of
  * leadership usually commits, and its callers then get an answer instead of an unknown outcome.

@@ -8,14 +8,14 @@ import {
   committed,
   done,
   noLeader,
-  refused,
+  rejected,
   ScriptedCaller,
   silence,
   task,
 } from "../../support/scripted-caller.ts";
 
-const facts = { code: "FATAL", message: "fatal", hint: "give up", details: { reason: 1 } };
-const fatal = new QuorateError({ ...facts, outcome: "none" });
+const fields = { code: "FATAL", message: "fatal", hint: "give up", details: { reason: 1 } };
+const fatal = new QuorateError({ ...fields, outcome: "none" });
 
 /** Returns a member whose only call has made its first attempt. */
 async function calling(options: Parameters<ScriptedCaller["firstCall"]>[0] = {}) {
@@ -71,7 +71,7 @@ test("the wait for a response doubles up to 8 s, but only if a response was miss
 
 const dropped = new QuorateError({ code: "QUORATE_PROPOSAL_DROPPED", message: "dropped" });
 const fates = {
-  refused: (member: ScriptedCaller) => member.run().onFailure(noLeader),
+  rejected: (member: ScriptedCaller) => member.run().onFailure(noLeader),
   dropped: (member: ScriptedCaller) => member.run().onFailure(dropped),
   undecided: (member: ScriptedCaller) => member.run().onFailure(silence),
   lost: (member: ScriptedCaller) => member.run().onUnanswered(silence),
@@ -79,15 +79,15 @@ const fates = {
 };
 
 test.each([
-  { before: ["refused"], isRetry: false, wasLostTwice: false },
+  { before: ["rejected"], isRetry: false, wasLostTwice: false },
   { before: ["queued", "queued"], isRetry: false, wasLostTwice: false },
   { before: ["dropped"], isRetry: true, wasLostTwice: false },
   { before: ["lost"], isRetry: true, wasLostTwice: false },
-  { before: ["lost", "refused"], isRetry: true, wasLostTwice: false },
-  { before: ["undecided", "refused"], isRetry: true, wasLostTwice: false },
+  { before: ["lost", "rejected"], isRetry: true, wasLostTwice: false },
+  { before: ["undecided", "rejected"], isRetry: true, wasLostTwice: false },
   { before: ["undecided", "undecided"], isRetry: true, wasLostTwice: false },
   { before: ["lost", "lost"], isRetry: true, wasLostTwice: true },
-  { before: ["lost", "refused", "lost", "lost"], isRetry: true, wasLostTwice: true },
+  { before: ["lost", "rejected", "lost", "lost"], isRetry: true, wasLostTwice: true },
 ] as const)("the attempt after $before tells its history", async ({ before, ...history }) => {
   const { member } = await calling();
   for (const fate of before) {
@@ -156,7 +156,7 @@ test.each(["QUORATE_BUSY", "QUORATE_SESSION_WINDOW"])(
     const { member, clock } = await calling();
     member.call();
     await member.answer();
-    await member.answer(refused(code));
+    await member.answer(rejected(code));
     clock.runSync(10);
     expect(member.requests).toMatchObject([
       { isRetry: false, numbered: { sequence: 2, acknowledgedBelow: 2 } },
@@ -169,9 +169,9 @@ test("a call that the leader lacks gets a new number, and ignores the old one", 
   const first = member.run();
   member.calls.onNewLeader();
   const second = member.run();
-  await member.answer(refused("QUORATE_COMMAND_UNKNOWN"), second);
+  await member.answer(rejected("QUORATE_COMMAND_UNKNOWN"), second);
   clock.runSync(10);
-  await member.answer(refused("QUORATE_COMMAND_UNKNOWN"), first);
+  await member.answer(rejected("QUORATE_COMMAND_UNKNOWN"), first);
   clock.runSync(100);
   expect(member.attempts).toMatchObject([
     { isAbandoned: false, request: { isRetry: false, numbered: { sequence: 2 } } },
@@ -181,9 +181,9 @@ test("a call that the leader lacks gets a new number, and ignores the old one", 
 });
 
 test.each([
-  { by: "Quorate", outcome: refused("QUORATE_KEY_REUSED") },
-  { by: "the command", outcome: { type: "refused", code: "QUORATE_BUSY", facts: 1 } as const },
-])("a final refusal by $by is the result of the call", async ({ outcome }) => {
+  { by: "Quorate", outcome: rejected("QUORATE_KEY_REUSED") },
+  { by: "the command", outcome: { type: "rejected", code: "QUORATE_BUSY", details: 1 } as const },
+])("a final rejection by $by is the result of the call", async ({ outcome }) => {
   const { member, end } = await calling();
   await member.answer(outcome);
   expect(end).toMatchObject({ result: outcome });
@@ -202,14 +202,19 @@ test("after a lost attempt, a final error changes only its outcome", async () =>
   clock.runSync(10);
   member.run().onFailure(fatal);
   await clock.run(0);
-  expect(end.error).toMatchObject({ ...facts, retryable: false, outcome: "unknown", cause: fatal });
+  expect(end.error).toMatchObject({
+    ...fields,
+    retryable: false,
+    outcome: "unknown",
+    cause: fatal,
+  });
 });
 
 test("after a lost attempt, a temporary error becomes a timeout", async () => {
   const { member, clock, end } = await calling({ timeoutMs: 25 });
   fates.lost(member);
   clock.runSync(10);
-  fates.refused(member);
+  fates.rejected(member);
   await clock.run(15);
   expect(end.error).toMatchObject({
     code: "QUORATE_PROPOSAL_TIMEOUT",

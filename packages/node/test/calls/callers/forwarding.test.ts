@@ -132,7 +132,7 @@ test("without a leader, requests fail before they may have an effect", async () 
   expect(link.messages).toEqual([]);
 });
 
-test("a leader refuses the requests that were meant for another term", async () => {
+test("a leader rejects the requests that were meant for another term", async () => {
   const link = new Link();
   link.leadingTerm = 3;
   const events = link.submit();

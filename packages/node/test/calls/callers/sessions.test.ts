@@ -8,13 +8,13 @@ import {
   done,
   endOf,
   noLeader,
-  refused,
+  rejected,
   ScriptedCaller,
   silence,
 } from "../../support/scripted-caller.ts";
 
 const opening = { type: "openSession" };
-const sessionUnknown = refused("QUORATE_SESSION_UNKNOWN");
+const sessionUnknown = rejected("QUORATE_SESSION_UNKNOWN");
 const busy = { code: "QUORATE_BUSY", message: "too many calls of this member are waiting" };
 
 function keep(acknowledgedBelow: number) {
@@ -43,7 +43,7 @@ describe("opening a session", () => {
   });
 
   test.each([
-    { answer: refused("QUORATE_VERSION_UNKNOWN"), code: "QUORATE_VERSION_UNKNOWN" },
+    { answer: rejected("QUORATE_VERSION_UNKNOWN"), code: "QUORATE_VERSION_UNKNOWN" },
     { answer: done, code: "QUORATE_ANSWER_INVALID" },
   ])("$code rejects the waiting calls, and a later call asks again", async ({ answer, code }) => {
     const member = new ScriptedCaller();
@@ -95,12 +95,12 @@ describe("opening a session", () => {
 });
 
 describe("keeping a session", () => {
-  test("a refusal rejects the request", async () => {
+  test("a rejection rejects the request", async () => {
     const member = new ScriptedCaller();
     const end = endOf(member.calls.submit({ type: "keepSession" }, {}));
     await member.open();
     expect(member.requests).toEqual([keep(1)]);
-    await member.answer(refused("QUORATE_VERSION_UNKNOWN"));
+    await member.answer(rejected("QUORATE_VERSION_UNKNOWN"));
     expect(end).toMatchObject({ error: { code: "QUORATE_VERSION_UNKNOWN" } });
   });
 
@@ -222,7 +222,7 @@ describe("a full window", () => {
     expect(member.requests).toMatchObject([numbered(2, 1)]);
   });
 
-  test("refuses a call if it would make more than half a window of calls wait", async () => {
+  test("rejects a call if it would make more than half a window of calls wait", async () => {
     const { member } = await holding(3);
     const end = member.call();
     await member.clock.run(0);

@@ -1,5 +1,5 @@
 // The bytes of a batch, and of its changes to the sessions and the cached answers.
-import { DataReader } from "@quorate/state/internal";
+import { Decoder } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { decodeBatch, encodeBatch } from "../../../src/calls/format/batch.ts";
 import { CacheChanges, readAnswer, sizeOf } from "../../../src/calls/format/cache-changes.ts";
@@ -47,7 +47,7 @@ test("a batch contains no bytes of the batch before it", () => {
 });
 
 test("an outcome that is not bytes is malformed", () => {
-  expect(() => readAnswer(new DataReader(encoded(7, null)))).toThrow(
+  expect(() => readAnswer(new Decoder(encoded(7, null)))).toThrow(
     expect.objectContaining({
       code: "QUORATE_BYTES_MALFORMED",
       message: "byte 2 of 2: an outcome expected",

@@ -1,4 +1,4 @@
-// The snapshot of the committed state: its bytes, its pieces, and what damaged bytes cause.
+// The snapshot of the committed state: its bytes, its pieces, and what corrupted bytes cause.
 import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import type { CachedAnswer } from "../../../src/calls/format/cache-changes.ts";
@@ -130,12 +130,12 @@ describe("the snapshots of the engines", () => {
 
   test("are released if an earlier engine fails", () => {
     const next = (): never => {
-      throw new Error("a page is damaged");
+      throw new Error("a page is corrupted");
     };
     const failing = engineWith({ [Symbol.iterator]: () => ({ next }) });
     const pieces = endless();
     const snapshot = takeSnapshot(new CommittedState([failing, engineWith(pieces)]));
-    expect(() => [...snapshot]).toThrow("a page is damaged");
+    expect(() => [...snapshot]).toThrow("a page is corrupted");
     expect(pieces.next().done).toBe(true);
   });
 });
@@ -170,13 +170,13 @@ describe("loading a snapshot", () => {
   });
 
   const foreign = "it was not written for a replicated state with tables";
-  const damagedFragment = "a fragment of a batch is damaged";
+  const corruptedFragment = "a fragment of a batch is corrupted";
 
   test.each([
     ["no bytes", [], foreign],
     ["no position", frame(2, encoded()), foreign],
-    ["a barrier as a fragment", withSection(1, encoded(0x31, 1, 1)), damagedFragment],
-    ["a short fragment", withSection(1, encoded(0x30, 1)), damagedFragment],
+    ["a barrier as a fragment", withSection(1, encoded(0x31, 1, 1)), corruptedFragment],
+    ["a short fragment", withSection(1, encoded(0x30, 1)), corruptedFragment],
   ])("fails for %s", async (_, chunks, problem) => {
     await expect(load(chunks)).rejects.toMatchObject({
       code: "QUORATE_SNAPSHOT_CORRUPT",

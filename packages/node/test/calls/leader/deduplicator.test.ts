@@ -1,6 +1,6 @@
 // How a leader tells new calls from duplicates, and when it opens and ends sessions.
 import type { StateLimits } from "@quorate/state";
-import { type NumberedCall, rejection, resolveLimits } from "@quorate/state/internal";
+import { type NumberedCall, rejectedOutcome, resolveLimits } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { AnswerCache } from "../../../src/calls/committed/answer-cache.ts";
 import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";
@@ -11,7 +11,7 @@ import { seededRandom } from "../../support/seeded-random.ts";
 const name = { session: 1, secret: "s" };
 const isNew = { type: "new", started: undefined };
 const done = { type: "answered", answer: undefined };
-const unknown = rejection(
+const unknown = rejectedOutcome(
   "QUORATE_SESSION_UNKNOWN",
   "session 1 was closed, or was not used for too long",
   { session: 1 },
@@ -44,8 +44,8 @@ function started(limits: Partial<StateLimits> = {}) {
   };
 }
 
-function refused(...reason: Parameters<typeof rejection>) {
-  return { type: "refused", outcome: rejection(...reason) };
+function rejected(...reason: Parameters<typeof rejectedOutcome>) {
+  return { type: "rejected", outcome: rejectedOutcome(...reason) };
 }
 
 describe("a numbered call", () => {
@@ -57,20 +57,20 @@ describe("a numbered call", () => {
     expect(lookUp(numberOf(1))).toEqual({ type: "answered", answer, outcome, isByKey: false });
   });
 
-  test("is refused if another request has its number", () => {
+  test("is rejected if another request has its number", () => {
     const { deduplicator, lookUp } = started();
     deduplicator.saveByNumber(numberOf(1), answerOf(1));
     expect(lookUp(numberOf(1), 8)).toEqual(
-      refused("QUORATE_KEY_REUSED", "the number in the session belongs to another request"),
+      rejected("QUORATE_KEY_REUSED", "the number in the session belongs to another request"),
     );
   });
 
-  test("is refused if its answer was acknowledged", () => {
+  test("is rejected if its answer was acknowledged", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.keepSession(name, 3)).toEqual(done);
     const message = "the answer to call 2 was acknowledged and is no longer kept";
     expect(lookUp(numberOf(2))).toEqual(
-      refused("QUORATE_ANSWER_DISCARDED", message, { sequence: 2 }),
+      rejected("QUORATE_ANSWER_DISCARDED", message, { sequence: 2 }),
     );
   });
 
@@ -79,18 +79,21 @@ describe("a numbered call", () => {
     const message = "call 5 is 4 or more ahead of the oldest open call";
     expect([lookUp(numberOf(4)), lookUp(numberOf(5))]).toEqual([
       isNew,
-      refused("QUORATE_SESSION_WINDOW", message, { maxInFlight: 4 }),
+      rejected("QUORATE_SESSION_WINDOW", message, { maxInFlight: 4 }),
     ]);
   });
 });
 
 describe("a call with a key", () => {
-  test("is refused if another request has its key", () => {
+  test("is rejected if another request has its key", () => {
     const { deduplicator } = started();
     deduplicator.saveByKey("k", answerOf(1));
     expect(deduplicator.lookUp(callOf(1, { key: "k" }), 8, 0)).toEqual({
       type: "keyTaken",
-      outcome: rejection("QUORATE_KEY_REUSED", "the idempotency key belongs to another request"),
+      outcome: rejectedOutcome(
+        "QUORATE_KEY_REUSED",
+        "the idempotency key belongs to another request",
+      ),
       requestHash: 8,
     });
   });
@@ -109,7 +112,7 @@ describe("a call with a key", () => {
 describe("a full cache", () => {
   const limits = { maxAnswerBytes: 1000 };
   const message = "the answers that are kept for repetitions fill 1000 bytes";
-  const isFull = refused("QUORATE_BUSY", message, limits);
+  const isFull = rejected("QUORATE_BUSY", message, limits);
 
   test.each([
     [999, isNew],
@@ -135,7 +138,7 @@ describe("a full cache", () => {
     expect([lookUp(numberOf(1)), lookUp(numberOf(2))]).toEqual([isNew, isFull]);
   });
 
-  test("refuses the oldest open call if no later answer waits for it", () => {
+  test("rejects the oldest open call if no later answer waits for it", () => {
     const { deduplicator, lookUp, commit } = started(limits);
     deduplicator.saveByNumber(numberOf(1), answerOfSize(1000));
     deduplicator.saveByNumber(numberOf(2), answerOf(0, { outcome: undefined }));
@@ -173,14 +176,16 @@ describe("a session", () => {
     expect(open()).toMatchObject({ answer: { session: 2 } });
     deduplicator.seal();
     expect(open()).toMatchObject({ answer: { session: 3 } });
-    expect(open()).toEqual(rejection("QUORATE_BUSY", "3 sessions are open", { maxSessions: 3 }));
+    expect(open()).toEqual(
+      rejectedOutcome("QUORATE_BUSY", "3 sessions are open", { maxSessions: 3 }),
+    );
   });
 
   test("is unknown as soon as it is closed", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.closeSession(name)).toEqual(done);
     expect([...deduplicator.seal().ended]).toEqual([1]);
-    expect(lookUp(numberOf(1))).toEqual({ type: "refused", outcome: unknown });
+    expect(lookUp(numberOf(1))).toEqual({ type: "rejected", outcome: unknown });
     expect(deduplicator.keepSession(name, 1)).toEqual(unknown);
     expect(deduplicator.closeSession(name)).toEqual(unknown);
   });

@@ -10,6 +10,6 @@ test.each([
   ["at most a minute", 100_000, 400_000, 60_000],
   ["at least a second", 100_000, 2000, 1000],
 ])("before it logs its time, a leader waits %s", (_rule, ledMs, leftMs, expectedMs) => {
-  const facts = { loggedMs, termBeganMs: loggedMs - ledMs, deadlineMs: loggedMs + leftMs };
-  expect(nextLoggingMs({ ...facts, hasAnswers: false })).toBe(loggedMs + expectedMs);
+  const details = { loggedMs, termBeganMs: loggedMs - ledMs, deadlineMs: loggedMs + leftMs };
+  expect(nextLoggingMs({ ...details, hasAnswers: false })).toBe(loggedMs + expectedMs);
 });

@@ -109,19 +109,19 @@ describe("a barrier", () => {
   });
 });
 
-test("if `onRestore` throws, the leader drops its writes and reports its refusal", async () => {
+test("if `onRestore` throws, the leader drops its writes and reports its rejection", async () => {
   const log = new ScriptedLog();
   await log.append(restoreCommand(0));
   const { leader, engine } = await elected({}, log);
   engine.runRestore = () => {
     throw new Error("oops");
   };
-  expect(leader.layer.refusal).toBeUndefined();
+  expect(leader.layer.rejection).toBeUndefined();
   await log.commitAll();
   expect(engine.undos).toBe(1);
-  expect(leader.layer.refusal).toMatchObject({
+  expect(leader.layer.rejection).toMatchObject({
     code: "QUORATE_RESTORE_FAILED",
-    message: "onRestore threw an error, so writes are refused: oops",
+    message: "onRestore threw an error, so writes are rejected: oops",
   });
 });
 

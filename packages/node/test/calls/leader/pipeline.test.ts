@@ -1,9 +1,9 @@
 // How a leader runs requests, and what its batches contain.
 import {
   type CallRequest,
-  DataWriter,
+  Encoder,
   decodeOutcome,
-  rejection,
+  rejectedOutcome,
   resolveLimits,
   TABLES,
 } from "@quorate/state/internal";
@@ -22,7 +22,7 @@ const retry = callOf(1, { key: "k", isRetry: true, wasLostTwice: true });
 const bundle = callOf(0, { isBundle: true, body: bundleOf(5, 6) });
 
 function bundleOf(...bytes: number[]): Uint8Array {
-  const writer = new DataWriter();
+  const writer = new Encoder();
   writer.value(bytes.length);
   for (const byte of bytes) writer.block(Uint8Array.of(byte));
   return writer.take();
@@ -93,11 +93,11 @@ describe("a call", () => {
     expect(engine.runs).toEqual([1]);
   });
 
-  test("is refused if the leader lacks its engine", () => {
+  test("is rejected if the leader lacks its engine", () => {
     const { run, sealOutcomes } = started();
     run(callOf(1, { engine: 2 }));
     expect(sealOutcomes()).toEqual([
-      rejection("QUORATE_BYTES_MALFORMED", "the leader has no engine with the number 2"),
+      rejectedOutcome("QUORATE_BYTES_MALFORMED", "the leader has no engine with the number 2"),
     ]);
   });
 
@@ -127,16 +127,16 @@ describe("the cache", () => {
     expect(seal().batch.answers.keys.get("k")?.outcome?.buffer.byteLength).toBe(2);
   });
 
-  test("keeps the refusal of a taken key under the number of the call, in its own buffer", () => {
+  test("keeps the rejection of a taken key under the number of the call, in its own buffer", () => {
     const { run, seal } = started();
     const request = callOf(2, { key: "k", numbered });
     run(callOf(1, { key: "k" }));
     run(request);
     const { batch, callers } = seal();
-    const refusal = batch.answers.used.get(1)?.answers.get(1);
+    const rejection = batch.answers.used.get(1)?.answers.get(1);
     const outcome = callers[1]?.outcome;
-    expect(refusal).toEqual({ requestHash: hashOfRequest(request), outcome, index: 0, term: 0 });
-    expect(refusal?.outcome?.buffer.byteLength).toBe(outcome?.length);
+    expect(rejection).toEqual({ requestHash: hashOfRequest(request), outcome, index: 0, term: 0 });
+    expect(rejection?.outcome?.buffer.byteLength).toBe(outcome?.length);
   });
 });
 
@@ -210,10 +210,10 @@ describe("a bundle", () => {
     expect(pipeline.unsealed.map(({ request }) => request)).toEqual([bundle]);
   });
 
-  test("is refused as a whole if it is malformed", () => {
+  test("is rejected as a whole if it is malformed", () => {
     const { engine, run, sealOutcomes } = started();
     run({ ...bundle, body: bundle.body.subarray(0, -1) });
-    expect(sealOutcomes()).toMatchObject([{ type: "refused", code: "QUORATE_BYTES_MALFORMED" }]);
+    expect(sealOutcomes()).toMatchObject([{ type: "rejected", code: "QUORATE_BYTES_MALFORMED" }]);
     expect(engine.runs).toEqual([]);
   });
 });
@@ -253,7 +253,7 @@ describe("a retry", () => {
     pipeline.run(new RecordedSubmission(retry), 0, true);
     const message =
       "the call was repeated after its leader was lost, and did not end within 1000 ms";
-    expect(sealOutcomes()).toEqual([rejection("QUORATE_COMMAND_ABANDONED", message)]);
+    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_COMMAND_ABANDONED", message)]);
   });
 
   test("is abandoned if the leader that started it was lost too", () => {
@@ -262,6 +262,6 @@ describe("a retry", () => {
     run(retry);
     const message =
       "the call was repeated after its leader was lost, and the next leader was lost with it too";
-    expect(sealOutcomes()).toEqual([rejection("QUORATE_COMMAND_ABANDONED", message)]);
+    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_COMMAND_ABANDONED", message)]);
   });
 });

@@ -35,10 +35,10 @@ export function isInPlace(status: NodeStatus): boolean {
   if (configurationIndex > commitIndex) return false;
   if (configuration.voters.includes(id)) return true;
   if (status.isAwaitingVoters) return false;
-  // A refused promotion must not block a rolling update, because its remedy is the restart of
+  // A rejected promotion must not block a rolling update, because its remedy is the restart of
   // another member.
-  const isPromotionRefused = warnings.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
-  return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRefused);
+  const isPromotionRejected = warnings.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
+  return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRejected);
 }
 
 /** Resolves when {@link isInPlace} holds. Rejects with `QUORATE_MEMBER_BEHIND` at the deadline. */

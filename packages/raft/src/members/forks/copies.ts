@@ -1,6 +1,6 @@
 // Finds other processes that run with this node's store, such as on a cloned disk.
 //
-// The peers refuse a copy, but cannot tell it so: their hellos go to the original. And the copies
+// The peers reject a copy, but cannot tell it so: their hellos go to the original. And the copies
 // of two followers would be a majority of their own. So a node looks for itself, at the addresses
 // of `peers` and at its "home", the address that its log recorded for it before this start.
 //

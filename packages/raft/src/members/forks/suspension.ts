@@ -1,14 +1,14 @@
 // Keeps a node from serving while a second history could be served beside its own: by a copy of its
 // store (copies.ts), or by another cluster (rivals.ts).
 //
-// A suspended node neither leads nor follows. So every entrance refuses writes, locks expire, and
+// A suspended node neither leads nor follows. So every entrance rejects writes, locks expire, and
 // the readiness probe fails. Its data does not change, and it continues when the danger has ended.
 
 import { votersOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../hellos/contacts.ts";
-import type { Notebook } from "../identity/notes.ts";
+import type { Notebook } from "../identity/metadata.ts";
 import { copies, forked } from "../problems/warnings.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
 import { rivalsOf } from "./rivals.ts";
@@ -18,7 +18,7 @@ type Dependencies = CopiesDependencies & {
   readonly notebook: Notebook;
 };
 
-/** How long a starting node waits for addresses that neither answer nor refuse. */
+/** How long a starting node waits for addresses that neither answer nor reject. */
 const FIRST_LOOK_MS = 2000;
 /** A longer time between two reviews is a pause of this process, in which no answer arrives. */
 const MAX_STEP_MS = 300;
@@ -88,7 +88,7 @@ export class Suspension {
   }
 
   /**
-   * Refuses this store for good. Otherwise a supervisor would restart the copy until its original
+   * Rejects this store for good. Otherwise a supervisor would restart the copy until its original
    * is down for a moment, and the copy would take over without the latest writes.
    *
    * A process that has spoken may have acknowledged writes of its own, so it is only suspended.

@@ -5,21 +5,21 @@
 // its connections stay open.
 
 import type { Message } from "@quorate/contracts";
-import { areSameFounders } from "../forming/forming.ts";
+import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
 import type { Identity } from "../identity/identity.ts";
-import { findKnownStore, type Notebook } from "../identity/notes.ts";
+import { findKnownStore, type Notebook } from "../identity/metadata.ts";
 import { currentRun } from "../identity/store-history.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Contact } from "./contacts.ts";
-import { foundersOf } from "./hello.ts";
+import { initialVotersOf } from "./hello.ts";
 
 /**
  * - `accept`: the message is handled.
- * - `needsDisk`: the message may be accepted as soon as a write of the notes is complete.
+ * - `needsDisk`: the message may be accepted as soon as a write of the metadata is complete.
  * - `needsHello`: the message may be accepted after an exchange of hellos.
- * - `refuse`: the message is dropped. A hello tells its sender why.
+ * - `reject`: the message is dropped. A hello tells its sender why.
  */
-export type Admission = "accept" | "needsDisk" | "needsHello" | "refuse";
+export type Admission = "accept" | "needsDisk" | "needsHello" | "reject";
 
 export type Receiver = {
   readonly identity: Identity;
@@ -42,17 +42,17 @@ export function admissionOf(
 ): Admission {
   if (sender === undefined) return "needsHello";
   // A majority with an ephemeral member could lose a write that was acknowledged as durable.
-  if (sender.hello.isEphemeral !== identity.isEphemeral) return "refuse";
+  if (sender.hello.isEphemeral !== identity.isEphemeral) return "reject";
   const { clusterId } = identity;
   if (clusterId === undefined) return "needsDisk";
   if (sender.hello.clusterId !== clusterId && !isOfFirstElection(message, sender, identity)) {
-    return identity.hasData ? "refuse" : "needsHello";
+    return identity.hasData ? "reject" : "needsHello";
   }
   // A removed server must not disrupt elections (thesis 4.2.3). But a server with a later
   // configuration may be a new member that this node's log does not contain yet (thesis 4.1).
   const mayBeMember =
     peers.isMember(sender.nodeId) || sender.hello.configurationIndex > peers.committedIndex;
-  if (!mayBeMember) return "refuse";
+  if (!mayBeMember) return "reject";
   // The sender's current run must be on this node's disk first. Then this node can detect any older
   // copy of the sender's store, even after its own crash.
   const stored = findKnownStore(notebook.durable, sender);
@@ -60,8 +60,12 @@ export function admissionOf(
   return notebook.latest === notebook.durable ? "needsHello" : "needsDisk";
 }
 
-/** True for a vote between founders. They have no common cluster id until one of them has won. */
+/**
+ * True for a vote between initial voters. They have no common cluster id until one of them has won.
+ */
 function isOfFirstElection(message: Message, { hello }: Contact, identity: Identity): boolean {
-  if (identity.stage !== "forming" || hello.stage !== "forming") return false;
-  return voteMessages.has(message.type) && areSameFounders(foundersOf(hello), identity.listed);
+  if (identity.stage !== "bootstrap" || hello.stage !== "bootstrap") return false;
+  return (
+    voteMessages.has(message.type) && areSameInitialVoters(initialVotersOf(hello), identity.listed)
+  );
 }

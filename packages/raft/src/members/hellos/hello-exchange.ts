@@ -10,7 +10,7 @@ import type { Loop } from "../../driver/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
 import type { Suspension } from "../forks/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
-import { findKnownStore, type Notebook, withKnownStore } from "../identity/notes.ts";
+import { findKnownStore, type Notebook, withKnownStore } from "../identity/metadata.ts";
 import { continues, currentRun, versionOf } from "../identity/store-history.ts";
 import type { Succession } from "../identity/succession.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
@@ -167,12 +167,12 @@ export class HelloExchange {
     // A term above the sender's means that this copy may have helped to elect a leader, perhaps
     // before its last restart.
     const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
-    const refusal = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
-    // Store the refusal. A supervisor will restart this node, and the peer that has detected the
+    const rejection = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
+    // Store the rejection. A supervisor will restart this node, and the peer that has detected the
     // copy may be down by then. Closing the storage waits for this write.
-    notebook.changeAtOnce({ ...notebook.latest, refusal });
+    notebook.changeAtOnce({ ...notebook.latest, rejection });
     this.announceOlderCopy(nowMs);
-    throw storeOutdated(refusal);
+    throw storeOutdated(rejection);
   }
 
   /**
@@ -192,14 +192,14 @@ export class HelloExchange {
     this.#learnAddress(peer, received, nowMs);
     const verdict = succession.judge(received, nowMs);
     if (verdict === "contested") peer.helloTimer.sendNow(nowMs);
-    if (verdict === "refused") peer.helloTimer.sendSoon(nowMs);
+    if (verdict === "rejected") peer.helloTimer.sendSoon(nowMs);
     return verdict === "accepted";
   }
 
   #onPeer(peer: Peer, received: ReceivedHello, nowMs: number): void {
     const { identity, notebook, contacts } = this.#dependencies;
     const { nodeId, incarnation, hello } = received;
-    const { history, founders } = hello;
+    const { history, initialVoters } = hello;
     const isFirst = !contacts.of(nodeId).some((each) => each.incarnation === incarnation);
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
@@ -211,7 +211,7 @@ export class HelloExchange {
     // without a pause.
     const needsReply = identity.hasData ? !hasReplied : nowMs - contact.repliedAtMs >= RETRY_MS;
     if (needsReply) peer.helloTimer.sendSoon(nowMs);
-    const store = { nodeId, ...versionOf(incarnation, history), founders };
+    const store = { nodeId, ...versionOf(incarnation, history), initialVoters };
     // The first run that is stored must have replied too, or a copy could come before its original.
     const isVerified = hasReplied || findKnownStore(notebook.latest, received) !== undefined;
     if (isVerified) notebook.change(withKnownStore(notebook.latest, store));

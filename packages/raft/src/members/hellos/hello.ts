@@ -1,30 +1,30 @@
 // The content of a hello: everything that a node must check before it admits the messages of
 // another process.
 
-import { idShape, shape } from "@quorate/contracts/internal";
+import { idSchema, schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../../driver/json.ts";
 import {
-  historyShape,
+  historySchema,
   stampOf,
   type StoreHistory,
   type StoreVersion,
 } from "../identity/store-history.ts";
 
 /**
- * - `forming`: the store is empty, and the node takes part in the first election of a cluster.
+ * - `bootstrap`: the store is empty, and the node takes part in the first election of a cluster.
  * - `waiting`: the store is empty, and the node waits for a leader.
  * - `member`: the store has data of the cluster `clusterId`.
  */
-export type Stage = "forming" | "waiting" | "member";
+export type Stage = "bootstrap" | "waiting" | "member";
 
 /**
  * The two steps of a departure:
  *
- * - `duties`: the node gives up its leadership and its vote, but still makes calls.
+ * - `drain`: the node gives up its leadership and its vote, but still makes calls.
  * - `cluster`: the node is about to stop, and asks to be removed.
  */
-export type Leaving = "duties" | "cluster";
+export type Leaving = "drain" | "cluster";
 
 /** The facts that a node reports to all peers. It sends new hellos when they change. */
 export type Introduction = {
@@ -34,11 +34,11 @@ export type Introduction = {
   /** True if the sender loses its votes and entries when it stops. It never changes. */
   readonly isEphemeral: boolean;
   /**
-   * The voters with which the sender would form a cluster if it lost its disk. Undefined if it
-   * would not form a cluster.
+   * The voters with which the sender would bootstrap a cluster if it lost its disk. Undefined if it
+   * would not bootstrap a cluster.
    */
-  readonly founders?: readonly NodeId[] | undefined;
-  /** The founders that an empty node with `peers` has chosen. */
+  readonly initialVoters?: readonly NodeId[] | undefined;
+  /** The initial voters that an empty node with `peers` has chosen. */
   readonly choice?: readonly NodeId[] | undefined;
   /** The sender's own address, in the form that the log stores. */
   readonly address?: string | undefined;
@@ -85,19 +85,19 @@ export type Hello = Introduction & {
 /** The longest list of routes or of known stores in one hello. */
 export const MAX_LISTED = 32;
 
-const { count, flag, is, listOf, object, oneOf, optional } = shape;
+const { count, flag, is, listOf, object, oneOf, optional } = schema;
 
-const textUpTo = (length: number): shape.Shape =>
+const textUpTo = (length: number): schema.Schema =>
   is(
     `1 to ${length} characters`,
     (value) => typeof value === "string" && value !== "" && value.length <= length,
   );
-const listUpTo = (length: number, element: shape.Shape): shape.Shape => {
+const listUpTo = (length: number, element: schema.Schema): schema.Schema => {
   const short = is("a short list", (value) => Array.isArray(value) && value.length <= length);
   const elements = listOf(element);
   return (value, path) => short(value, path) ?? elements(value, path);
 };
-const name = idShape;
+const name = idSchema;
 const address = textUpTo(1024);
 const version = object<StoreVersion>({
   incarnation: name,
@@ -106,17 +106,17 @@ const version = object<StoreVersion>({
   mark: count,
 });
 
-const leaving = optional(oneOf("duties", "cluster"));
+const leaving = optional(oneOf("drain", "cluster"));
 
-const helloShape = object<Hello>({
+const helloSchema = object<Hello>({
   clusterId: name,
-  stage: oneOf("forming", "waiting", "member"),
-  history: historyShape,
+  stage: oneOf("bootstrap", "waiting", "member"),
+  history: historySchema,
   isEphemeral: flag,
-  founders: optional(listUpTo(256, name)),
+  initialVoters: optional(listUpTo(256, name)),
   choice: optional(listUpTo(256, name)),
   configurationIndex: count,
-  voters: optional(shape.wholeNumber({ from: 1 })),
+  voters: optional(schema.wholeNumber({ from: 1 })),
   leaving,
   readyRuns: optional(listUpTo(256, count)),
   sequence: count,
@@ -143,16 +143,16 @@ export function isSameIntroduction(one: Introduction, other: Introduction): bool
     one.leaving === other.leaving &&
     isSameList(one.readyRuns, other.readyRuns) &&
     stampOf(one.history) === stampOf(other.history) &&
-    isSameList(one.founders, other.founders) &&
+    isSameList(one.initialVoters, other.initialVoters) &&
     isSameList(one.choice, other.choice) &&
     one.address === other.address &&
     one.configurationIndex === other.configurationIndex
   );
 }
 
-/** Returns the founders of the first election in which an empty sender takes part. */
-export function foundersOf({ choice, founders }: Introduction): readonly NodeId[] {
-  return choice ?? founders ?? [];
+/** Returns the initial voters of the first election in which an empty sender takes part. */
+export function initialVotersOf({ choice, initialVoters }: Introduction): readonly NodeId[] {
+  return choice ?? initialVoters ?? [];
 }
 
 /** True if both lists are missing, or have the same ids in the same order. */
@@ -166,6 +166,6 @@ export function isSameList<Id>(
 
 /** Returns undefined if the bytes are not a valid hello. */
 export function decodeHello(data: Uint8Array): Hello | undefined {
-  // `decodeJson` has checked the value against the shape.
-  return decodeJson(data, helloShape) as Hello | undefined;
+  // `decodeJson` has checked the value against the schema.
+  return decodeJson(data, helloSchema) as Hello | undefined;
 }

@@ -1,38 +1,38 @@
 // The identity of a running node: its cluster id, and the generation of its store. While the store
-// is empty, this file applies the rules of forming/forming.ts to choose that id.
+// is empty, this file applies the rules of bootstrap/bootstrap.ts to choose that id.
 
 import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { incarnationOf, votersOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../driver/loop.ts";
-import { permissionAt } from "../forming/form-until.ts";
+import { permissionAt } from "../bootstrap/bootstrap-until.ts";
 import {
   clusterIdToAdopt,
   type EmptyNode,
   isClusterGone,
   isLeftOut,
-  newFounders,
+  newInitialVoters,
   type Obstacle,
-  obstacleOfFounders,
+  obstacleOfInitialVoters,
   ownObstacle,
   waitEndMs,
-} from "../forming/forming.ts";
-import { FIRST_START_MS, LatestVote } from "../forming/founders.ts";
+} from "../bootstrap/bootstrap.ts";
+import { FIRST_START_MS, LatestVote } from "../bootstrap/initial-voters.ts";
 import type { Contact, Contacts } from "../hellos/contacts.ts";
 import { type Introduction, isSameList, type Stage } from "../hellos/hello.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import { notFormed } from "../problems/not-ready.ts";
+import { notBootstrapped } from "../problems/not-ready.ts";
 import { ObstacleDebouncer } from "../problems/obstacle-debouncer.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
-import type { Notebook } from "./notes.ts";
+import type { Notebook } from "./metadata.ts";
 import { randomId } from "./random-id.ts";
 import { withNewGeneration } from "./store-history.ts";
 
 export type IdentityOptions = {
   readonly incarnation: string;
-  readonly formUntilMs: number | undefined;
+  readonly bootstrapUntilMs: number | undefined;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
   readonly random: Random;
@@ -67,7 +67,7 @@ export class Identity {
   /** True if the cluster id came from another node, and false if this node has drawn it. */
   #hasAdopted = false;
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
-  #isFormingAllowed = false;
+  #isBootstrapAllowed = false;
   #isLeftOut = false;
   #metHolder: Contact | undefined;
   #nextGenerationMs: number;
@@ -116,20 +116,24 @@ export class Identity {
     return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
   }
 
-  /** The voters that the options of this node list. With `peers`, the founders of its choice. */
+  /**
+   * The voters that the options of this node list. With `peers`, the initial voters of its choice.
+   */
   get listed(): readonly NodeId[] {
     const { loop, notebook, deployment } = this.#dependencies;
     if (deployment.peerDiscovery !== undefined) return notebook.durable.choice ?? [];
     return loop.raft.options.configuration.voters;
   }
 
-  /** Why this node forms no cluster; undefined if it has a cluster or is about to have one. */
+  /** Why this node bootstraps no cluster; undefined if it has a cluster or is about to have one. */
   get obstacle(): MemberWarning | undefined {
     return this.#obstacles.present;
   }
 
-  /** True if empty instances with the options of this node may form a cluster through DNS now. */
-  get mayFormThroughDns(): boolean {
+  /**
+   * True if empty instances with the options of this node may bootstrap a cluster through DNS now.
+   */
+  get mayBootstrapThroughDns(): boolean {
     const isDns = this.#dependencies.deployment.instances?.isDns === true;
     return isDns && this.#permission() === "granted";
   }
@@ -152,7 +156,7 @@ export class Identity {
       stage: this.#stage,
       history,
       isEphemeral: this.isEphemeral,
-      founders: this.#founders(),
+      initialVoters: this.#initialVoters(),
       choice: announcesChoice ? choice : undefined,
       address: deployment.ownAddress,
       configurationIndex: loop.raft.latestConfiguration.index,
@@ -160,27 +164,28 @@ export class Identity {
   }
 
   /**
-   * Returns the founders with which each node would form a cluster if it lost its disk. The core
-   * refuses a change of voters after which those founders could form a second cluster.
+   * Returns the initial voters with which each node would bootstrap a cluster if it lost its disk.
+   * The core rejects a change of voters after which those initial voters could bootstrap a second
+   * cluster.
    */
-  foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
+  initialVotersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
     const { loop, notebook, deployment } = this.#dependencies;
     const { configuration } = loop.raft.latestConfiguration;
     const byMember = new Map<NodeId, readonly NodeId[]>();
-    const note = (id: NodeId, founders: readonly NodeId[] | undefined): void => {
-      if (founders === undefined) byMember.delete(id);
-      else byMember.set(id, founders);
+    const note = (id: NodeId, initialVoters: readonly NodeId[] | undefined): void => {
+      if (initialVoters === undefined) byMember.delete(id);
+      else byMember.set(id, initialVoters);
     };
     // Skip nodes whose address another node has taken. Their reports would never be updated.
     const peers = notebook.latest.peers.filter(
       ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
     );
-    for (const { nodeId, founders } of peers) note(nodeId, founders);
+    for (const { nodeId, initialVoters } of peers) note(nodeId, initialVoters);
     // The report of the member itself counts, even if a duplicate has reported later.
-    for (const { nodeId, incarnation, founders } of peers) {
-      if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, founders);
+    for (const { nodeId, incarnation, initialVoters } of peers) {
+      if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, initialVoters);
     }
-    note(loop.raft.options.id, this.#founders());
+    note(loop.raft.options.id, this.#initialVoters());
     return byMember;
   }
 
@@ -220,15 +225,15 @@ export class Identity {
     }
     this.#obstacles.clear();
     // Other nodes adopt the id of a member, so the first entry must be durable first. Otherwise the
-    // winner of the first election could announce its id, crash, restart empty, and help to form a
-    // second cluster.
+    // winner of the first election could announce its id, crash, restart empty, and help to
+    // bootstrap a second cluster.
     if (loop.raft.status().durableIndex > 0) this.#stage = "member";
   }
 
   /** Returns when {@link review} must be called next. */
   nextDeadline(nowMs: number): number {
-    const { formUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
-    const expiryMs = nowMs + formUntilMs - wallClock();
+    const { bootstrapUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
+    const expiryMs = nowMs + bootstrapUntilMs - wallClock();
     const waitEnd = waitEndMs({ startedAtMs: this.#startedAtMs });
     const future = [expiryMs, waitEnd].filter((atMs) => atMs > nowMs);
     return Math.min(this.#nextGenerationMs, ...future);
@@ -241,7 +246,7 @@ export class Identity {
       id: loop.raft.options.id,
       incarnation,
       isEphemeral: this.isEphemeral,
-      founders: this.listed,
+      initialVoters: this.listed,
       instances: deployment.instances,
       permission: this.#permission(),
       contacts: this.#rememberedContacts(nowMs),
@@ -256,17 +261,17 @@ export class Identity {
     if (!isIdFixed) this.#chooseClusterId(node, adopted);
     this.#isLeftOut = isLeftOut(node);
     const own = ownObstacle(node);
-    const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
-    const obstacle = own ?? obstacleOfFounders(node);
-    this.#stage = isForming ? "forming" : "waiting";
+    const isBootstrapping = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
+    const obstacle = own ?? obstacleOfInitialVoters(node);
+    this.#stage = isBootstrapping ? "bootstrap" : "waiting";
     this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
-    if (isForming && node.instances !== undefined) this.#passFoundersToCore();
-    this.#allowForming(isForming && obstacle === undefined, nowMs);
+    if (isBootstrapping && node.instances !== undefined) this.#passInitialVotersToCore();
+    this.#allowBootstrap(isBootstrapping && obstacle === undefined, nowMs);
   }
 
   /**
-   * Returns the contacts that count for forming. With `peers`, silent contacts are forgotten after
-   * a while.
+   * Returns the contacts that count for bootstrapping. With `peers`, silent contacts are forgotten
+   * after a while.
    *
    * A node with a random id never returns if it crashes without a volume. If the others remembered
    * that it had won the first election, they would wait for it for ever.
@@ -277,16 +282,17 @@ export class Identity {
     return contacts.latest().filter(({ receivedAtMs }) => nowMs - receivedAtMs < FIRST_START_MS);
   }
 
-  #passFoundersToCore(): void {
+  #passInitialVotersToCore(): void {
     const { loop, contacts, deployment } = this.#dependencies;
     const records = this.listed.map((id) => {
       const isOwn = id === loop.raft.options.id;
       const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.hello.address;
       return address === undefined ? { id } : { id, address };
     });
-    const founders: Configuration = { voters: this.listed, learners: [], records };
+    const initialVoters: Configuration = { voters: this.listed, learners: [], records };
     const { configuration } = loop.raft.latestConfiguration;
-    if (JSON.stringify(founders) !== JSON.stringify(configuration)) loop.raft.setFounders(founders);
+    if (JSON.stringify(initialVoters) !== JSON.stringify(configuration))
+      loop.raft.setInitialVoters(initialVoters);
   }
 
   #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {
@@ -298,12 +304,15 @@ export class Identity {
       this.#hasAdopted = false;
       this.#changeClusterId(randomId(this.#dependencies.random));
     } else if (!this.#hasAdopted && !this.#latestVote.isBinding(node.nowMs)) {
-      this.#changeFounders(newFounders(node));
+      this.#changeInitialVoters(newInitialVoters(node));
     }
   }
 
-  /** Stores new founders with a new cluster id, which invalidates messages of earlier elections. */
-  #changeFounders(choice: readonly NodeId[] | undefined): void {
+  /**
+   * Stores new initial voters with a new cluster id, which invalidates messages of earlier
+   * elections.
+   */
+  #changeInitialVoters(choice: readonly NodeId[] | undefined): void {
     const { notebook, random } = this.#dependencies;
     if (choice === undefined || isSameList(choice, notebook.latest.choice)) return;
     this.#beginGeneration(randomId(random), choice);
@@ -321,8 +330,8 @@ export class Identity {
   #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
     const { loop, notebook, random } = this.#dependencies;
     const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
-    const notes = { ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history };
-    notebook.change(choice === undefined ? notes : { ...notes, choice });
+    const metadata = { ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history };
+    notebook.change(choice === undefined ? metadata : { ...metadata, choice });
   }
 
   #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
@@ -332,37 +341,38 @@ export class Identity {
       this.#obstacles.clear();
       return;
     }
-    const warning = notFormed(node, obstacle, { wallMs: wallClock(), peers });
+    const warning = notBootstrapped(node, obstacle, { wallMs: wallClock(), peers });
     this.#obstacles.note(obstacle, warning, node.nowMs);
   }
 
-  #allowForming(isAllowed: boolean, nowMs: number): void {
+  #allowBootstrap(isAllowed: boolean, nowMs: number): void {
     const { raft } = this.#dependencies.loop;
-    const wasAllowed = this.#isFormingAllowed;
-    this.#isFormingAllowed = isAllowed;
-    raft.allowForming(isAllowed);
-    // A new cluster has no leader to wait for, so one founder starts its first election at once.
-    const isFirstFounder = this.listed.toSorted()[0] === raft.options.id;
-    if (isAllowed && !wasAllowed && isFirstFounder && raft.options.timing.adaptive) {
+    const wasAllowed = this.#isBootstrapAllowed;
+    this.#isBootstrapAllowed = isAllowed;
+    raft.allowBootstrap(isAllowed);
+    // A new cluster has no leader to wait for, so one initial voter starts its first election at
+    // once.
+    const isFirstInitialVoter = this.listed.toSorted()[0] === raft.options.id;
+    if (isAllowed && !wasAllowed && isFirstInitialVoter && raft.options.timing.adaptive) {
       raft.campaign(nowMs);
     }
   }
 
-  /** Returns the voters with which this node would form a cluster if it lost its disk. */
-  #founders(): readonly NodeId[] | undefined {
+  /** Returns the voters with which this node would bootstrap a cluster if it lost its disk. */
+  #initialVoters(): readonly NodeId[] | undefined {
     const { loop, deployment } = this.#dependencies;
     const permission = this.#permission();
-    const mayEverForm = permission === "granted" || permission === "later";
-    if (deployment.isAlone || !mayEverForm) return undefined;
+    const mayEverBootstrap = permission === "granted" || permission === "later";
+    if (deployment.isAlone || !mayEverBootstrap) return undefined;
     if (deployment.peerDiscovery !== undefined) return deployment.listedInstances;
     return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
   }
 
   #permission(): EmptyNode["permission"] {
-    const { wallClock, formUntilMs, deployment } = this.#dependencies;
+    const { wallClock, bootstrapUntilMs, deployment } = this.#dependencies;
     if (deployment.isAlone) return "granted";
     const needsDate = deployment.isBeyondLoopback && !deployment.isEphemeral;
-    if (formUntilMs === undefined && needsDate) return "missing";
-    return permissionAt(wallClock(), formUntilMs);
+    if (bootstrapUntilMs === undefined && needsDate) return "missing";
+    return permissionAt(wallClock(), bootstrapUntilMs);
   }
 }

@@ -5,18 +5,23 @@
 // can recover them.
 //
 // The core compares a leader's entries with its commit index, but forgets that index at a restart.
-// So the notes store the index at each new generation and at `close()`.
+// So the metadata stores the index at each new generation and at `close()`.
 
 import type { NodeId, Raft, RaftEvent } from "@quorate/core";
 import { writesLost } from "../../errors.ts";
-import type { Notebook, Notes } from "./notes.ts";
+import type { Notebook, Metadata } from "./metadata.ts";
 
-/** Returns the notes with the current commit index, or `notes` itself if that has not advanced. */
-export function withCommittedIndex(notes: Notes, raft: Raft): Notes {
+/**
+ * Returns the metadata with the current commit index, or `metadata` itself if that has not
+ * advanced.
+ */
+export function withCommittedIndex(metadata: Metadata, raft: Raft): Metadata {
   const { commitIndex, durableIndex } = raft.status();
   // Beyond the durable index, a crash can bring back old entries that were never committed.
   const committedIndex = Math.min(commitIndex, durableIndex);
-  return committedIndex > (notes.committedIndex ?? 0) ? { ...notes, committedIndex } : notes;
+  return committedIndex > (metadata.committedIndex ?? 0)
+    ? { ...metadata, committedIndex }
+    : metadata;
 }
 
 /** Throws `QUORATE_WRITES_LOST` if the core is about to delete committed entries. */

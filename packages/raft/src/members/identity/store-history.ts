@@ -1,5 +1,5 @@
 // Detects a store that is an older copy of itself, such as a restored backup or a virtual machine
-// that was set back. Such a copy is not damaged, but it has forgotten votes and entries that its
+// that was set back. Such a copy is not corrupted, but it has forgotten votes and entries that its
 // node had acknowledged.
 //
 // - A "generation" is a counter in the store. It grows at each start, and every minute.
@@ -17,7 +17,7 @@
 // backups of a data directory" in docs/operate/disks.md lists these cases.
 
 import type { Random } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 
 /** One start of a node: all generations from `firstGeneration` until the next run begins. */
 type StoreRun = { readonly firstGeneration: number; readonly id: number };
@@ -92,18 +92,18 @@ export function continues(history: StoreHistory, known: StoreVersion): boolean {
   return run.id === known.run;
 }
 
-const bounded = shape.wholeNumber({ from: 0, to: 2 ** 48 });
-const runShape = shape.object<StoreRun>({ firstGeneration: bounded, id: bounded });
-const fields = shape.object<StoreHistory>({
+const bounded = schema.wholeNumber({ from: 0, to: 2 ** 48 });
+const runSchema = schema.object<StoreRun>({ firstGeneration: bounded, id: bounded });
+const fields = schema.object<StoreHistory>({
   generation: bounded,
-  runs: shape.listOf(runShape),
-  marks: shape.listOf(bounded),
+  runs: schema.listOf(runSchema),
+  marks: schema.listOf(bounded),
 });
-// `historyShape` applies this shape only to values that have the fields.
-const ascending = shape.is("ascending runs", (value) => hasAscendingRuns(value as StoreHistory));
+// `historySchema` applies this schema only to values that have the fields.
+const ascending = schema.is("ascending runs", (value) => hasAscendingRuns(value as StoreHistory));
 
 /** Accepts only a history that a correct node can have written. */
-export const historyShape: shape.Shape = (value, path) =>
+export const historySchema: schema.Schema = (value, path) =>
   fields(value, path) ?? ascending(value, path);
 
 function hasAscendingRuns({ generation, runs, marks }: StoreHistory): boolean {

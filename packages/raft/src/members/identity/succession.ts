@@ -13,15 +13,15 @@
 import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { Contacts, ReceivedHello } from "../hellos/contacts.ts";
-import { findKnownStore, type KnownStore, type Notebook, withKnownStore } from "./notes.ts";
+import { findKnownStore, type KnownStore, type Notebook, withKnownStore } from "./metadata.ts";
 import { continues, currentRun } from "./store-history.ts";
 
 /**
  * - `accepted`: the sender speaks for its store.
  * - `contested`: the hello is the first of a new run, and a hello to the peer is due at once.
- * - `refused`: the hello was delayed, comes from an older copy, or its run does not count yet.
+ * - `rejected`: the hello was delayed, comes from an older copy, or its run does not count yet.
  */
-type Verdict = "accepted" | "contested" | "refused";
+type Verdict = "accepted" | "contested" | "rejected";
 
 /** The claim of a new run to continue `predecessor`. */
 type Claim = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
@@ -45,7 +45,7 @@ export class Succession {
     const { nodeId, hello, isReply } = received;
     const known = findKnownStore(this.#notebook.latest, received);
     if (known === undefined) return "accepted";
-    if (!continues(hello.history, known)) return "refused";
+    if (!continues(hello.history, known)) return "rejected";
     const run = currentRun(hello.history);
     if (run === known.run) return "accepted";
 
@@ -56,7 +56,7 @@ export class Succession {
     this.#claims.set(nodeId, { run, predecessor: known, sinceMs });
     const waitMs = this.isOverBroker && !this.#hasLeft(known) ? CONTEST_MS : 0;
     if (isReply && nowMs - sinceMs >= waitMs) return "accepted";
-    return isRepeated ? "refused" : "contested";
+    return isRepeated ? "rejected" : "contested";
   }
 
   /** Returns the field `contestedMark` of a hello to this peer. */
@@ -68,13 +68,13 @@ export class Succession {
   /** Handles the last hello of an older copy. */
   onCopyStopped(received: ReceivedHello): void {
     const { nodeId, hello } = received;
-    const notes = this.#notebook.latest;
+    const metadata = this.#notebook.latest;
     const claim = this.#claims.get(nodeId);
     const run = currentRun(hello.history);
-    const wasAccepted = claim?.run === run && findKnownStore(notes, received)?.run === run;
+    const wasAccepted = claim?.run === run && findKnownStore(metadata, received)?.run === run;
     if (!wasAccepted || hello.hasPromised) return;
     this.#claims.delete(nodeId);
-    this.#notebook.change(withKnownStore(notes, claim.predecessor));
+    this.#notebook.change(withKnownStore(metadata, claim.predecessor));
   }
 
   #hasLeft({ nodeId, run }: KnownStore): boolean {

@@ -1,7 +1,7 @@
 // The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
 // string for each member.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
@@ -17,24 +17,24 @@ export type MemberAddress = {
 /** A member's addresses for clients. `{host}` stands for the host of its address for peers. */
 export type Advertised = Omit<MemberAddress, "peer">;
 
-const matching = (expected: string, form: RegExp): shape.Shape =>
-  shape.optional(shape.is(expected, (value) => typeof value === "string" && form.test(value)));
+const matching = (expected: string, form: RegExp): schema.Schema =>
+  schema.optional(schema.is(expected, (value) => typeof value === "string" && form.test(value)));
 
 /** Clients use `http` and `client` unchanged to find the leader, so their form is checked. */
 const addressFields = {
-  peer: shape.optional(shape.text),
+  peer: schema.optional(schema.text),
   http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
   client: matching("HOST:PORT", /^[^\s/]+:\d+$/),
 };
-export const addressShape: shape.Shape = shape.object<MemberAddress>(addressFields);
+export const addressSchema: schema.Schema = schema.object<MemberAddress>(addressFields);
 /** For addresses that a user writes. It rejects unknown keys, which are probably misspelled. */
-export const exactAddressShape: shape.Shape = shape.exactObject<MemberAddress>(addressFields);
+export const exactAddressSchema: schema.Schema = schema.exactObject<MemberAddress>(addressFields);
 
 /** Returns the addresses as a string for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
   const hint =
     'pass some of { peer: "HOST:PORT", http: "http://localhost:8100", client: "HOST:PORT" }';
-  check(addressShape, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
+  check(addressSchema, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
   const { peer, http, client } = address;
   return JSON.stringify({ peer, http, client });
 }

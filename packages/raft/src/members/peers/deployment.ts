@@ -6,7 +6,7 @@ import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
 import type { RaftNodeOptions } from "../../driver/options.ts";
-import type { Instances } from "../forming/founders.ts";
+import type { Instances } from "../bootstrap/initial-voters.ts";
 import { decodeAddress, encodeOwnAddress, type MemberAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
@@ -94,11 +94,11 @@ export class Deployment {
   }
 
   /**
-   * The nodes at the addresses of a list in `peers`. If they all lost their disks, they would form
-   * a second cluster.
+   * The nodes at the addresses of a list in `peers`. If they all lost their disks, they would
+   * bootstrap a second cluster.
    *
    * Undefined for DNS, which follows the cluster as it changes, and for a list that is too short to
-   * form any cluster.
+   * bootstrap any cluster.
    */
   get listedInstances(): readonly NodeId[] | undefined {
     const { instances } = this;

@@ -23,7 +23,7 @@ export type Gap =
   /** Nothing listens at these addresses. */
   | { readonly type: "silent"; readonly addresses: readonly string[]; readonly cause: string }
   /** The handshake with these addresses fails. */
-  | { readonly type: "refused"; readonly addresses: readonly string[]; readonly cause: string };
+  | { readonly type: "rejected"; readonly addresses: readonly string[]; readonly cause: string };
 
 export type DiscoveryResult = {
   /** The ids of the nodes that were last found at the current addresses, ascending. */
@@ -67,8 +67,8 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
   /** The node has no leader, or has met another cluster or a copy of itself. */
   searching: RETRY_MS,
   /**
-   * The node leads, and `formUntil` still lets new instances form a cluster. If their DNS answers
-   * omit this cluster, the leader must reach them before those answers count as stable.
+   * The node leads, and `bootstrapUntil` still lets new instances bootstrap a cluster. If their DNS
+   * answers omit this cluster, the leader must reach them before those answers count as stable.
    */
   guarding: 2000,
   /**
@@ -262,7 +262,7 @@ export class PeerDiscovery {
     }
     const missing = this.#lookups.flatMap((lookup) => this.#missingAddresses(lookup));
     const failureAt = (address: string) => this.#probes.get(address)?.failure;
-    for (const type of ["refused", "silent"] as const) {
+    for (const type of ["rejected", "silent"] as const) {
       const addresses = missing.filter((each) => failureAt(each)?.isSilent === (type === "silent"));
       const cause = failureAt(addresses[0] ?? "")?.cause;
       if (cause !== undefined) return { type, addresses, cause };

@@ -2,8 +2,8 @@
 // forms: named `members`, `peers` with random ids, and one member alone.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/internal";
-import { type Advertised, advertisedAt, addressShape, splitAddress } from "./addresses.ts";
+import { schema } from "@quorate/contracts/internal";
+import { type Advertised, advertisedAt, addressSchema, splitAddress } from "./addresses.ts";
 
 /** The options of a node with a random id. They cannot be combined with named members. */
 export type PeersOptions = {
@@ -14,8 +14,9 @@ export type PeersOptions = {
    * - the name of an SRV record, `"_quorate._tcp.app.internal"`;
    * - a list with one `host:port` for each instance.
    *
-   * Requires `voters`, and a transport with `discovery`. With DNS, empty nodes form a cluster only
-   * with `formUntil`. Without `peers` and named members, the node is a cluster of its own.
+   * Requires `voters`, and a transport with `discovery`. With DNS, empty nodes bootstrap a cluster
+   * only with `bootstrapUntil`. Without `peers` and named members, the node is a cluster of its
+   * own.
    */
   readonly peers?: string | readonly string[] | undefined;
   /**
@@ -40,7 +41,7 @@ type LocationOptions = PeersOptions & {
 const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 const MAX_PEERS = 64;
 
-const { is, listOf, optional } = shape;
+const { is, listOf, optional } = schema;
 
 const isAddress = (value: unknown) =>
   typeof value === "string" && splitAddress(value) !== undefined;
@@ -53,14 +54,14 @@ const peerCount = is(
   `a list of 1 to ${MAX_PEERS} addresses`,
   (value) => Array.isArray(value) && value.length > 0 && value.length <= MAX_PEERS,
 );
-const peerList: shape.Shape = (value, path) =>
+const peerList: schema.Schema = (value, path) =>
   peerCount(value, path) ?? listOf(peerName)(value, path);
-const templates = shape.exactObject<Advertised>({
-  http: optional(shape.text),
-  client: optional(shape.text),
+const templates = schema.exactObject<Advertised>({
+  http: optional(schema.text),
+  client: optional(schema.text),
 });
 
-export const peersFields: Readonly<Record<keyof PeersOptions, shape.Shape>> = {
+export const peersFields: Readonly<Record<keyof PeersOptions, schema.Schema>> = {
   peers: optional((value, path) => {
     const expected = Array.isArray(value) ? peerList : peerName;
     return expected(value, path);
@@ -69,11 +70,11 @@ export const peersFields: Readonly<Record<keyof PeersOptions, shape.Shape>> = {
   advertise: optional(
     // The cast is safe, because `templates` has checked the type.
     (value, path) =>
-      templates(value, path) ?? addressShape(advertisedAt("host", value as Advertised), path),
+      templates(value, path) ?? addressSchema(advertisedAt("host", value as Advertised), path),
   ),
 };
 
-export const listenShape: shape.Shape = optional(
+export const listenSchema: schema.Schema = optional(
   is('a port or host:port, such as 7101 or "127.0.0.1:7101"', (value) =>
     isAddress(typeof value === "number" ? `host:${value}` : value),
   ),
@@ -145,6 +146,6 @@ export function noTransport(unused?: Transport): Transport {
   };
 }
 
-function invalid(option: string, facts: { readonly message: string; readonly hint: string }) {
-  return new QuorateError({ ...facts, code: "QUORATE_OPTIONS_INVALID", details: { option } });
+function invalid(option: string, fields: { readonly message: string; readonly hint: string }) {
+  return new QuorateError({ ...fields, code: "QUORATE_OPTIONS_INVALID", details: { option } });
 }

@@ -3,14 +3,14 @@
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { MemberWarning } from "../../api.ts";
-import { suggestFormUntil } from "../forming/form-until.ts";
-import type { EmptyNode, Obstacle } from "../forming/forming.ts";
-import { FIRST_START_MS, STABLE_DNS_MS } from "../forming/founders.ts";
+import { suggestBootstrapUntil } from "../bootstrap/bootstrap-until.ts";
+import type { EmptyNode, Obstacle } from "../bootstrap/bootstrap.ts";
+import { FIRST_START_MS, STABLE_DNS_MS } from "../bootstrap/initial-voters.ts";
 import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { clusterOf, list, otherStorage } from "./warnings.ts";
 
-const REFUSAL_HINT = "correct the secret, or the other setting that the error names";
+const REJECTION_HINT = "correct the secret, or the other setting that the error names";
 
 type ReasonAndHint = readonly [reason: string, hint: string];
 
@@ -20,12 +20,16 @@ type Surroundings = {
   readonly peers: PeerRegistry;
 };
 
-/** Explains why an empty node forms no cluster. */
-export function notFormed(node: EmptyNode, cause: Obstacle, around: Surroundings): MemberWarning {
+/** Explains why an empty node bootstraps no cluster. */
+export function notBootstrapped(
+  node: EmptyNode,
+  cause: Obstacle,
+  around: Surroundings,
+): MemberWarning {
   const [reason, hint] = describeObstacle(node, cause, around);
-  const detail = `${node.id} has no data and forms no cluster: ${reason}`;
-  const warning = { code: "QUORATE_NOT_FORMED", detail, hint };
-  return cause.type === "noAnswer" ? { ...warning, lacksFounders: true } : warning;
+  const detail = `${node.id} has no data and bootstraps no cluster: ${reason}`;
+  const warning = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
+  return cause.type === "noAnswer" ? { ...warning, lacksInitialVoters: true } : warning;
 }
 
 export type Leaderless = {
@@ -47,26 +51,26 @@ export function noLeader(node: Leaderless): MemberWarning {
   const silent = node.silent.filter((voter) => !replaced.includes(voter));
   const answering = voters.length - silent.length - replaced.length;
   const hasMajority = 2 * answering > voters.length;
-  const facts = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
+  const details = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
   const hints = hasMajority
     ? ["see the warnings of the other voters, and check that they reach each other"]
     : hintsWithoutMajority({ ...node, silent });
   if (isAlone) {
     // The other members probably run, and a recovery would create a second cluster.
     const hint = "this data belongs to a cluster of several members, so set peers";
-    return { code: "QUORATE_NO_LEADER", detail: facts.join(". "), hint };
+    return { code: "QUORATE_NO_LEADER", detail: details.join(". "), hint };
   }
   if (replaced.length > 0) {
-    facts.push(`Nodes with other disks run in the place of ${list(replaced)}`);
+    details.push(`Nodes with other disks run in the place of ${list(replaced)}`);
     hints.unshift(`keep the directory of ${id}, and check the volumes of those nodes`);
   }
-  if (silent.length > 0) facts.push(`No answer: ${describeSilent(silent, peers)}`);
+  if (silent.length > 0) details.push(`No answer: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
     const [reason, hint] = describeGap(gap);
-    facts.push(`In peers, ${reason}`);
+    details.push(`In peers, ${reason}`);
     hints.unshift(hint);
   }
-  return { code: "QUORATE_NO_LEADER", detail: facts.join(". "), hint: hints.join("; ") };
+  return { code: "QUORATE_NO_LEADER", detail: details.join(". "), hint: hints.join("; ") };
 }
 
 function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings): ReasonAndHint {
@@ -83,7 +87,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
     case "dataExists":
       return [
         `${clusterOf(cause.holder)}, and no leader of that cluster has answered`,
-        "start a majority of that cluster, or recover it from a node with data. To form a new " +
+        "start a majority of that cluster, or recover it from a node with data. To bootstrap a new " +
           "cluster instead, stop the nodes with data, then restart the empty nodes",
       ];
     case "notAdded":
@@ -91,19 +95,19 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
         "a cluster exists, and has not added this node",
         "add it with quorate members add. With the option voters, see the warnings of the leader",
       ];
-    case "notAFounder":
+    case "notAnInitialVoter":
       return ["it does not list itself as a voter", "start the cluster that it is to join"];
     case "notPermitted":
       return describePermission(node, around.wallMs);
-    case "otherFounders":
-      return describeOtherFounders(node, cause);
+    case "otherInitialVoters":
+      return describeOtherInitialVoters(node, cause);
     case "peerWaits":
       return [`${cause.peer} waits for a leader`, `see the warning of ${cause.peer}`];
     case "noAnswer":
       return [
-        `forming a cluster requires all ${node.founders.length} voters. ` +
+        `bootstrapping a cluster requires all ${node.initialVoters.length} voters. ` +
           `No answer: ${describeSilent(cause.peers, around.peers)}`,
-        hintsForFounders(cause.peers, around.peers).join("; "),
+        hintsForInitialVoters(cause.peers, around.peers).join("; "),
       ];
     case "gap":
       return describeGap(cause.gap);
@@ -120,8 +124,8 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
       ];
     case "hasVoted":
       return [
-        `it has voted in a first election of ${list(node.founders)}, which may have a winner`,
-        `wait: it chooses other founders after ${FIRST_START_MS / 1000} s`,
+        `it has voted in a first election of ${list(node.initialVoters)}, which may have a winner`,
+        `wait: it chooses other initial voters after ${FIRST_START_MS / 1000} s`,
       ];
   }
 }
@@ -129,23 +133,27 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
 function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAndHint {
   const hint =
     "missing volumes look the same, so check them first. If this is a new cluster, set " +
-    `"formUntil": "${suggestFormUntil(wallMs)}" on all founders`;
-  if (permission === "missing") return ["beyond loopback, forming requires formUntil", hint];
-  if (permission === "expired") return ["its formUntil has passed", hint];
-  return ["its formUntil is more than 24 hours ahead", hint];
+    `"bootstrapUntil": "${suggestBootstrapUntil(wallMs)}" on all initial voters`;
+  if (permission === "missing")
+    return ["beyond loopback, bootstrapping requires bootstrapUntil", hint];
+  if (permission === "expired") return ["its bootstrapUntil has passed", hint];
+  return ["its bootstrapUntil is more than 24 hours ahead", hint];
 }
 
-function describeOtherFounders(
+function describeOtherInitialVoters(
   node: EmptyNode,
-  { peer, founders }: Extract<Obstacle, { type: "otherFounders" }>,
+  { peer, initialVoters }: Extract<Obstacle, { type: "otherInitialVoters" }>,
 ): ReasonAndHint {
-  const own = list(node.founders);
-  const other = list(founders);
+  const own = list(node.initialVoters);
+  const other = list(initialVoters);
   if (node.instances === undefined) {
-    return [`it lists ${own}, but ${peer} lists ${other}`, "give all founders the same members"];
+    return [
+      `it lists ${own}, but ${peer} lists ${other}`,
+      "give all initial voters the same members",
+    ];
   }
   return [
-    `it has chosen the founders ${own}, but ${peer} has chosen ${other}`,
+    `it has chosen the initial voters ${own}, but ${peer} has chosen ${other}`,
     "give all instances the same peers and voters, and check that they get the same DNS answers",
   ];
 }
@@ -165,7 +173,7 @@ function describeGap(gap: Gap): ReasonAndHint {
         "start an instance at each address of peers, and check the option listen and the " +
           "firewall. If one instance has a secret, all need it",
       ];
-    case "refused":
+    case "rejected":
       return [
         `the handshake with ${list(gap.addresses)} fails (${printable(gap.cause)})`,
         "give all instances the same secret and the same cluster name",
@@ -173,13 +181,13 @@ function describeGap(gap: Gap): ReasonAndHint {
   }
 }
 
-/** Servers that refuse a connection run. A recovery would drop their writes for no reason. */
+/** Servers that reject a connection run. A recovery would drop their writes for no reason. */
 function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderless): string[] {
-  // A refusing address has no id. It may belong to a voter that is counted already.
-  const refusingAddresses = gap?.type === "refused" ? gap.addresses.length : 0;
-  const refusing = Math.max(countRefusing(silent, peers), refusingAddresses);
-  const down = silent.length + replaced.length - refusing;
-  const hints = refusing > 0 ? [REFUSAL_HINT] : [];
+  // A rejecting address has no id. It may belong to a voter that is counted already.
+  const rejectingAddresses = gap?.type === "rejected" ? gap.addresses.length : 0;
+  const rejecting = Math.max(countRejecting(silent, peers), rejectingAddresses);
+  const down = silent.length + replaced.length - rejecting;
+  const hints = rejecting > 0 ? [REJECTION_HINT] : [];
   if (2 * down >= voters.length) {
     hints.push(
       "start a majority of the voters with their data, or recover the cluster if that is lost " +
@@ -191,15 +199,15 @@ function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderle
   return hints;
 }
 
-function hintsForFounders(silent: readonly NodeId[], peers: PeerRegistry): string[] {
-  const refusing = countRefusing(silent, peers);
-  const hints = refusing > 0 ? [REFUSAL_HINT] : [];
-  if (refusing < silent.length) hints.push("start all founders, and check their addresses");
+function hintsForInitialVoters(silent: readonly NodeId[], peers: PeerRegistry): string[] {
+  const rejecting = countRejecting(silent, peers);
+  const hints = rejecting > 0 ? [REJECTION_HINT] : [];
+  if (rejecting < silent.length) hints.push("start all initial voters, and check their addresses");
   return hints;
 }
 
-function countRefusing(ids: readonly NodeId[], peers: PeerRegistry): number {
-  return ids.filter((id) => peers.get(id)?.failure?.isRefusal === true).length;
+function countRejecting(ids: readonly NodeId[], peers: PeerRegistry): number {
+  return ids.filter((id) => peers.get(id)?.failure?.isRejection === true).length;
 }
 
 function describeSilent(ids: readonly NodeId[], peers: PeerRegistry): string {

@@ -2,9 +2,11 @@
 // obstacles for a moment, so only an obstacle that lasts causes a warning.
 
 import type { MemberWarning } from "../../api.ts";
-import type { Obstacle } from "../forming/forming.ts";
+import type { Obstacle } from "../bootstrap/bootstrap.ts";
 
-/** The founders of a new cluster do not all start at once, so an obstacle may last this long. */
+/**
+ * The initial voters of a new cluster do not all start at once, so an obstacle may last this long.
+ */
 const USUAL_MS = 3000;
 /** The delay for obstacles that usually end by themselves, and for obstacles that alternate. */
 const LONGEST_MS = 10_000;

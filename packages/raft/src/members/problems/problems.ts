@@ -171,7 +171,7 @@ export class Problems {
    * Returns the nodes whose majority decides whether this node is on the wrong disk.
    *
    * With `peers`, there are none if this node has met a node of its own cluster. Otherwise many new
-   * instances that have formed a cluster by mistake could stop the cluster that has the data.
+   * instances that have bootstrapped a cluster by mistake could stop the cluster that has the data.
    */
   #referenceNodes(clusterId: string): readonly NodeId[] {
     const { identity, contacts, deployment } = this.#dependencies;

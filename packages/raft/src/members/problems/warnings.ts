@@ -75,7 +75,7 @@ export function otherStorage(
       "so they cannot be in one cluster",
     hint:
       "set the option ephemeral on all instances or on none. To change it, stop all old " +
-      "instances: the new ones then form an empty cluster",
+      "instances: the new ones then bootstrap an empty cluster",
   };
 }
 
@@ -84,9 +84,9 @@ export function listsTooFew(peer: NodeId): MemberWarning {
     code: "QUORATE_MEMBERS_OUTDATED",
     peer,
     detail:
-      `${peer} lists less than a majority of the voters, so it would form a second cluster if ` +
+      `${peer} lists less than a majority of the voters, so it would bootstrap a second cluster if ` +
       "it lost its disk. No learner is promoted meanwhile",
-    hint: `restart ${peer} with all members in its list, or with a formUntil that has passed`,
+    hint: `restart ${peer} with all members in its list, or with a bootstrapUntil that has passed`,
   };
 }
 
@@ -107,8 +107,8 @@ export function copies(
   return {
     code: "QUORATE_DUPLICATE_ID",
     peer: own.id,
-    ...(own.isSuspended && { refusesWrites: true }),
-    detail: own.isSuspended ? `${fact}, so this process refuses writes` : fact,
+    ...(own.isSuspended && { rejectsWrites: true }),
+    detail: own.isSuspended ? `${fact}, so this process rejects writes` : fact,
     hint:
       "keep the original, which has the latest writes. Stop each copy, move its data directory " +
       "aside, and start it again",
@@ -120,8 +120,8 @@ export function forked(id: NodeId, rivals: readonly Contact[]): MemberWarning {
   const others = rivals.map(clusterOf).toSorted().join("; ");
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
-    refusesWrites: true,
-    detail: `${id} refuses writes, because another cluster could serve the same callers: ${others}`,
+    rejectsWrites: true,
+    detail: `${id} rejects writes, because another cluster could serve the same callers: ${others}`,
     hint:
       "choose the cluster whose data you keep. Stop all other instances, move their data " +
       `directories aside, and start them again. If they are gone for good, restart ${id}`,

@@ -238,7 +238,7 @@ function isBusy({ responses }: Connection): boolean {
 }
 
 /**
- * Returns true if the oldest request has had no response and no effect, and then refuses its later
+ * Returns true if the oldest request has had no response and no effect, and then rejects its later
  * writes. That is possible for a GET, and for a request that waits for its turn or for its body.
  */
 function ruleOutEffects({ responses: [oldest], isHandled }: Connection): boolean {

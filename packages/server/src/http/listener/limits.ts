@@ -1,6 +1,6 @@
 // The limits of the HTTP port.
 
-import { shape } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/internal";
 
 /** The limits of requests, responses and connections. */
 export type HttpLimits = {
@@ -51,9 +51,9 @@ export const defaultHttpLimits: HttpLimits = {
   keepAliveTimeoutMs: 60_000,
 };
 
-const limit = shape.optional(shape.wholeNumber({ from: 0 }));
+const limit = schema.optional(schema.wholeNumber({ from: 0 }));
 
 /** Checks the option `http.limits`. */
-export const httpLimits: shape.Shape = shape.object(
+export const httpLimits: schema.Schema = schema.object(
   Object.fromEntries(Object.keys(defaultHttpLimits).map((name) => [name, limit])),
 );

@@ -8,7 +8,7 @@ import type { Socket } from "node:net";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-server";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import { addressOf, PortTls } from "../../sockets/port-tls.ts";
 import type { HostPort } from "../../sockets/addresses.ts";
 import { describeProblem } from "../responses/problem-catalogue.ts";
@@ -62,7 +62,11 @@ type ListenOptions = {
  */
 export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
   checkArgument(
-    shape.object({ listen: shape.anyObject, handler: shape.callback, onDefect: shape.callback }),
+    schema.object({
+      listen: schema.anyObject,
+      handler: schema.callback,
+      onDefect: schema.callback,
+    }),
     "options",
     options,
   );

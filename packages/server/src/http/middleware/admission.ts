@@ -11,7 +11,7 @@ import { DirectWrites } from "../direct-writes.ts";
 import type { ListedRoute } from "../route-list.ts";
 import type { Service } from "../service.ts";
 import { answerUnauthenticated, tokenOf } from "./authentication.ts";
-import { refuseOtherSites, type SiteRules } from "./other-sites.ts";
+import { rejectOtherSites, type SiteRules } from "./other-sites.ts";
 import { checkDefaultRole } from "./roles.ts";
 import { countRequestBytes, countResponse } from "./usage.ts";
 
@@ -33,8 +33,8 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
     openScope(c, service, caller);
     caller.countRequest();
 
-    refuseOtherSites(c, service, siteRules);
-    // The route of `@quorate/client` checks the cluster itself, and refuses in its own protocol.
+    rejectOtherSites(c, service, siteRules);
+    // The route of `@quorate/client` checks the cluster itself, and rejects in its own protocol.
     if (c.req.path !== clientPath) checkRequestCluster(c);
     checkDefaultRole(c, routes);
 

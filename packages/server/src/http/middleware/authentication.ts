@@ -2,7 +2,7 @@
 
 import type { Context, Hono } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
-import type { ClientRefusal } from "../../access/access-control.ts";
+import type { ClientRejection } from "../../access/access-control.ts";
 import { earlyProblem } from "../responses/early-problems.ts";
 import { isHealthCheck } from "../routes/probes.ts";
 
@@ -11,10 +11,10 @@ export function tokenOf({ headers }: Request): string | undefined {
   return /^Bearer +(.*)$/i.exec(headers.get("authorization") ?? "")?.[1];
 }
 
-/** Responds with 401, except to health checks. No response has facts about the cluster. */
+/** Responds with 401, except to health checks. No response has details about the cluster. */
 export async function answerUnauthenticated(
   c: Context,
-  { code, detail }: ClientRefusal,
+  { code, detail }: ClientRejection,
   publicApp: Hono,
 ): Promise<Response> {
   const { method, path, raw: request } = c.req;

@@ -1,6 +1,6 @@
 // CORS for the route of `@quorate/client`, so that a client in a browser can follow the leader.
 //
-// Hono's `cors` does not fit here. It answers the preflight of every origin, whereas a refused
+// Hono's `cors` does not fit here. It answers the preflight of every origin, whereas a rejected
 // page must get the same 401 as any other client without a token.
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";
@@ -17,7 +17,7 @@ const ORIGIN_LOG = { maxOrigins: 16, periodMs: 600_000 };
 /** Adds the CORS headers for pages that may change the state. They permit tokens, not cookies. */
 export function clientCors(
   service: Service,
-  { hostRules, onOriginRefused, isOpen }: SiteRules & { readonly isOpen: boolean },
+  { hostRules, onOriginRejected, isOpen }: SiteRules & { readonly isOpen: boolean },
 ): MiddlewareHandler {
   return async (c, next) => {
     const origin = c.req.header("origin");
@@ -29,9 +29,9 @@ export function clientCors(
       ? isFromOwnPage(service, c.req.raw, hostRules)
       : hostRules.hosts.some((host) => host === URL.parse(origin)?.hostname);
     if (!isAllowed) {
-      // `refuseOtherSites` reports a POST.
-      if (method !== "POST") onOriginRefused(origin);
-      return method === "GET" ? readableRefusal() : next();
+      // `rejectOtherSites` reports a POST.
+      if (method !== "POST") onOriginRejected(origin);
+      return method === "GET" ? readableRejection() : next();
     }
 
     const headers = {
@@ -47,7 +47,7 @@ export function clientCors(
   };
 }
 
-/** Returns the function that reports a refused origin as a notice, once in each period. */
+/** Returns the function that reports a rejected origin as a notice, once in each period. */
 export function originReporter(
   clock: Clock,
   onNotice: (notice: Notice) => void,
@@ -63,20 +63,20 @@ export function originReporter(
     if (reported.has(origin) || reported.size >= ORIGIN_LOG.maxOrigins) return;
     reported.add(origin);
     const detail =
-      `QUORATE_ORIGIN_REFUSED: refused a page of ${origin}; ` +
+      `QUORATE_ORIGIN_REJECTED: rejected a page of ${origin}; ` +
       "if the page is yours, add its host name to http.hosts";
-    onNotice({ type: "originRefused", detail });
+    onNotice({ type: "originRejected", detail });
   };
 }
 
 /**
- * Returns a refusal that every page may read. It has no facts about the cluster.
+ * Returns a rejection that every page may read. It has no details about the cluster.
  *
  * A browser hides the reason of a failed preflight, so a developer would suspect the network. The
  * client therefore sends GET after such a failure, and reports this response.
  */
-function readableRefusal(): Response {
-  const response = earlyProblem("QUORATE_ORIGIN_REFUSED", "Pages of this origin are refused.");
+function readableRejection(): Response {
+  const response = earlyProblem("QUORATE_ORIGIN_REJECTED", "Pages of this origin are rejected.");
   response.headers.set("access-control-allow-origin", "*");
   return response;
 }

@@ -13,13 +13,13 @@ import type { Service } from "../service.ts";
 export type HostRules = {
   /** The host names of proxies in front of this node, and of pages that may change its state. */
   readonly hosts: readonly string[];
-  /** Refuses requests to other host names. Pages of other sites can never change the state. */
-  readonly refusesOtherHosts: boolean;
+  /** Rejects requests to other host names. Pages of other sites can never change the state. */
+  readonly rejectsOtherHosts: boolean;
 };
 
 export type SiteRules = {
   readonly hostRules: HostRules;
-  readonly onOriginRefused: (origin: string) => void;
+  readonly onOriginRejected: (origin: string) => void;
 };
 
 /** Matches the most frequent URLs, which then need not be parsed. */
@@ -27,22 +27,22 @@ const loopbackUrl = /^https?:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?\//;
 const safeMethods = ["GET", "HEAD", "OPTIONS"];
 
 /**
- * Throws `QUORATE_HOST_REFUSED` for a request to a foreign host name, and
- * `QUORATE_ORIGIN_REFUSED` if a page of another site would change the state.
+ * Throws `QUORATE_HOST_REJECTED` for a request to a foreign host name, and
+ * `QUORATE_ORIGIN_REJECTED` if a page of another site would change the state.
  */
-export function refuseOtherSites(c: Context, service: Service, rules: SiteRules): void {
-  const { hostRules, onOriginRefused } = rules;
+export function rejectOtherSites(c: Context, service: Service, rules: SiteRules): void {
+  const { hostRules, onOriginRejected } = rules;
   // Load balancers send any host name in their health checks.
   if (isHealthCheck(c.req.path)) return;
-  if (hostRules.refusesOtherHosts) checkHost(service, c.req.url, hostRules);
+  if (hostRules.rejectsOtherHosts) checkHost(service, c.req.url, hostRules);
   if (safeMethods.includes(c.req.method) || !isFromPage(c.req.raw)) return;
   if (isFromOwnPage(service, c.req.raw, hostRules)) return;
 
   const origin = c.req.header("origin");
-  onOriginRefused(origin ?? "null");
+  onOriginRejected(origin ?? "null");
   const site = origin?.slice(0, 256) ?? "other sites";
   const message = `Pages of ${site} cannot change data of this cluster.`;
-  throw requestError("QUORATE_ORIGIN_REFUSED", message);
+  throw requestError("QUORATE_ORIGIN_REJECTED", message);
 }
 
 /** Returns true if the request comes from a page of this node, of a member, or of a listed host. */
@@ -62,7 +62,7 @@ function checkHost(service: Service, url: string, rules: HostRules): void {
   const name = URL.parse(url)?.hostname;
   if (name !== undefined && isOwnName(service, name, rules)) return;
   const message = `${service.node.id} does not accept the host name "${name?.slice(0, 256)}".`;
-  throw requestError("QUORATE_HOST_REFUSED", message);
+  throw requestError("QUORATE_HOST_REJECTED", message);
 }
 
 /** A browser sends one of these headers with every unsafe request. Other programs do not. */

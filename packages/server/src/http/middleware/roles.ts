@@ -1,7 +1,7 @@
 // The middleware that enforces the role of a route, and audits the routes for the role `admin`.
 
 import { codeOf } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Context, MiddlewareHandler, Next } from "hono";
 import { matchedRoutes, routePath } from "hono/route";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";
@@ -14,13 +14,13 @@ import { declaring, defaultRoleOf, type ListedRoute } from "../route-list.ts";
 import { observeRequestBody } from "../streams/observed-bodies.ts";
 
 /**
- * Returns the middleware that refuses clients below a role with `QUORATE_FORBIDDEN`. Without it, a
+ * Returns the middleware that rejects clients below a role with `QUORATE_FORBIDDEN`. Without it, a
  * route needs `read` for GET and `write` for other methods. A command always needs `write`.
  *
  * With `admin`, the request is also passed to the options `authorize` and `onAudit`.
  */
 export function requireRole(role: Role): MiddlewareHandler {
-  checkArgument(shape.oneOf(...roles), "role", role);
+  checkArgument(schema.oneOf(...roles), "role", role);
   return declaring<MiddlewareHandler>({ role }, (c, next) => {
     if (role === "admin") return requireAdmin(c, next);
     scopeOf(c).caller.require(role);

@@ -63,7 +63,7 @@ export async function readBody(
   const contentType = c.req.header("content-type");
   const length = c.req.header("content-length");
   if (Number(length) > MAX_BODY_BYTES) throw tooLarge(`${length} bytes`);
-  refuseContentCoding(c);
+  rejectContentCoding(c);
   if (contentType !== undefined && !jsonType.test(contentType)) {
     const message = `The content type is "${contentType}", expected application/json.`;
     throw requestError("QUORATE_CONTENT_TYPE", message);
@@ -118,7 +118,7 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
 }
 
 /** Throws `QUORATE_CONTENT_TYPE` if the body is compressed. */
-export function refuseContentCoding(c: Context): void {
+export function rejectContentCoding(c: Context): void {
   const codings = c.req.header("content-encoding");
   if (codings === undefined || /^(?:identity|[\t ,])*$/i.test(codings)) return;
   const contentEncoding = codings.slice(0, 64);

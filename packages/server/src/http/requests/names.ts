@@ -1,6 +1,6 @@
 // Reads the name of a record, such as a counter or a register, from the path of a request.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import { scopeOf } from "../context.ts";
@@ -28,7 +28,7 @@ export function nameParam(c: Context, parameter: string): string {
 
 /** Returns a name that URLs can carry. Throws `QUORATE_NAME_INVALID` for any other name. */
 export function checkName(name: string): string {
-  checkArgument(shape.string, "name", name);
+  checkArgument(schema.string, "name", name);
   // URL parsers remove these segments, even if they are percent-encoded.
   if (name === "." || name === "..") {
     throw requestError("QUORATE_NAME_INVALID", `The name "${name}" cannot be used.`);

@@ -3,7 +3,7 @@
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/raft";
 import { maxPageEntries } from "@quorate/state";
-import type { CallName } from "@quorate/state/internal";
+import type { RequestId } from "@quorate/state/internal";
 import type { Context } from "hono";
 import * as v from "valibot";
 import { requestError } from "../responses/problem.ts";
@@ -58,7 +58,7 @@ const pageLimit = v.pipe(
 export const commonHeaders: Fields = {
   "Raft-Cluster-Id": optional(
     v.string(),
-    "The same header of an earlier response. Another cluster refuses the request with 412.",
+    "The same header of an earlier response. Another cluster rejects the request with 412.",
   ),
 };
 
@@ -93,7 +93,7 @@ export const changesQuery: { after: Field<string>; prefix: Field<string> } = {
  * Returns the name that makes a write safe to repeat, if the request has an idempotency key.
  * Throws `QUORATE_KEY_INVALID` or `QUORATE_REQUEST_INVALID`.
  */
-export function callNameOf(c: Context): CallName | undefined {
+export function requestIdOf(c: Context): RequestId | undefined {
   const key = c.req.header("idempotency-key");
   if (key !== undefined && !v.is(idempotencyKey, key)) {
     const message = "The Idempotency-Key must be 1 to 128 visible ASCII characters.";
@@ -129,7 +129,7 @@ export function queryOptionsOf(c: Context): QueryOptions {
 }
 
 /** Returns true if the client finds the leader by itself, and wants 421 instead of a redirect. */
-export function refusesRedirect(c: Context): boolean {
+export function rejectsRedirect(c: Context): boolean {
   const preferences = c.req.header("prefer")?.split(",") ?? [];
   if (preferences.some((token) => /^\s*redirect\s*=\s*"?never"?\s*(;|$)/i.test(token))) return true;
   return c.req.query("redirect") === "never";

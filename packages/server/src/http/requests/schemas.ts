@@ -1,17 +1,17 @@
 // Building blocks for the valibot schemas of query parameters, headers and body members.
 
-import { check, checkArgument, shape } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/internal";
 import { QuorateError } from "@quorate/contracts";
 import * as v from "valibot";
 
 /** Returns the schema of an optional field with a description for the OpenAPI document. */
 export function optional<Input, Output>(
-  schema: v.GenericSchema<Input, Output>,
+  field: v.GenericSchema<Input, Output>,
   description: string,
 ): v.GenericSchema<Input | undefined, Output | undefined> {
-  checkArgument(shape.object({ "~standard": shape.anyObject }), "schema", schema);
-  checkArgument(shape.string, "description", description);
-  return v.optional(v.pipe(schema, v.description(description)));
+  checkArgument(schema.object({ "~standard": schema.anyObject }), "field", field);
+  checkArgument(schema.string, "description", description);
+  return v.optional(v.pipe(field, v.description(description)));
 }
 
 /** Returns the schema of a whole number in a query parameter or header. Bounds are inclusive. */
@@ -19,8 +19,8 @@ export function decimal(
   from: number,
   to: number = Number.MAX_SAFE_INTEGER,
 ): v.GenericSchema<string, number> {
-  checkArgument(shape.number, "from", from);
-  checkArgument(shape.number, "to", to);
+  checkArgument(schema.number, "from", from);
+  checkArgument(schema.number, "to", to);
   const rule = `must be a whole number from ${from} to ${to}`;
   const bounded = v.pipe(v.number(), v.integer(rule), v.minValue(from, rule), v.maxValue(to, rule));
   return v.pipe(v.string(), v.digits(rule), v.transform(Number), bounded);
@@ -41,7 +41,7 @@ export function checkSchemas(fields: unknown): void {
     const message = "fields is one schema, but must be an object of schemas by name.";
     throw new QuorateError({ code, message, hint, details: { option: "fields" } });
   }
-  const schemas = shape.recordOf(shape.is("a Standard Schema", isSchema));
+  const schemas = schema.recordOf(schema.is("a Standard Schema", isSchema));
   check(schemas, { name: "fields", value: fields, hint, code });
 }
 

@@ -1,4 +1,4 @@
-// Hono validators for the query, the headers and the JSON body. They refuse an invalid request
+// Hono validators for the query, the headers and the JSON body. They reject an invalid request
 // with a problem that names the field, and they add their schemas to the OpenAPI document.
 
 import type { StandardSchema } from "@quorate/state";
@@ -41,7 +41,7 @@ export function validateHeaders<F extends Fields>(fields: F): Validator<"header"
 }
 
 /**
- * Checks a JSON object of at most 1 MiB for `c.req.valid("json")`. Unknown members are refused.
+ * Checks a JSON object of at most 1 MiB for `c.req.valid("json")`. Unknown members are rejected.
  * The body may be empty if all members are optional.
  */
 export function validateJson<F extends Fields>(fields: F): Validator<"json", F> {
@@ -72,8 +72,8 @@ export function checkHeaders<F extends Fields>(c: Context, fields: F): ValuesOf<
   return checkFields(fields, "header", (name) => c.req.header(name));
 }
 
-/** Refuses headers that the route does not evaluate. Ignoring them would look like success. */
-export function refuseHeaders(c: Context, names: readonly string[]): void {
+/** Rejects headers that the route does not evaluate. Ignoring them would look like success. */
+export function rejectHeaders(c: Context, names: readonly string[]): void {
   const field = names.find((name) => c.req.header(name) !== undefined);
   if (field === undefined) return;
   const message = `The header ${field} is not supported here.`;

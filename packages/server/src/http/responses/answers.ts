@@ -3,13 +3,13 @@
 import { clusterIdHeader } from "@quorate/client/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
-import type { AnswerFacts, ServiceEnv } from "../context.ts";
+import type { AnswerDetails, ServiceEnv } from "../context.ts";
 import { lazyResponse, type ResponseParts } from "../listener/lazy-response.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
 
 type AnswerOptions = {
-  readonly facts: AnswerFacts;
+  readonly details: AnswerDetails;
   readonly status?: ContentfulStatusCode;
   readonly headers?: HeaderValues;
 };
@@ -31,17 +31,17 @@ export const eventStreamHeaders: HeaderValues = {
 export function jsonAnswer(
   c: Context,
   body: object,
-  { facts, status = 200, headers: ownHeaders }: AnswerOptions,
+  { details, status = 200, headers: ownHeaders }: AnswerOptions,
 ): Response {
-  const headers = headersOf(facts);
+  const headers = headersOf(details);
   headers["content-type"] = "application/json";
   Object.assign(headers, ownHeaders);
   return textResponse(c, { status, headers, text: JSON.stringify(body) });
 }
 
 /** Returns the headers that every answer of the state has. */
-export function headersOf(facts: AnswerFacts): Record<string, string> {
-  const { clusterId, position, consistency, ageMs } = facts;
+export function headersOf(details: AnswerDetails): Record<string, string> {
+  const { clusterId, position, consistency, ageMs } = details;
   const headers: Record<string, string> = {
     "raft-index": String(position.index),
     "raft-term": String(position.term),

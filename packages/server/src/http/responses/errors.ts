@@ -6,7 +6,7 @@ import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
 import { lazyStateOf } from "../listener/lazy-response.ts";
-import { refusesRedirect } from "../requests/parameters.ts";
+import { rejectsRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
 import { replaceResponse } from "./answers.ts";
 import {
@@ -136,7 +136,7 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
     retryable: true,
   });
   return problemResponse(c, service, notLeader, {
-    status: refusesRedirect(c) ? 421 : 307,
+    status: rejectsRedirect(c) ? 421 : 307,
     headers: { location: leader.http + pathOf(c.req.url), "raft-leader": leader.id },
   });
 }

@@ -47,20 +47,20 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_STORAGE_FAILED: known(503),
   QUORATE_STORAGE_FULL: known(503),
   QUORATE_CLOSED: known(503),
-  QUORATE_NOT_FORMED: known(503),
+  QUORATE_NOT_BOOTSTRAPPED: known(503),
   QUORATE_CLUSTER_MISMATCH: known(503),
   QUORATE_STORE_OUTDATED: known(503),
   QUORATE_WRITES_LOST: known(503),
   QUORATE_NOT_READY: entry(503, "The node is not ready", "See the reasons."),
   // The route responds with 422 if the target is not a voter, or if there is no other voter.
-  QUORATE_TRANSFER_REFUSED: known(409),
-  // Not 503, after which clients repeat the request: the leader refuses writes during each attempt.
+  QUORATE_TRANSFER_REJECTED: known(409),
+  // Not 503, after which clients repeat the request: the leader rejects writes during each attempt.
   QUORATE_TRANSFER_ABORTED: known(504),
   QUORATE_CHANGE_IN_PROGRESS: known(409),
   QUORATE_WOULD_LOSE_QUORUM: known(422),
   QUORATE_MEMBERS_OUTDATED: known(422),
   // The route responds with 404 for an unknown member, and with 422 if waiting does not help.
-  QUORATE_CHANGE_REFUSED: known(409),
+  QUORATE_CHANGE_REJECTED: known(409),
   // 503 and not 504: another node may answer at once.
   QUORATE_INDEX_NOT_REACHED: known(503),
   QUORATE_STALE_TOO_OLD: known(503, "Read from the leader, or raise max_age_ms."),
@@ -76,7 +76,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_WAIT_TIMEOUT: known(409),
   QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_JOB_BLOCKED: known(409),
-  QUORATE_SQL_REFUSED: known(422),
+  QUORATE_SQL_REJECTED: known(422),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),
   // 507 and not 503: waiting does not help.
   QUORATE_STATE_FULL: known(507),
@@ -125,12 +125,12 @@ const entries: Readonly<Record<string, Entry>> = {
     "The method is not allowed here",
     "Use one of the methods of the Allow header.",
   ),
-  QUORATE_HOST_REFUSED: entry(
+  QUORATE_HOST_REJECTED: entry(
     403,
     "The host name is not allowed",
     "Use an address of the node, or add the name to http.hosts in its configuration.",
   ),
-  QUORATE_ORIGIN_REFUSED: entry(
+  QUORATE_ORIGIN_REJECTED: entry(
     403,
     "Pages of other sites cannot change data",
     "Add the host name of the page to http.hosts in the configuration of each node.",
@@ -152,8 +152,8 @@ const entries: Readonly<Record<string, Entry>> = {
   ),
 };
 
-/** Describes the codes of the application, such as the refusals of its commands. */
-const unlisted = entry(422, "The request was refused", "Correct the request; it had no effect.");
+/** Describes the codes of the application, such as the rejections of its commands. */
+const unlisted = entry(422, "The request was rejected", "Correct the request; it had no effect.");
 
 export const problemCodes: readonly string[] = Object.keys(entries);
 

@@ -2,7 +2,7 @@
 
 import { clientPath } from "@quorate/client/internal";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
@@ -39,26 +39,27 @@ export function problemResponse(
   if (known === undefined) service.onDefect(error);
   const scope = findScope(c);
   const thrown = known ?? unexpectedException();
-  const facts = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
-  if (scope !== undefined) scope.errorWithoutEffect = facts.outcome === "none" ? facts : undefined;
-  const entry = describeProblem(facts.code);
-  const isMisleading = facts.outcome === "unknown" && impliesNoEffect(c, entry.status);
+  const failure = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
+  if (scope !== undefined)
+    scope.errorWithoutEffect = failure.outcome === "none" ? failure : undefined;
+  const entry = describeProblem(failure.code);
+  const isMisleading = failure.outcome === "unknown" && impliesNoEffect(c, entry.status);
   const usualStatus = isMisleading ? 504 : entry.status;
   const status = options.status ?? usualStatus;
   const { leaderId, term } = service.node.raft.currentStatus();
   // A client without credentials learns nothing about the cluster.
   const isAuthenticated = scope !== undefined;
   const body = JSON.stringify({
-    ...facts.details,
-    type: problemType(facts.code),
+    ...failure.details,
+    type: problemType(failure.code),
     title: entry.title,
     status,
-    detail: publicMessageOf(facts),
+    detail: publicMessageOf(failure),
     instance: pathOf(c.req.url),
-    code: facts.code,
-    hint: options.hint ?? (facts.hint === "" ? entry.hint : facts.hint),
-    retryable: facts.retryable,
-    outcome: facts.outcome,
+    code: failure.code,
+    hint: options.hint ?? (failure.hint === "" ? entry.hint : failure.hint),
+    retryable: failure.retryable,
+    outcome: failure.outcome,
     leader: isAuthenticated ? leaderOf(service, leaderId) : null,
     term: isAuthenticated ? term : null,
     node: isAuthenticated ? service.node.id : null,
@@ -69,8 +70,9 @@ export function problemResponse(
     ...options.headers,
   };
   if (status === 503 || status === 429) headers["retry-after"] = "1";
-  // RFC 9110 12.5.3: this header distinguishes a refused coding from a refused media type.
-  if (status === 415 && "contentEncoding" in facts.details) headers["accept-encoding"] = "identity";
+  // RFC 9110 12.5.3: this header distinguishes a rejected coding from a rejected media type.
+  if (status === 415 && "contentEncoding" in failure.details)
+    headers["accept-encoding"] = "identity";
   return textResponse(c, { status, headers, text: body });
 }
 
@@ -81,9 +83,9 @@ export function impliesNoEffect(c: Context, status: number): boolean {
   return repeatedStatuses.has(status);
 }
 
-/** Returns the members of a problem that describe one refused command of a batch. */
-export function refusalMembers(error: QuorateError): object {
-  checkArgument(shape.object({ code: shape.string, details: shape.anyObject }), "error", error);
+/** Returns the members of a problem that describe one rejected command of a batch. */
+export function rejectionMembers(error: QuorateError): object {
+  checkArgument(schema.object({ code: schema.string, details: schema.anyObject }), "error", error);
   const { code, details } = error;
   const { status } = describeProblem(code);
   return { ...details, status, code, detail: publicMessageOf(error) };
@@ -95,7 +97,7 @@ function publicMessageOf({ code, message, details }: QuorateError): string {
     case "QUORATE_COMMAND_FAILED":
       return `The command ${String(details["path"])} threw an error. The leader's log has it.`;
     case "QUORATE_RESTORE_FAILED":
-      return "onRestore threw an error, so writes are refused. The leader's log has it.";
+      return "onRestore threw an error, so writes are rejected. The leader's log has it.";
     default:
       return message;
   }
@@ -121,7 +123,7 @@ export function requestError(
 
 /**
  * Returns true for an error with a `code` and `details`, which the service turns into a problem:
- * the refusal of a command, a result of `requestError`, or any error of Quorate.
+ * the rejection of a command, a result of `requestError`, or any error of Quorate.
  */
 export function isRequestError(error: unknown): error is QuorateError {
   return asQuorateError(error) !== undefined;

@@ -22,7 +22,7 @@ import { hasClientLeft, scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import type { RequestWrites } from "../request-writes.ts";
-import { readBytes, refuseContentCoding } from "../requests/body.ts";
+import { readBytes, rejectContentCoding } from "../requests/body.ts";
 import { streamHeaders } from "../responses/answers.ts";
 import { requestError } from "../responses/problem.ts";
 import { endingWithRequest, observedResponse } from "../streams/observed-bodies.ts";
@@ -109,7 +109,7 @@ async function answerSingle(
 }
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
-  refuseContentCoding(c);
+  rejectContentCoding(c);
   // A page of another origin can send this type only after a successful preflight.
   if (c.req.header("content-type") !== contentType) {
     throw requestError("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);

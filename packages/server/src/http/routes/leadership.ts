@@ -8,7 +8,7 @@ import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { optional } from "../requests/schemas.ts";
-import { refuseHeaders, validateJson } from "../requests/validators.ts";
+import { rejectHeaders, validateJson } from "../requests/validators.ts";
 import { jsonAnswer } from "../responses/answers.ts";
 import { detailOf, leaderOf, type ProblemOptions, problemResponse } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
@@ -16,7 +16,7 @@ import type { Service } from "../service.ts";
 
 const MAX_ID_BYTES = 256;
 
-/** These refusals hold until the configuration changes. All others end by themselves. */
+/** These rejections hold until the configuration changes. All others end by themselves. */
 const lastingReasons: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
 
 const sizeRule = ({ received }: { received: string }): string =>
@@ -35,7 +35,7 @@ export function leadershipRoutes(service: Service): Hono {
     validateJson({ to: optional(nodeId, "Default: the voter with the most complete log.") }),
     async (c) => {
       // The cluster stores no key for a transfer, so a repetition would move the leadership again.
-      refuseHeaders(c, ["idempotency-key", "if-match", "if-none-match"]);
+      rejectHeaders(c, ["idempotency-key", "if-match", "if-none-match"]);
       try {
         return await transfer(c, service, c.req.valid("json").to);
       } catch (error) {
@@ -53,8 +53,8 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
   // The transfer has happened, even if the new leader has no HTTP address.
   const leader = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
   const { clusterId, lastApplied: index } = raft.currentStatus();
-  const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
-  return jsonAnswer(c, { leader, term }, { facts });
+  const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
+  return jsonAnswer(c, { leader, term }, { details });
 }
 
 /** Returns the status and hint for errors that mean something special in a transfer. */
@@ -62,7 +62,7 @@ function problemOptionsOf(service: Service, error: unknown): ProblemOptions | un
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
     return { hint: "Check the current leader before you repeat the request." };
   }
-  if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") return undefined;
+  if (codeOf(error) !== "QUORATE_TRANSFER_REJECTED") return undefined;
   const reason = detailOf(error, "reason");
   const { voters } = service.node.raft.currentStatus().configuration;
   const hint =

@@ -19,9 +19,9 @@ import type { Service } from "../service.ts";
 import { memberListEtag, memberListResponse } from "./member-list.ts";
 
 /**
- * Waiting does not help after these refusals. All others are temporary, and have the status 409.
+ * Waiting does not help after these rejections. All others are temporary, and have the status 409.
  */
-const lastingRefusals: Record<string, ContentfulStatusCode> = {
+const lastingRejections: Record<string, ContentfulStatusCode> = {
   unknownServer: 404,
   noVotersLeft: 422,
   addressTooLong: 422,
@@ -74,7 +74,7 @@ async function untilApplied({ node: { raft } }: Service, minIndex: number): Prom
 }
 
 /**
- * Throws `QUORATE_CHANGE_REFUSED` unless the conditions hold now, or `QUORATE_CLUSTER_CHANGED` if
+ * Throws `QUORATE_CHANGE_REJECTED` unless the conditions hold now, or `QUORATE_CLUSTER_CHANGED` if
  * `If-Match` fails and has a tag of another cluster.
  *
  * Returns the index that the core must check again, because another change may reach it first.
@@ -90,7 +90,7 @@ function checkConditions(service: Service, conditions: Conditions): { expectedIn
   }
   if (failed !== undefined) {
     const details = { reason: "configurationChanged" };
-    throw requestError("QUORATE_CHANGE_REFUSED", "A condition does not hold.", details);
+    throw requestError("QUORATE_CHANGE_REJECTED", "A condition does not hold.", details);
   }
   const dependsOnIndex = Array.isArray(conditions.match) || Array.isArray(conditions.noneMatch);
   return dependsOnIndex ? { expectedIndex: configurationIndex } : {};
@@ -109,10 +109,10 @@ function changeProblem(c: Context, service: Service, error: unknown): Response |
       "List the members before you repeat the request: the change may have taken effect.";
     return problemResponse(c, service, error, { hint });
   }
-  if (codeOf(error) !== "QUORATE_CHANGE_REFUSED") return undefined;
+  if (codeOf(error) !== "QUORATE_CHANGE_REJECTED") return undefined;
   const reason = String(detailOf(error, "reason"));
   if (reason !== "configurationChanged") {
-    return problemResponse(c, service, error, { status: lastingRefusals[reason] ?? 409 });
+    return problemResponse(c, service, error, { status: lastingRejections[reason] ?? 409 });
   }
   const { configurationIndex: index } = service.node.raft.currentStatus();
   const message = `The members are not as expected: the configuration index is ${index}.`;

@@ -50,12 +50,12 @@ export function memberListResponse(
 ): Response {
   const { raft, machine } = service.node;
   const { clusterId, lastApplied: index, term } = raft.currentStatus();
-  const facts = { clusterId, position: { index, term }, consistency };
+  const details = { clusterId, position: { index, term }, consistency };
   const headers = {
     etag: memberListEtag(service),
     [keyWindowHeader]: String(machine.limits.keyWindowMs),
   };
-  return jsonAnswer(c, memberList(service), { facts, headers });
+  return jsonAnswer(c, memberList(service), { details, headers });
 }
 
 /**
@@ -104,7 +104,7 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
   });
 }
 
-/** Returns the facts that only a leader has. */
+/** Returns the details that only a leader has. */
 function progressOf(service: Service, status: NodeStatus, id: string) {
   const peer = status.peers.find((each) => each.id === id);
   const isSelf = id === status.id;

@@ -156,13 +156,13 @@ function idInPath(c: Context): string {
   throw requestError("QUORATE_NAME_INVALID", `The id of a node ${idRule}.`);
 }
 
-/** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is no such member. */
+/** Returns the role of a member. Throws `QUORATE_CHANGE_REJECTED` if there is no such member. */
 function requireMember(service: Service, id: string): MemberRole {
   const { voters, learners } = service.node.raft.currentStatus().configuration;
   if (voters.includes(id)) return "voter";
   if (learners.includes(id)) return "learner";
   const details = { reason: "unknownServer", id };
-  throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, details);
+  throw requestError("QUORATE_CHANGE_REJECTED", `${id} is not a member.`, details);
 }
 
 function readmissionOf(service: Service, id: string): MembershipChange {
@@ -174,7 +174,7 @@ function readmissionOf(service: Service, id: string): MembershipChange {
   requireMember(service, id);
   const cause = `${id} has not contacted the leader with a new store`;
   const message = `${cause}: there is nothing to readmit.`;
-  throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
+  throw requestError("QUORATE_CHANGE_REJECTED", message, { reason: "notReplaced" });
 }
 
 /** Accepts an address that other nodes can connect to, and returns its normal form. */

@@ -45,7 +45,7 @@ export function probeRoutes(service: Service): Hono {
     validateQuery({
       writes: optional(
         v.picklist(["required", "optional"]),
-        "With optional, refused writes are no failure.",
+        "With optional, rejected writes are no failure.",
       ),
     }),
     async (c) => {
@@ -67,20 +67,23 @@ export function isHealthCheck(path: string): boolean {
 }
 
 async function readinessOf(service: Service): Promise<Readiness> {
-  const [reads, refusals] = await Promise.all([readReasons(service), service.node.writeRefusals()]);
+  const [reads, rejections] = await Promise.all([
+    readReasons(service),
+    service.node.writeRejections(),
+  ]);
   // A silent leader is lost, so that reads fail too, or its application is blocked. Writes then
   // only wait. One slow statement must not fail the probes of all nodes.
-  return { reads, writes: writeReasons(service, refusals ?? []) };
+  return { reads, writes: writeReasons(service, rejections ?? []) };
 }
 
 function writeReasons(
   { node: { raft } }: Service,
-  leaderRefusals: readonly string[],
+  leaderRejections: readonly string[],
 ): readonly string[] {
   const own = "the disk has hardly any space left, so the node takes no writes; free some";
-  return raft.currentStatus().isShortOfSpace
+  return raft.currentStatus().isDiskLow
     ? [own]
-    : leaderRefusals.map((cause) => `writes are refused: ${cause}`);
+    : leaderRejections.map((cause) => `writes are rejected: ${cause}`);
 }
 
 /** Returns why the node cannot answer reads. */

@@ -55,8 +55,8 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
       const { index, term, sizeBytes } = snapshot;
       const { clusterId, firstIndex } = node.raft.currentStatus();
       const body: TakenSnapshot = { node: node.id, index, term, sizeBytes, firstIndex };
-      const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonAnswer(c, body, { facts });
+      const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
+      return jsonAnswer(c, body, { details });
     },
   );
 

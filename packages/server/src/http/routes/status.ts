@@ -77,15 +77,15 @@ const election = v.object({
   isFirst: v.optional(v.boolean()),
   ...v.entriesFromList(["disconnectedAtMs", "pauseMs", "clockOffsetMs"], v.optional(v.number())),
   leaderless: v.optional(v.object({ fromMs: v.number(), untilMs: v.number() })),
-  refusals: v.array(v.object({ from: text, reason: text })),
+  rejections: v.array(v.object({ from: text, reason: text })),
 });
 
 export const problemSchema: v.GenericSchema = v.object({
   code: text,
   detail: text,
   peer: v.optional(text),
-  refusesWrites: v.optional(v.boolean()),
-  lacksFounders: v.optional(v.boolean()),
+  rejectsWrites: v.optional(v.boolean()),
+  lacksInitialVoters: v.optional(v.boolean()),
 });
 
 const database = v.object({
@@ -132,8 +132,8 @@ export function statusRoutes(service: Service): Hono {
     operation({ summary: "This node's view of the cluster", responses: { 200: statusSchema } }),
     (c) => {
       const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
-      const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonAnswer(c, statusOf(service), { facts });
+      const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
+      return jsonAnswer(c, statusOf(service), { details });
     },
   );
 }

@@ -14,7 +14,7 @@ import {
   watchKind,
 } from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
-import { DataReader, encodeFailure } from "@quorate/state/internal";
+import { Decoder, encodeFailure } from "@quorate/state/internal";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";
@@ -179,7 +179,7 @@ function keyOf({ caller }: Sender, streamId: string): string {
 
 /** Leaves out index and term, which differ between nodes that have the same answer. */
 function digestOf(result: Uint8Array): string {
-  const reader = new DataReader(result);
+  const reader = new Decoder(result);
   reader.byte();
   reader.wholeNumber(0);
   reader.wholeNumber(0);

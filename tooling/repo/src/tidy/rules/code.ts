@@ -175,10 +175,10 @@ export function* errorCodes({ sources }: Repository): Findings {
   // An entry of the service that takes its title from the other catalogue is no declaration.
   const declared = find(
     inCatalogues,
-    /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|refusal|refusalForNow|entry)\(/gm,
+    /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|rejection|rejectionForNow|entry)\(/gm,
   );
   const named = find(others, /(?<!(?:env|variables)\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
-  // The state of an application describes its own refusals.
+  // The state of an application describes its own rejections.
   const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
   const known = [...declared, ...find(states, /case "(QUORATE_[A-Z_]+)":/g)];
   for (const one of named) {

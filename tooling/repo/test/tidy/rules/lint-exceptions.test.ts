@@ -13,14 +13,14 @@ test.each([
   ],
   ["/* oxlint-disable */", ""],
   ["//oxlint-disable-next-line -- all rules", ""],
-])("refuses %j, and names all its rules", (text, subject) => {
+])("rejects %j, and names all its rules", (text, subject) => {
   expect([...lintExceptions(repositoryOf({ "packages/core/src/a.ts": text }))]).toMatchObject([
     { subject },
   ]);
 });
 
 test.each(["packages/core/.oxlintrc.json", "packages/core/oxlint.config.ts", ".eslintignore"])(
-  "refuses %s",
+  "rejects %s",
   (path) => {
     expect(findingsIn(lintExceptions, { [path]: "{}" })).toHaveLength(1);
   },

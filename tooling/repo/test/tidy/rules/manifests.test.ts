@@ -35,10 +35,10 @@ test.each([
   { publishConfig: { access: "public", exports: { ".": { "quorate-source": "./src/index.ts" } } } },
   { dependencies: { msgpackr: "^2.1.3" } },
   { scripts: { postinstall: "node x.js" } },
-])("%j is refused", (fields) => {
+])("%j is rejected", (fields) => {
   expect(check(fields)).toHaveLength(1);
 });
 
-test("another licence text is refused", () => {
+test("another licence text is rejected", () => {
   expect(check({}, "All rights reserved")).toHaveLength(1);
 });

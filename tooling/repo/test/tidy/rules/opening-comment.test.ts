@@ -15,7 +15,7 @@ test.each([
 });
 
 test.each(["export const a = 1;\n", "", 'import "b";\n// Why.\n', "//\nconst a = 1;\n"])(
-  "refuses %j",
+  "rejects %j",
   (text) => {
     expect(findingsIn(openingComment, { "a.ts": text })).toEqual([
       expect.stringContaining("a.ts:1 "),

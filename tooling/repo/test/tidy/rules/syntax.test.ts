@@ -10,7 +10,7 @@ test.each([
   "class A { private static b = 1; }",
   "class A { b!: number; }",
   "class A { @logged b() {} }",
-])("refuses %s", (text) => {
+])("rejects %s", (text) => {
   expect(findingsIn(syntax, { "packages/core/src/a.ts": `\n${text}\n` })).toEqual([
     expect.stringContaining("packages/core/src/a.ts:2 "),
   ]);

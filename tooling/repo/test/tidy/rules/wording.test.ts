@@ -14,7 +14,7 @@ test.each([
   join("fixes issue #", "12"),
   join("https://example.org/x/issues/", "12"),
   join("see pull request ", "12"),
-])("refuses %s", (text) => {
+])("rejects %s", (text) => {
   expect(findingsIn(wording, { "docs/a.md": `\n${text}\n` })).toEqual([
     expect.stringContaining("docs/a.md:2 "),
   ]);

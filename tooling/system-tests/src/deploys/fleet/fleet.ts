@@ -18,7 +18,7 @@ export function newSecret(): string {
   return randomBytes(32).toString("base64");
 }
 
-/** A value of `formUntil` that permits forming now. */
+/** A value of `bootstrapUntil` that permits bootstrapping now. */
 export function inOneHour(): string {
   return new Date(Date.now() + HOUR_MS).toISOString();
 }

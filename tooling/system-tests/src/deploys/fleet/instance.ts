@@ -11,7 +11,7 @@ export type Settings = {
   readonly listen?: string | undefined;
   readonly voters?: number | undefined;
   readonly secret?: string | readonly string[] | undefined;
-  readonly formUntil?: string | undefined;
+  readonly bootstrapUntil?: string | undefined;
 };
 
 /** Times are milliseconds of the machine's monotonic clock, which all processes share. */

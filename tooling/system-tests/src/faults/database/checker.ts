@@ -20,7 +20,7 @@ export class Checker {
   /** The known length of the history when each transfer was sent. */
   readonly #sentAfter = new Map<number, number>();
   /** The transfers whose error has promised that they have no effect. */
-  readonly #refused = new Set<number>();
+  readonly #rejected = new Set<number>();
 
   onSent(transfer: Transfer): void {
     this.#sent.set(transfer.id, transfer);
@@ -32,8 +32,8 @@ export class Checker {
     this.knownLength = Math.max(this.knownLength, position);
   }
 
-  onRefused(id: number): void {
-    this.#refused.add(id);
+  onRejected(id: number): void {
+    this.#rejected.add(id);
   }
 
   onRead(read: Read): void {
@@ -49,7 +49,7 @@ export class Checker {
         yield `transfer ${id} precedes an earlier result`;
       }
       if (seen.has(id)) yield `transfer ${id} has taken effect twice`;
-      if (this.#refused.has(id)) yield `transfer ${id} was refused, but has taken effect`;
+      if (this.#rejected.has(id)) yield `transfer ${id} was rejected, but has taken effect`;
       if (!this.#sent.has(id)) yield `transfer ${id} was never sent`;
       seen.add(id);
     }

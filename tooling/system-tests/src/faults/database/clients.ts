@@ -89,7 +89,7 @@ export class Clients {
     const transfer: Transfer = { id, kind, source, target, amount: 1 + (id % 97) };
     this.checker.onSent(transfer);
     const failure = await this.#send(first, { ...transfer, limit });
-    if (failure?.outcome === "none") this.checker.onRefused(id);
+    if (failure?.outcome === "none") this.checker.onRejected(id);
     if (failure?.outcome !== "unknown" || kind !== "keyed") return;
     // The retry must arrive while the cluster remembers the key, so it avoids a paused process.
     const others = [...this.#served.values()].filter((served) => served !== first);

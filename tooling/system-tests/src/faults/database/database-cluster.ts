@@ -201,7 +201,7 @@ export class DatabaseCluster implements AsyncDisposable {
     const problems = this.#processes.flatMap(({ failure }) => failure ?? []);
     for (const { id, digest, integrity, view } of files) {
       if (digest !== files[0]?.digest) problems.push(`the file of ${id} differs from the first`);
-      if (integrity !== "ok") problems.push(`the file of ${id} is damaged: ${integrity}`);
+      if (integrity !== "ok") problems.push(`the file of ${id} is corrupted: ${integrity}`);
       checker.onRead({ member: id, consistency: "stale", minLength: checker.knownLength, view });
     }
     problems.push(...checker.problems(files[0]?.history ?? []));

@@ -1,4 +1,4 @@
-// Reads and damages the database file of a member without Quorate.
+// Reads and corrupts the database file of a member without Quorate.
 
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync, writeSync } from "node:fs";
@@ -28,12 +28,12 @@ export function walFileIn(data: string): string {
 }
 
 /** Overwrites bytes within a row of the table `archive`. SQLite itself cannot notice that. */
-export function damageArchive(path: string): void {
+export function corruptArchive(path: string): void {
   // The first match may be a leftover in the root page of the table, which no update rewrites.
   const rowStart = readFileSync(path).lastIndexOf(ARCHIVE_MARK);
   if (rowStart === -1) throw new Error(`${path} has no row of the archive`);
   const file = openSync(path, "r+");
-  writeSync(file, "damage", rowStart + 1000);
+  writeSync(file, "corruption", rowStart + 1000);
   closeSync(file);
 }
 

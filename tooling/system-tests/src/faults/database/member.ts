@@ -81,8 +81,8 @@ const methods = {
   close: async () => (await opened.promise).close(),
   async status() {
     const { raft } = await started.promise;
-    const { role, term, configuration, isShortOfSpace, incomingSnapshot } = raft.currentStatus();
-    return { role, term, voters: configuration.voters, isShortOfSpace, incomingSnapshot };
+    const { role, term, configuration, isDiskLow, incomingSnapshot } = raft.currentStatus();
+    return { role, term, voters: configuration.voters, isDiskLow, incomingSnapshot };
   },
   walBytesWhenFull: async () => walBytesWhenFull,
   async checkpoint() {

@@ -106,9 +106,9 @@ class LoadedTestRunner implements TestRunner {
   async #passesWithoutMutant(id: TestId): Promise<boolean> {
     const passes = async () => (await failureOf(() => runTest(this.#shared, id))) === undefined;
     if (await passes()) return true;
-    // An earlier run may have damaged this process. Stryker tries the mutant again in a new one.
+    // An earlier run may have corrupted this process. Stryker tries the mutant again in a new one.
     if (this.#runs > 1) process.exit(1);
-    // The mutant itself may have damaged the state of a module.
+    // The mutant itself may have corrupted the state of a module.
     this.#shared = new Copy(this.#shared.mutatedFile);
     return await passes();
   }

@@ -40,18 +40,18 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
           ([session, number]) => number > (is.committed.acknowledged.get(session) ?? 1),
         ),
     ),
-  "a refusal is repeated": ({ is }) =>
-    is.released.some(({ outcome, isRepeated }) => isRepeated && outcome.tag === "Refused"),
+  "a rejection is repeated": ({ is }) =>
+    is.released.some(({ outcome, isRepeated }) => isRepeated && outcome.tag === "Rejected"),
   "a late duplicate is below the acknowledged number": ({ is }) =>
     is.released.some(
       ({ attempt, outcome }) =>
         outcome.tag === "Forgotten" && isAmong(attempt, is.committed.history),
     ),
-  "a held refusal is dropped": ({ was, is }) =>
+  "a held rejection is dropped": ({ was, is }) =>
     is.released.some(
       ({ attempt, outcome }) =>
         outcome.tag === "Dropped" &&
-        held(was).some((old) => old.attempt.id === attempt.id && old.outcome.tag === "Refused"),
+        held(was).some((old) => old.attempt.id === attempt.id && old.outcome.tag === "Rejected"),
     ),
   "a command throws after a write": ({ is }) => hasReleased(is, "Failed"),
   "a command is unknown": ({ is }) => hasReleased(is, "UnknownCommand"),

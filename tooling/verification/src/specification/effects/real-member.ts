@@ -9,7 +9,7 @@ import {
   type LoggedBatch,
 } from "@quorate/node/test/support/call-layer.ts";
 import { seededRandom } from "@quorate/node/test/support/seeded-random.ts";
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, rejection, table } from "@quorate/state";
 import { decodeOutcome, type Request, resolveLimits, TableEngine } from "@quorate/state/internal";
 import { describeName, KEYS, SESSIONS } from "./trace.ts";
 import type { MemberView, OutcomeView, ProposalView } from "./view.ts";
@@ -24,7 +24,7 @@ const app = defineState({
     },
     Take({ counters }, key: string) {
       const value = (counters.get(key) ?? 0) - 1;
-      if (value < 0) return refusal("EMPTY");
+      if (value < 0) return rejection("EMPTY");
       counters.set(key, value);
       return value;
     },
@@ -36,9 +36,9 @@ const app = defineState({
   queries: { get: ({ counters }, key: string) => counters.get(key) ?? 0 },
 });
 
-/** The specification's names for the codes of refusals. */
+/** The specification's names for the codes of rejections. */
 const outcomesByCode: Readonly<Record<string, string>> = {
-  EMPTY: "Refused",
+  EMPTY: "Rejected",
   QUORATE_COMMAND_FAILED: "Failed",
   QUORATE_COMMAND_UNKNOWN: "UnknownCommand",
   QUORATE_ANSWER_DISCARDED: "Forgotten",

@@ -5,7 +5,7 @@ type Variant<Tag extends string, Value = unknown> = { readonly tag: Tag; readonl
 export type Command = Variant<"Add" | "Take" | "Throw", string> | Variant<"Missing">;
 export type Outcome =
   | Variant<"Value", number>
-  | Variant<"Refused" | "Failed" | "UnknownCommand" | "Dropped" | "Forgotten" | "Unknown">;
+  | Variant<"Rejected" | "Failed" | "UnknownCommand" | "Dropped" | "Forgotten" | "Unknown">;
 
 export type Call = { readonly session: string; readonly number: number; readonly command: Command };
 export type Attempt = { readonly id: number; readonly call: Call; readonly acknowledged: number };

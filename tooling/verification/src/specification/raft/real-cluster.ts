@@ -9,7 +9,7 @@ import { describeConfiguration, describeMessage, TICK_MS, toMessage } from "./tr
 import { type ServerView, viewOfMessages, viewOfReads, viewOfStored } from "./view.ts";
 
 /** The reasons with which the core accuses its own disk, or the sender of a message. */
-const DAMAGE: readonly IgnoredReason[] = ["lostEntries", "contradictsCommitted", "malformed"];
+const CORRUPTION: readonly IgnoredReason[] = ["lostEntries", "contradictsCommitted", "malformed"];
 
 export class RealCluster implements System<Spec.State> {
   readonly #servers: readonly RealServer[];
@@ -27,11 +27,11 @@ export class RealCluster implements System<Spec.State> {
     for (const server of this.#servers) {
       if (server.id === id && event.tag === "Read") server.read(state.world.readCount);
       const ignored = server.id === id ? this.#pass(event, server, now) : undefined;
-      const reportsDamage = ignored !== undefined && DAMAGE.includes(ignored);
+      const reportsCorruption = ignored !== undefined && CORRUPTION.includes(ignored);
       // Every server ends a turn in every step, and so learns the time.
       const messages = server.endTurn(now);
       for (const message of messages) this.#sent.set(describeMessage(message), message);
-      this.#view[server.id] = { ...viewOf(server, messages, state), reportsDamage };
+      this.#view[server.id] = { ...viewOf(server, messages, state), reportsCorruption };
     }
   }
 
@@ -55,7 +55,7 @@ function viewOf(
   server: RealServer,
   messages: readonly Message[],
   state: Spec.State,
-): Omit<ServerView, "reportsDamage"> {
+): Omit<ServerView, "reportsCorruption"> {
   const { raft } = server;
   const status = raft.status();
   const promisedUntil = state.world.servers.get(server.id)?.promisedUntil ?? 0;

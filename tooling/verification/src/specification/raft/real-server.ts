@@ -3,7 +3,7 @@
 import type { Entry, HardState, LogWrite, Message, Raft, RestoredState } from "@quorate/core";
 import type * as Spec from "./trace.ts";
 import {
-  FOUNDING,
+  BOOTSTRAP_ENTRY,
   HEARTBEAT_MS,
   TICK_MS,
   toChanges,
@@ -33,7 +33,7 @@ export class RealServer {
   readonly #core: Core;
   readonly #timeoutMs: number;
   #incarnation = 1;
-  #mayForm = true;
+  #mayBootstrap = true;
 
   constructor(core: Core, { id, promisedUntil }: Spec.Server) {
     this.#core = core;
@@ -75,8 +75,8 @@ export class RealServer {
       case "Persist":
         return this.#persist(now);
       case "Permit":
-        this.#mayForm = event.value;
-        return raft.allowForming(event.value);
+        this.#mayBootstrap = event.value;
+        return raft.allowBootstrap(event.value);
       case "Wipe":
         this.#incarnation += 1;
         this.disk = EMPTY_DISK;
@@ -111,7 +111,7 @@ export class RealServer {
       {
         id: this.id,
         incarnation: toIncarnation(this.#incarnation),
-        configuration: FOUNDING,
+        configuration: BOOTSTRAP_ENTRY,
         // Nearly 0, because the shortest timeout comes closest to breaking a promise. With this
         // value, the numbers of requests continue after a restart, as in the specification.
         random: () => this.#lastRequestId / 2 ** 48,
@@ -127,7 +127,7 @@ export class RealServer {
       },
       restored(this.disk),
     );
-    raft.allowForming(this.#mayForm);
+    raft.allowBootstrap(this.#mayBootstrap);
     preventChangesOfVoters(raft);
     raft.tick(now);
     return raft;
@@ -148,7 +148,7 @@ export class RealServer {
   #reconfigure(change: Spec.Change): void {
     const { raft } = this;
     const changes = toChanges(change, raft.latestConfiguration.configuration.voters);
-    raft.reportFounders(new Map());
+    raft.reportInitialVoters(new Map());
     raft.proposeConfiguration({ changes, force: true });
     preventChangesOfVoters(raft);
   }
@@ -156,10 +156,10 @@ export class RealServer {
 
 /**
  * The core promotes a readmitted server at a time of its own choice. While a member lists no
- * founders it cannot, so the specification chooses the time.
+ * initial voters it cannot, so the specification chooses the time.
  */
 function preventChangesOfVoters(raft: Raft): void {
-  raft.reportFounders(new Map(["a", "b", "c", "d"].map((id) => [id, []])));
+  raft.reportInitialVoters(new Map(["a", "b", "c", "d"].map((id) => [id, []])));
 }
 
 function written(disk: Stored, { hardState, truncateFrom, entries }: LogWrite): Stored {

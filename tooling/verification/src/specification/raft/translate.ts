@@ -13,7 +13,7 @@ import type * as Spec from "./trace.ts";
 /** One tick of the specification's clock. The allowed drift of a lease is less than a tick. */
 export const TICK_MS = 100;
 export const HEARTBEAT_MS = 50;
-export const FOUNDING: Configuration = { voters: ["a", "b", "c"], learners: [] };
+export const BOOTSTRAP_ENTRY: Configuration = { voters: ["a", "b", "c"], learners: [] };
 
 export function toIncarnation(incarnation: number): string {
   return `disk ${incarnation}`;
@@ -113,8 +113,8 @@ const ADVICE = new Set(["reason", "backoffMs", "slowWriteMs", "hintIndex", "hint
 export function describeMessage(message: Message): string {
   const entries = message.type === "appendRequest" && message.entries.map(describeEntry);
   const { type, from, to, ...fields } = { ...message, ...(entries && { entries }) };
-  const facts = Object.entries(fields).filter(([name]) => !ADVICE.has(name));
-  const described = facts.map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+  const details = Object.entries(fields).filter(([name]) => !ADVICE.has(name));
+  const described = details.map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return `${type} ${from}→${to} ${described.toSorted().join(" ")}`;
 }
 

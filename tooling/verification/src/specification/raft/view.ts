@@ -7,7 +7,7 @@ import {
   describeConfiguration,
   describeEntry,
   describeMessage,
-  FOUNDING,
+  BOOTSTRAP_ENTRY,
   toEntries,
   toMessage,
 } from "./translate.ts";
@@ -31,8 +31,10 @@ export type ServerView = StoredView & {
   readonly forbiddenRequests: readonly string[];
   /** The core chooses the time of its election timer, but none before the end of its promise. */
   readonly timerBreaksPromise: boolean;
-  /** A disk of the specification is lost as a whole or intact, so the core must see no damage. */
-  readonly reportsDamage: boolean;
+  /**
+   * A disk of the specification is lost as a whole or intact, so the core must see no corruption.
+   */
+  readonly reportsCorruption: boolean;
 };
 
 export function expectedView(state: Spec.State): Record<string, ServerView> {
@@ -44,7 +46,7 @@ function viewOf(server: Spec.Server, { world, report }: Spec.State): ServerView 
   const { id, commitIndex, disk } = server;
   const log = toEntries(server.log);
   const latest = log.findLast(({ kind }) => kind === "configuration");
-  const configuration = (latest && decodeConfiguration(latest)) ?? FOUNDING;
+  const configuration = (latest && decodeConfiguration(latest)) ?? BOOTSTRAP_ENTRY;
   const members = [configuration.voters, configuration.outgoing, configuration.learners].flat();
   const peers = [...server.peers].filter(([peer]) => peer !== id && members.includes(peer));
   return {
@@ -61,7 +63,7 @@ function viewOf(server: Spec.Server, { world, report }: Spec.State): ServerView 
     messages: viewOfMessages(world.sent.filter(({ sender }) => sender === id).map(toMessage)),
     forbiddenRequests: [],
     timerBreaksPromise: false,
-    reportsDamage: false,
+    reportsCorruption: false,
   };
 }
 

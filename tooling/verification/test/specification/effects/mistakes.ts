@@ -25,7 +25,7 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
     correct: "if (!isAccepted) return undefined;",
     wrong: "if (!isAccepted) return this.#callers.resolve(batch.name, place);",
   },
-  "a refusal is not held": {
+  "a rejection is not held": {
     file: `${CALLS}/leader/pipeline.ts`,
     correct: "!dependsOnRelease);",
     wrong: `!dependsOnRelease); this.mustSeal = true; if (outcome[0] === 1) ${ANSWER_AT_ONCE}`,
@@ -41,7 +41,7 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
     wrong: `if (answer.index === 0) ${ANSWER_AT_ONCE}
       return this.#hold(submission, outcome, answer);`,
   },
-  "a refusal is not recorded": {
+  "a rejection is not recorded": {
     file: `${CALLS}/leader/pipeline.ts`,
     correct: "this.#save(request, { requestHash, outcome, index",
     wrong: "if (outcome[0] === 0) this.#save(request, { requestHash, outcome, index",
@@ -118,13 +118,13 @@ export const mistakesInSpecification: Readonly<Record<string, MistakeInSpecifica
     violates: "serialAnswers",
     scenario: "lostPredecessor",
   },
-  "a refusal is not held": {
+  "a rejection is not held": {
     file: "leader.qnt",
     correct: "{ ...m, open: { ...m.open, held: m.open.held.append(answer) } }",
     wrong: `{ ...m, open: { ...m.open, held: m.open.held.append(answer) },
-      released: if (answer.outcome == Refused) [answer] else [] }`,
+      released: if (answer.outcome == Rejected) [answer] else [] }`,
     violates: "noEffectIsTrue",
-    scenario: "lostRefusal",
+    scenario: "lostRejection",
   },
   "pending answers are not looked up": {
     file: "leader.qnt",
@@ -133,12 +133,12 @@ export const mistakesInSpecification: Readonly<Record<string, MistakeInSpecifica
     violates: "atMostOnce",
     scenario: "pendingDuplicate",
   },
-  "a refusal is not recorded": {
+  "a rejection is not recorded": {
     file: "replica.qnt",
     correct: "state.kept.union(Set(effect))",
-    wrong: "state.kept.union(Set(effect)).filter(e => e.outcome != Refused)",
+    wrong: "state.kept.union(Set(effect)).filter(e => e.outcome != Rejected)",
     violates: "noEffectIsTrue",
-    scenario: "refusedDuplicate",
+    scenario: "rejectedDuplicate",
   },
   "an acknowledged number runs again": {
     file: "leader.qnt",

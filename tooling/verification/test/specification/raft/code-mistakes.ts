@@ -54,7 +54,7 @@ export const codeMistakes: readonly CodeMistake[] = [
     name: "a new leader changes the members before its first commit",
     file: `${CORE}/rules/membership.ts`,
     correct:
-      'if (server.commitIndex < leader.firstOwnIndex) return refuse(server, "notYetCommitted");',
+      'if (server.commitIndex < leader.firstOwnIndex) return reject(server, "notYetCommitted");',
     wrong: "",
     differs: "log",
   },
@@ -78,7 +78,7 @@ export const codeMistakes: readonly CodeMistake[] = [
     file: `${CORE}/additions/incarnations.ts`,
     correct: "matchIncarnation !== incarnation",
     wrong: "false",
-    differs: "reportsDamage",
+    differs: "reportsCorruption",
   },
   {
     name: "a heartbeat does not name the disk of its match",
@@ -108,7 +108,7 @@ export const codeMistakes: readonly CodeMistake[] = [
     wrong: "",
     differs: "role",
   },
-  // Forming.
+  // Bootstrapping.
   {
     name: "a vote for a lost disk elects the next disk",
     file: `${CORE}/additions/incarnations.ts`,
@@ -117,7 +117,7 @@ export const codeMistakes: readonly CodeMistake[] = [
     differs: "role",
   },
   {
-    name: "a majority forms a cluster",
+    name: "a majority bootstraps a cluster",
     file: `${CORE}/rules/election.ts`,
     correct: "return tallyOfAll(",
     wrong: "return tallyOfMajority(",
@@ -125,22 +125,22 @@ export const codeMistakes: readonly CodeMistake[] = [
   },
   {
     name: "an empty server campaigns without permission",
-    file: `${CORE}/additions/forming.ts`,
+    file: `${CORE}/additions/bootstrap.ts`,
     correct: "!this.#isAllowed",
     wrong: "false",
     differs: "role",
   },
   {
     name: "a first leader with a new disk wins its term again",
-    file: `${CORE}/additions/forming.ts`,
+    file: `${CORE}/additions/bootstrap.ts`,
     correct: "this.#votedForIncarnation !== request.incarnation",
     wrong: "false",
     differs: "messages",
   },
   {
     name: "the vote of a later disk completes a first election",
-    file: `${CORE}/additions/forming.ts`,
-    correct: "this.#founderIncarnations.get(from) !== incarnation",
+    file: `${CORE}/additions/bootstrap.ts`,
+    correct: "this.#initialVoterIncarnations.get(from) !== incarnation",
     wrong: "false",
     differs: "role",
   },
@@ -218,16 +218,16 @@ export const codeMistakes: readonly CodeMistake[] = [
     differs: "term",
   },
   {
-    name: "a refusal leaves an earlier pre-vote in place",
+    name: "a rejection leaves an earlier pre-vote in place",
     file: `${CORE}/rules/election.ts`,
     correct: "preCandidate.votes.set(message.from, message.granted);",
     wrong: "if (message.granted) preCandidate.votes.set(message.from, true);",
     differs: "role",
   },
   {
-    name: "a campaign outlasts the permission to form",
+    name: "a campaign outlasts the permission to bootstrap",
     file: `${CORE}/raft.ts`,
-    correct: "if (server.forming.forbidsCampaign(server)) server.endCampaign();",
+    correct: "if (server.bootstrap.forbidsCampaign(server)) server.endCampaign();",
     wrong: "",
     differs: "role",
   },

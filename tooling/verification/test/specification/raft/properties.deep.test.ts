@@ -49,11 +49,11 @@ const mistakes = [
   },
   {
     property: "oneCluster",
-    name: "a majority forms a cluster",
-    story: "a founder loses its disk",
+    name: "a majority bootstraps a cluster",
+    story: "an initial voter loses its disk",
     file: "additions.qnt",
-    correct: "FOUNDERS.subseteq(ids)",
-    wrong: "ids.isMajority(FOUNDERS)",
+    correct: "INITIAL_VOTERS.subseteq(ids)",
+    wrong: "ids.isMajority(INITIAL_VOTERS)",
   },
   {
     property: "leaseReadsAreFresh",

@@ -10,7 +10,7 @@
     A string has no `id` and no `incarnation`, so it matches no server and counts as no record.
   mutants:
     - 'export function recordOf({ records = ⟦[] → ["Stryker was here"]⟧ }: Configuration, id: NodeId): ServerRecord | undefined {'
-    - 'export function isFormed({ records = ⟦[] → ["Stryker was here"]⟧ }: Configuration): boolean {'
+    - 'export function isBootstrapped({ records = ⟦[] → ["Stryker was here"]⟧ }: Configuration): boolean {'
     - 'export function withoutStaleRecords({ records = ⟦[] → ["Stryker was here"]⟧, ...rest }: Configuration): Configuration {'
 - reason: >-
     The members are strings, so `includes` rejects undefined too. The comparison narrows the type.

@@ -11,7 +11,7 @@
     - 'readmit: ["vote", ⟦"incarnation" → ""⟧],'
     - 'remove: ["presence", "vote", ⟦"incarnation" → ""⟧, "address", "priority"],'
 - reason: >-
-    Two changes of the same type and id contradict each other. The refusal names only the id, so
+    Two changes of the same type and id contradict each other. The rejection names only the id, so
     their order does not matter.
   mutants:
     - "(a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (⟦a.id < b.id → a.id <= b.id⟧ ? -1 : 1),"

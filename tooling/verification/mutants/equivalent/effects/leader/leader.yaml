@@ -1,7 +1,7 @@
 - reason: >-
     No other phase has an `error`, so the result is undefined for them too.
   mutants:
-    - 'return ⟦this.#phase.type === "refusing" → true⟧ ? this.#phase.error : undefined;'
+    - 'return ⟦this.#phase.type === "rejecting" → true⟧ ? this.#phase.error : undefined;'
 - reason: >-
     The call layer calls `onConfirmed` only directly after `pendingBatch` has returned a batch,
     which it does only in the phase "running".

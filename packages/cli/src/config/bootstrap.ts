@@ -1,0 +1,54 @@
+// Checks `bootstrapUntil`, and describes whether it lets empty nodes bootstrap a cluster now.
+
+import { isRemoteAddress } from "@quorate/contracts/internal";
+import { bootstrapPermission, type Permission } from "@quorate/raft/internal";
+import { isLoopback } from "@quorate/server/internal";
+import type { Problems } from "./problems.ts";
+import type { Config } from "./types.ts";
+
+const descriptions: Readonly<Record<Permission, string>> = {
+  granted: "is in force: empty nodes may bootstrap a new cluster until then",
+  later: "is not in force yet: empty nodes may bootstrap a cluster only in the 24 hours before it",
+  expired: "has passed: empty nodes bootstrap no cluster",
+};
+
+export function checkBootstrapUntil(bootstrapUntil: string | undefined, problems: Problems): void {
+  if (bootstrapUntil === undefined) return;
+  try {
+    // Only the parsing matters here, so any current time will do.
+    bootstrapPermission(bootstrapUntil, 0);
+  } catch {
+    problems.add({
+      path: "bootstrapUntil",
+      message: `"${bootstrapUntil}" is not a valid time`,
+      hint: 'Write a date and a time with a zone, such as "2027-01-15T12:00Z".',
+    });
+  }
+}
+
+/**
+ * Returns whether empty nodes may bootstrap a cluster now, and a line that explains it, if needed.
+ */
+export function describeBootstrap(config: Partial<Config>): {
+  readonly mayBootstrap: boolean;
+  readonly line: string;
+} {
+  const { bootstrapUntil, ephemeral } = config;
+  if (bootstrapUntil !== undefined) {
+    const permission = bootstrapPermission(bootstrapUntil, Date.now());
+    const line = `bootstrapUntil ${bootstrapUntil} ${descriptions[permission]}.\n`;
+    return { mayBootstrap: permission === "granted", line };
+  }
+  if (isBeyondLoopback(config) && ephemeral !== true) {
+    const line = "bootstrapUntil is not set: beyond loopback, empty nodes bootstrap no cluster.\n";
+    return { mayBootstrap: false, line };
+  }
+  return { mayBootstrap: true, line: "" };
+}
+
+function isBeyondLoopback({ peers, members = {}, transport }: Partial<Config>): boolean {
+  if (typeof peers?.names === "string") return true;
+  if (peers !== undefined) return peers.names.some(isRemoteAddress);
+  if (transport?.type === "nats" && transport.servers.some(isRemoteAddress)) return true;
+  return Object.values(members).some(({ peer, http }) => !isLoopback((peer ?? http).host));
+}

@@ -1,0 +1,428 @@
+// When empty nodes bootstrap a cluster, and when they must not.
+
+import type { Message } from "@quorate/contracts";
+import { memoryDisk, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import type { MembershipChange } from "@quorate/raft";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
+import { hit } from "../support/state-cluster.ts";
+
+let site: Site;
+beforeEach(() => {
+  site = new Site();
+});
+afterEach(() => site.close());
+
+function additions(ids: string): readonly MembershipChange[] {
+  return ids.split("").map((id) => ({ type: "addLearner", id, promotes: true }));
+}
+
+async function startEach(ids: string, options: Parameters<Site["start"]>[1] = {}) {
+  const started: Process[] = [];
+  for (const id of ids) started.push(await site.start(id, options));
+  return started;
+}
+
+function expectEmpty(nodes: readonly Process[]): void {
+  for (const { raft } of nodes) expect(raft.currentStatus().lastIndex).toBe(0);
+}
+
+test("initial voters wait for the last one, and name it", async () => {
+  const [a] = await startEach("ab");
+  await site.run(10_000);
+  expect(a?.raft.explain()).toContain("requires all 3 voters. No answer: c");
+  expect(a?.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
+    {
+      code: "QUORATE_NOT_BOOTSTRAPPED",
+      detail: expect.stringContaining("No answer: c"),
+      lacksInitialVoters: true,
+    },
+  ]);
+  const c = await site.start("c");
+  await site.run(100);
+  expect(c.raft.clusterId).toBeDefined();
+});
+
+test("a node that the cluster has not added reports that", async () => {
+  await site.bootstrap(0);
+  const d = await site.start("d", { members: listOf("abcd") });
+  await site.run(5000);
+  expect(d.raft.currentStatus().warnings).toMatchObject([
+    { detail: expect.stringContaining("has not added this node") },
+  ]);
+});
+
+test("a member without a majority names the missing voters, until it has a leader", async () => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  await site.run(10_000);
+  expect(a.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
+    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No answer: b, c") },
+  ]);
+  await site.restart(b);
+  await site.settle(a.ready());
+  expect(warningsOf(a)).toEqual([]);
+});
+
+/** Makes the transport of a report these peers as unreachable. The code reveals no cause. */
+function reportFailures(ids: string, { rejecting }: { readonly rejecting: string }): void {
+  for (const peer of ids) {
+    const failure = { peer, code: "X", detail: "the cause", isRejection: rejecting.includes(peer) };
+    site.report("a", { type: "peerUnreachable", ...failure });
+  }
+}
+
+test.each([
+  ["bc", /^correct the secret[^;]*names$/],
+  ["b", /^correct the secret[^;]*; start the voters that are down, with their data$/],
+  ["", /^start a majority.*recover/],
+])("a member that is rejected by '%s' of b and c gives each remedy", async (rejecting, hint) => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  reportFailures("bc", { rejecting });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().warnings).toMatchObject([
+    { detail: expect.stringContaining("b (the cause)"), hint: expect.stringMatching(hint) },
+  ]);
+});
+
+test("one rejecting voter does not hide that a majority is down", async () => {
+  const options = { members: listOf("abcde") };
+  const others = [await site.start("d", options), await site.start("e", options)];
+  const [a, b, c] = await site.bootstrap(0, options);
+  await closeAll([b, c, ...others]);
+  reportFailures("bcde", { rejecting: "b" });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().warnings).toMatchObject([
+    { hint: expect.stringMatching(/^correct the secret.*; start a majority.*recover/) },
+  ]);
+});
+
+test.each([
+  ["bc", /^correct the secret[^;]*names$/],
+  ["b", /^correct the secret[^;]*; start all initial voters/],
+])(
+  "an initial voter that is rejected by '%s' of b and c gives each remedy",
+  async (rejecting, hint) => {
+    const a = await site.start("a");
+    await site.run(100);
+    reportFailures("bc", { rejecting });
+    await site.run(10_000);
+    expect(a.raft.currentStatus().warnings).toMatchObject([{ hint: expect.stringMatching(hint) }]);
+  },
+);
+
+test("initial voters that wait exchange hellos about once a second", async () => {
+  await site.start("a");
+  await site.run(1050);
+  await site.start("b");
+  await site.run(2000);
+  site.messages.length = 0;
+  await site.run(10_000);
+  const hellos = site.messages.filter(({ from, to }) => from === "a" && to === "b");
+  // The hellos of a that want a reply, and its replies to the hellos of b.
+  expect(hellos.length).toBeLessThanOrEqual(22);
+});
+
+test("initial voters with different lists bootstrap no cluster, and name the difference", async () => {
+  const a = await site.start("a", { members: listOf("ab") });
+  const others = await startEach("bc");
+  await site.run(5000);
+  expectEmpty([a, ...others]);
+  expect(a.raft.explain()).toContain("it lists a, b, but b lists a, b, c");
+  expect(warningsOf(a)).toEqual(["QUORATE_NOT_BOOTSTRAPPED"]);
+});
+
+test("a node that lists itself beside the initial voters waits, and is never told that it was removed", async () => {
+  const d = await site.start("d", { members: listOf("abcd") });
+  await site.bootstrap(3);
+  await site.settle(site.leader.raft.changeMembership(additions("d")));
+  await site.settle(d.ready());
+  expect(votersOf(d)).toBe("abcd");
+  expect(d.events.map(({ type }) => type)).not.toContain("removed");
+  expect(d.events.map(({ type }) => type)).not.toContain("electionStarted");
+});
+
+test("wiped initial voters bootstrap no cluster once a later member has contacted them", async () => {
+  const initialVoters = await site.bootstrap(3);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await closeAll(initialVoters);
+  const a = await site.start("a");
+  await site.run(2000);
+  await closeAll(later);
+  const wiped = [a, ...(await startEach("bc"))];
+  await site.run(30_000);
+  expectEmpty(wiped);
+  expect(a.raft.explain()).toMatch(/[de] has the data of cluster/);
+});
+
+test("empty members that have met data bootstrap no cluster when its holder returns empty", async () => {
+  const [a, b, c] = await site.bootstrap(1);
+  await closeAll([b, c]);
+  const witnesses = await startEach("bc");
+  await site.run(3000);
+  await a.close();
+  const wiped = await site.start("a");
+  await site.run(25_000);
+  expectEmpty([wiped, ...witnesses]);
+  for (const witness of witnesses) await site.restart(witness);
+  await site.settle(wiped.ready());
+});
+
+describe("a first start that is interrupted", () => {
+  const isAfterVotes = ({ type }: Message) =>
+    type === "appendRequest" || type === "heartbeatRequest";
+
+  test("continues with the winner's id if the winner has kept its disk", async () => {
+    site.tamper = (message) => (isAfterVotes(message) ? undefined : message);
+    const [a] = await startEach("abc");
+    await site.run(50);
+    const clusterId = a?.raft.clusterId;
+    await site.close();
+    site.tamper = (message) => message;
+    const restarted = await Promise.all(site.processes.map((each) => site.restart(each)));
+    await site.run(3000);
+    expect(clusterId).toBeDefined();
+    expect(restarted.map(({ raft }) => raft.clusterId)).toEqual([clusterId, clusterId, clusterId]);
+  });
+
+  test("begins again with a new id if the winner has lost its disk", async () => {
+    site.tamper = (message) => (isAfterVotes(message) ? undefined : message);
+    const a = await site.start("a");
+    const [b] = await startEach("bc");
+    await site.run(2000);
+    await a.close();
+    site.tamper = (message) => message;
+    const wiped = await site.start("a");
+    await site.settle(wiped.call.counters.add(hit));
+    expect(b?.raft.clusterId).toBe(wiped.raft.clusterId);
+    expect([a.raft.clusterId, undefined]).not.toContain(wiped.raft.clusterId);
+  });
+});
+
+describe("bootstrapUntil", () => {
+  test.each(["2027-01-15T08:01Z", "2027-01-16T07:59:59.5Z", "2027-01-15T10:00+01:00"])(
+    "%s is less than 24 hours ahead, and allows bootstrapping",
+    async (bootstrapUntil) => {
+      const [a] = await site.bootstrap(1, { bootstrapUntil });
+      expect(await site.hitsAt(a)).toBe(1);
+    },
+  );
+
+  test.each([
+    ["2027-01-15T07:59Z", "has passed"],
+    ["2027-01-15T08:30+01:00", "has passed"],
+    ["2099-01-01T00:00Z", "is more than 24 hours ahead"],
+  ])("%s %s: the initial voters report the line to add", async (bootstrapUntil, reason) => {
+    const initialVoters = await startEach("abc", { bootstrapUntil });
+    await site.run(10_000);
+    expectEmpty(initialVoters);
+    expect(initialVoters[0]?.events.filter(({ type }) => type === "nodeWarning")).toEqual([
+      expect.objectContaining({
+        code: "QUORATE_NOT_BOOTSTRAPPED",
+        detail: expect.stringContaining(reason),
+        hint: expect.stringMatching(/missing volumes .* "bootstrapUntil": "2027-01-15T10:00Z"/),
+      }),
+    ]);
+  });
+
+  test.each([
+    ["10.0.0.1:7100", false],
+    ["db.example.com:7100", false],
+    ["127.0.0.1:7100", true],
+    ["[::1]:7100", true],
+    [{ peer: "localhost:7100", http: "https://db.example.com" }, true],
+  ])("is missing, and a member at %j bootstraps a cluster: %s", async (address, bootstraps) => {
+    const a = await site.start("a", { members: { a: address } });
+    await site.run(500);
+    expect(a.raft.clusterId !== undefined).toBe(bootstraps);
+    expect(a.raft.explain().includes('"bootstrapUntil": "2027-01-15T10:00Z"')).toBe(!bootstraps);
+  });
+
+  test.each([
+    [true, "http://localhost", false],
+    [false, "https://db.example.com", false],
+    [false, "http://localhost", true],
+  ])(
+    "is missing, the broker is remote: %s, and %s forms: %s",
+    async (isRemote, http, bootstraps) => {
+      const transport = { ...memoryNetwork().transport("a"), isRemote };
+      const a = await site.start("a", { members: { a: { http } }, transport });
+      await site.run(500);
+      expect(a.raft.clusterId !== undefined).toBe(bootstraps);
+    },
+  );
+
+  test("that has passed on one initial voter prevents the cluster", async () => {
+    const a = await site.start("a", { bootstrapUntil: "2027-01-01T00:00Z" });
+    const others = await startEach("bc");
+    await site.run(10_000);
+    expectEmpty([a, ...others]);
+  });
+
+  test("that has passed does not keep a wiped member from its cluster", async () => {
+    const [a] = await site.bootstrap(2);
+    await a.close();
+    const wiped = await site.start("a", { bootstrapUntil: "2027-01-01T00:00Z" });
+    await site.settle(wiped.ready());
+    expect(votersOf(wiped)).toBe("abc");
+    expect(wiped.events.map(({ type }) => type)).not.toContain("nodeWarning");
+  });
+
+  test.each(["2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z", "2027-01-15T25:00Z", "", 5])(
+    "%j is rejected",
+    async (bootstrapUntil) => {
+      await expect(
+        site.start("a", { bootstrapUntil: bootstrapUntil as string }),
+      ).rejects.toMatchObject({
+        code: "QUORATE_OPTIONS_INVALID",
+        message: expect.stringContaining("bootstrapUntil must be a date and time with a zone"),
+      });
+    },
+  );
+});
+
+describe("a first member that lists only itself", () => {
+  async function grown(options: { bootstrapUntil?: string } = {}) {
+    const a = await site.start("a", { members: listOf("a"), ...options });
+    await site.settle(a.call.counters.add(hit));
+    const b = await site.start("b");
+    await site.start("c");
+    await site.settle(a.raft.changeMembership(additions("bc")));
+    await site.run(5000);
+    return { a, b };
+  }
+
+  test("keeps the others from being promoted, and reports why", async () => {
+    const { a, b } = await grown();
+    expect(votersOf(a)).toBe("a");
+    expect(a.events).toContainEqual(
+      expect.objectContaining({ code: "QUORATE_MEMBERS_OUTDATED", peer: "a" }),
+    );
+    await site.settle(b.ready());
+  });
+
+  test.each([false, true])("has a promotion rejected, with force %s", async (force) => {
+    const { a } = await grown();
+    const change = a.raft.changeMembership([{ type: "promote", id: "b" }], { force });
+    await expect(change).rejects.toMatchObject({
+      code: "QUORATE_MEMBERS_OUTDATED",
+      details: { ids: ["a"] },
+      hint: expect.stringContaining("all members in its list"),
+    });
+  });
+
+  test("lets the cluster grow after a restart with all members", async () => {
+    const { a } = await grown();
+    const restarted = await site.restart(a);
+    await site.run(3000);
+    expect(votersOf(restarted)).toBe("abc");
+    expect(warningsOf(restarted)).toEqual([]);
+  });
+
+  test("lets the cluster grow as soon as its bootstrapUntil has passed", async () => {
+    const { a } = await grown({ bootstrapUntil: "2027-01-15T08:00:10Z" });
+    expect(votersOf(a)).toBe("a");
+    await site.run(6000);
+    expect(votersOf(a)).toBe("abc");
+  });
+});
+
+test("a leader that has restarted still knows the short list of a member that is down", async () => {
+  const [a, b, c] = await site.bootstrap(1);
+  const short = await site.restart(c, { members: listOf("c") });
+  await site.run(1000);
+  await closeAll([a, b, short]);
+  await site.restart(a);
+  await site.restart(b);
+  await site.start("d", { members: listOf("abcd") });
+  await site.run(2000);
+  await site.settle(site.leader.raft.changeMembership(additions("d")));
+  await site.run(3000);
+  expect(votersOf(site.leader)).toBe("abc");
+});
+
+test("two wiped initial voters of five members are both readmitted", async () => {
+  const [a, b, c] = await site.bootstrap(1);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await closeAll([a, b]);
+  for (const wiped of await startEach("ab")) await site.settle(wiped.ready());
+  expect(votersOf(c)).toBe("abcde");
+});
+
+test("a wiped member is not ready while its vote does not count", async () => {
+  const raft = { readmission: "manual" } as const;
+  const [, , c] = await site.bootstrap(1, { raft });
+  await c.close();
+  const wiped = await site.start("c", { raft });
+  await expect(site.settle(wiped.ready({ timeoutMs: 5000 }))).rejects.toMatchObject({
+    code: "QUORATE_MEMBER_BEHIND",
+  });
+});
+
+test("the voters that the initial voters do not list never become a majority by readmissions", async () => {
+  const [a, b, c] = await site.bootstrap(1);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await closeAll([a, b]);
+  site.tamper = (message) =>
+    message.type === "appendRequest" && "ab".includes(message.to) ? undefined : message;
+  await startEach("ab");
+  await site.run(5000);
+  expect(votersOf(c)).toMatch(/^[ab]cde$/);
+});
+
+test("a rejection names all members whose lists are too short", async () => {
+  await site.bootstrap(1);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await expect(
+    site.leader.raft.changeMembership([{ type: "remove", id: "c" }]),
+  ).rejects.toMatchObject({
+    message: expect.stringContaining("a, b would list less than a majority"),
+    hint: expect.stringContaining("all in one change"),
+  });
+});
+
+test("the short list of a duplicate does not count for the member", async () => {
+  const [a] = await site.bootstrap(1);
+  const second = await site.start("c", { members: { a: "a", c: "c2", x: "x", y: "y" } });
+  await site.run(500);
+  await second.close();
+  await site.start("d", { members: listOf("abcd") });
+  await site.settle(a.raft.changeMembership(additions("d")));
+  await site.run(2000);
+  expect(votersOf(a)).toBe("abcd");
+});
+
+test("a part of a snapshot does not bind an empty store to a cluster that is gone", async () => {
+  const disk = memoryDisk();
+  const snapshots = { store: memorySnapshotStore(disk), retainEntries: 0 };
+  const a = await site.start("a", { disk, snapshots });
+  const [b, c] = [await site.start("b"), await site.start("c")];
+  await site.settle(a.ready());
+  await c.close();
+  await site.settle(a.call.counters.add(hit));
+  await site.settle(a.raft.takeSnapshot());
+  site.tamper = (message) => {
+    if (message.type !== "snapshotRequest") return message;
+    return message.offsetBytes === 0 ? { ...message, data: message.data.slice(0, 1) } : undefined;
+  };
+  const empty = await site.start("c");
+  await site.run(2000);
+  expect(empty.raft.currentStatus().incomingSnapshot).toBeDefined();
+  await closeAll([a, b]);
+  site.tamper = (message) => (message.from === "c" ? undefined : message);
+  const first = await site.start("a", { members: listOf("a") });
+  await site.settle(first.ready());
+  site.tamper = (message) => message;
+  await site.settle(first.raft.changeMembership([{ type: "addLearner", id: "c" }]));
+  await site.run(70_000);
+  expect(empty.raft.clusterId).toBe(first.raft.clusterId);
+});

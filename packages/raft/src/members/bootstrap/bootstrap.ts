@@ -1,0 +1,208 @@
+// The rules by which an empty store gets its cluster id. They are pure functions, which
+// identity/identity.ts applies.
+//
+// Every empty store draws a random id. If all initial voters are empty, they hold the first
+// election, and the id of the winner becomes the id of the cluster. Every other empty store adopts
+// the id from a node that has data. A store with data never changes its id, so the logs of two
+// clusters never mix.
+//
+// An empty store has promised nothing but its votes, and it keeps them. It can therefore change its
+// id as often as needed, and an interrupted first start leaves nothing to clean up.
+//
+// Ephemeral nodes and nodes with disks never share a cluster. A majority with an ephemeral member
+// could lose a write that the members with disks have acknowledged as durable.
+
+import type { NodeId } from "@quorate/core";
+import type { Contact } from "../hellos/contacts.ts";
+import { initialVotersOf, isSameList } from "../hellos/hello.ts";
+import { isRecent } from "../hellos/hello-timer.ts";
+import type { Permission } from "./bootstrap-until.ts";
+import {
+  chooseInitialVoters,
+  type Instances,
+  type InstancesObstacle,
+  obstacleOfInstances,
+} from "./initial-voters.ts";
+
+/** The input of the rules: the state of an empty node, and the hellos that it has received. */
+export type EmptyNode = {
+  readonly id: NodeId;
+  readonly incarnation: string;
+  readonly isEphemeral: boolean;
+  /** The voters that the node's options list. With `peers`, its choice: see initial-voters.ts. */
+  readonly initialVoters: readonly NodeId[];
+  /** Undefined without `peers`. */
+  readonly instances: Instances | undefined;
+  /** `missing` means that the node needs `bootstrapUntil` and does not have it. */
+  readonly permission: Permission | "missing";
+  /** The most recent contact of each node id. */
+  readonly contacts: readonly Contact[];
+  /**
+   * A node with committed data that this process has met at any time. If that node returns empty,
+   * its volume may only be missing.
+   */
+  readonly metHolder: Contact | undefined;
+  readonly startedAtMs: number;
+  readonly nowMs: number;
+};
+
+/** Why an empty node does not bootstrap a cluster. */
+export type Obstacle =
+  | InstancesObstacle
+  | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
+  | { readonly type: "otherStorage"; readonly peer: NodeId }
+  | { readonly type: "dataExists"; readonly holder: Contact }
+  | { readonly type: "notAdded" }
+  | { readonly type: "notAnInitialVoter" }
+  | { readonly type: "notPermitted" }
+  | {
+      readonly type: "otherInitialVoters";
+      readonly peer: NodeId;
+      readonly initialVoters: readonly NodeId[];
+    }
+  | { readonly type: "peerWaits"; readonly peer: NodeId }
+  | { readonly type: "noAnswer"; readonly peers: readonly NodeId[] };
+
+/**
+ * How long an empty node waits for replies of all initial voters before it adopts the id of the
+ * only leader that has replied.
+ */
+const WAIT_FOR_INITIAL_VOTERS_MS = 1000;
+
+/** Returns the id that an empty store must adopt now, if there is one. */
+export function clusterIdToAdopt(node: EmptyNode): string | undefined {
+  // A cluster that records this store has had its vote in the first election, or has readmitted it.
+  // That cluster may need this vote to elect a leader, so this store must not wait for a leader.
+  const recording = sourcesOf(node).filter(
+    ({ hello }) => hello.recordedIncarnation === node.incarnation,
+  );
+  // The first leader that replies may belong to another cluster of the same name.
+  const hasWaited = haveAllReplied(node) || node.nowMs >= waitEndMs(node);
+  const leaders = leadersOf(node);
+  // With `peers`, the other initial voters may have abandoned the recording cluster and
+  // bootstrapped a new one. The vote of this store would then give the abandoned cluster a majority
+  // too.
+  const mayBeAbandoned = node.instances !== undefined && (!hasWaited || leaders.length > 0);
+  if (recording.length > 0 && !mayBeAbandoned) return onlyClusterId(recording);
+  return hasWaited ? onlyClusterId(leaders) : undefined;
+}
+
+/** True if the leader whose id this store adopts has reported that this node is not a member. */
+export function isLeftOut(node: EmptyNode): boolean {
+  const adopted = clusterIdToAdopt(node);
+  return leadersOf(node).some(
+    ({ hello }) => hello.clusterId === adopted && hello.excludedAtIndex !== undefined,
+  );
+}
+
+/** Returns when an empty node stops waiting for the replies of all initial voters. */
+export function waitEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): number {
+  return startedAtMs + WAIT_FOR_INITIAL_VOTERS_MS;
+}
+
+/**
+ * True if the cluster of an adopted id is lost: all initial voters have replied, and none has data.
+ */
+export function isClusterGone(node: EmptyNode): boolean {
+  return holdersOf(node).length === 0 && haveAllReplied(node);
+}
+
+/** Returns why this node must not even vote in a first election. */
+export function ownObstacle(node: EmptyNode): Obstacle | undefined {
+  const leaders = leadersOf(node);
+  const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
+  if (hasTwoLeaders) return { type: "twoClusters", leaders };
+  // A node with data blocks bootstrapping even if it no longer replies, because its data still
+  // exists.
+  const holders = holdersOf(node);
+  const running = node.contacts.filter((contact) => isCurrent(contact, node));
+  const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact, node));
+  if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
+  const holder = holders[0] ?? node.metHolder;
+  if (holder !== undefined) return { type: "dataExists", holder };
+  if (node.instances !== undefined) return obstacleWithPeers(node, node.instances);
+  if (!node.initialVoters.includes(node.id)) return { type: "notAnInitialVoter" };
+  return obstacleOfPermission(node);
+}
+
+/** Returns the initial voters that a node with `peers` should change to, if there are any. */
+export function newInitialVoters(node: EmptyNode): readonly NodeId[] | undefined {
+  if (node.instances === undefined || holdersOf(node).length > 0) return undefined;
+  return chooseInitialVoters(node.instances);
+}
+
+function obstacleWithPeers(node: EmptyNode, instances: Instances): Obstacle | undefined {
+  // Report a gap first. The missing instance may have data, and the advice to set `bootstrapUntil`
+  // would then be dangerous.
+  if (instances.gap !== undefined) return { type: "gap", gap: instances.gap };
+  const obstacle = obstacleOfPermission(node) ?? obstacleOfInstances(instances);
+  if (obstacle !== undefined) return obstacle;
+  return isSameList(chooseInitialVoters(instances), node.initialVoters)
+    ? undefined
+    : { type: "hasVoted" };
+}
+
+function obstacleOfPermission(node: EmptyNode): Obstacle | undefined {
+  return node.permission === "granted" ? undefined : { type: "notPermitted" };
+}
+
+/** Returns why the other initial voters are not ready for a first election. */
+export function obstacleOfInitialVoters(node: EmptyNode): Obstacle | undefined {
+  for (const contact of node.contacts) {
+    const { nodeId: peer, hello } = contact;
+    // With `peers`, every instance counts. An instance that is not an initial voter in this node's
+    // choice may be an initial voter in the choice of another instance.
+    const isOtherInstance = node.instances !== undefined && isCurrent(contact, node);
+    if (!node.initialVoters.includes(peer) && !isOtherInstance) continue;
+    if (hello.stage !== "bootstrap") return { type: "peerWaits", peer };
+    // With different lists, one initial voter could vote in the first elections of two clusters.
+    const initialVoters = initialVotersOf(hello);
+    if (!areSameInitialVoters(initialVoters, node.initialVoters))
+      return { type: "otherInitialVoters", peer, initialVoters };
+  }
+  const peers = silentInitialVoters(node);
+  return peers.length === 0 ? undefined : { type: "noAnswer", peers };
+}
+
+export function areSameInitialVoters(one: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));
+}
+
+/** Returns the nodes that have reported data. */
+function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
+  return contacts.filter(({ hello }) => hello.stage === "member");
+}
+
+/** Returns the running nodes whose cluster this node could join. */
+function sourcesOf(node: EmptyNode): readonly Contact[] {
+  return holdersOf(node).filter((each) => isCurrent(each, node) && hasSameStorage(each, node));
+}
+
+function leadersOf(node: EmptyNode): readonly Contact[] {
+  return sourcesOf(node).filter(({ hello }) => hello.isLeader);
+}
+
+function hasSameStorage({ hello }: Contact, { isEphemeral }: EmptyNode): boolean {
+  return hello.isEphemeral === isEphemeral;
+}
+
+function haveAllReplied(node: EmptyNode): boolean {
+  return node.instances?.gap === undefined && silentInitialVoters(node).length === 0;
+}
+
+/** Returns the initial voters without a recent reply. With `peers`, all instances must reply. */
+function silentInitialVoters(node: EmptyNode): readonly NodeId[] {
+  const replied = node.contacts.filter((contact) => isCurrent(contact, node));
+  const isSilent = (id: NodeId) => id !== node.id && !replied.some(({ nodeId }) => nodeId === id);
+  return (node.instances?.ids ?? node.initialVoters).filter(isSilent);
+}
+
+function isCurrent({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean {
+  return isRecent(repliedAtMs, nowMs);
+}
+
+/** Returns the cluster id of the contacts; undefined if they have none or several. */
+function onlyClusterId(contacts: readonly Contact[]): string | undefined {
+  const [first, second] = new Set(contacts.map(({ hello }) => hello.clusterId));
+  return second === undefined ? first : undefined;
+}

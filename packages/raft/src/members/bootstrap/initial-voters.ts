@@ -1,0 +1,64 @@
+// Chooses the initial voters of a cluster whose nodes have random ids. They are the lowest `voters`
+// ids among the instances that `peers` leads to. Every instance announces its choice, and the first
+// election begins only if all choices are equal. So six new instances bootstrap one cluster, not
+// two.
+//
+// An initial voter that has voted keeps its choice. The election may have a winner that it has not
+// heard of, and an election with other initial voters would then bootstrap a second cluster. If no
+// leader appears for 20 s, an initial voter has probably crashed, and the node chooses again.
+
+import type { NodeId, RaftStatus } from "@quorate/core";
+import type { DiscoveryResult, Gap } from "../peers/peer-discovery.ts";
+
+/** The instances that `peers` leads to, and the number of initial voters to choose among them. */
+export type Instances = DiscoveryResult & { readonly voters: number };
+
+/** Why the instances are not ready to choose initial voters. */
+export type InstancesObstacle =
+  | { readonly type: "gap"; readonly gap: Gap }
+  | { readonly type: "tooFew"; readonly found: number; readonly voters: number }
+  | { readonly type: "dnsChanges" }
+  | { readonly type: "hasVoted" };
+
+/**
+ * DNS answers must stay the same for this long. A stale or partial answer may omit exactly the
+ * instances that have the data.
+ */
+export const STABLE_DNS_MS = 5000;
+/** How long the initial voters of an interrupted first start may still complete it. */
+export const FIRST_START_MS = 20_000;
+
+/** Returns undefined unless all instances have replied and there are at least `voters` of them. */
+export function chooseInitialVoters({
+  ids,
+  gap,
+  voters,
+}: Instances): readonly NodeId[] | undefined {
+  return gap === undefined && ids.length >= voters ? ids.slice(0, voters) : undefined;
+}
+
+/** Returns why the instances that have replied must not bootstrap a cluster yet. */
+export function obstacleOfInstances(instances: Instances): InstancesObstacle | undefined {
+  const { ids, voters, isDns, unchangedMs } = instances;
+  if (ids.length < voters) return { type: "tooFew", found: ids.length, voters };
+  return isDns && unchangedMs < STABLE_DNS_MS ? { type: "dnsChanges" } : undefined;
+}
+
+/** Tracks when an empty store last voted. After a restart, a stored vote counts as new. */
+export class LatestVote {
+  #term = 0;
+  #votedFor: NodeId | undefined;
+  #atMs = Number.NEGATIVE_INFINITY;
+
+  follow({ term, votedFor }: RaftStatus, nowMs: number): void {
+    if (term === this.#term && votedFor === this.#votedFor) return;
+    this.#term = term;
+    this.#votedFor = votedFor;
+    this.#atMs = nowMs;
+  }
+
+  /** True while the node must keep its initial voters. */
+  isBinding(nowMs: number): boolean {
+    return nowMs - this.#atMs < FIRST_START_MS;
+  }
+}

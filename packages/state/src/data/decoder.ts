@@ -1,0 +1,267 @@
+// Reads plain data in the format of `format.ts`. The bytes may come from the network, so the reader
+// checks every length and limits the nesting.
+
+import { QuorateError } from "@quorate/contracts";
+import * as format from "./format.ts";
+import { cacheName, findName } from "./name-cache.ts";
+import { type Data, heapBytes, maxDataDepth, setProperty } from "./plain-data.ts";
+import { readUtf8 } from "./utf8.ts";
+
+// V8 inlines the value of a local constant, but loads an imported constant at each use.
+const { SHORT_STRING_LIMIT, tag } = format;
+
+/** Numbers are copied here to be read, which is faster than a new `DataView` for each reader. */
+const scratch = new DataView(new ArrayBuffer(8));
+/** For each length of a short string, a reusable list of arguments for `String.fromCharCode`. */
+const unitLists = Array.from({ length: SHORT_STRING_LIMIT }, (_, length) =>
+  Array.from({ length }, () => 0),
+);
+
+const TOO_DEEP = `more than ${maxDataDepth} levels of nesting`;
+const TOO_SHORT = "the bytes end in the middle of a value";
+
+/** Reads values in the order in which they were written. Throws `QUORATE_BYTES_MALFORMED`. */
+export class Decoder {
+  readonly #bytes: Uint8Array;
+  readonly #maxContainerBytes: number;
+  #offset = 0;
+  #containerBytes = 0;
+  #isSkipping = false;
+
+  /** @param maxContainerBytes Limits `containerBytes`, for bytes from an untrusted source. */
+  constructor(bytes: Uint8Array, maxContainerBytes: number = Infinity) {
+    this.#bytes = bytes;
+    this.#maxContainerBytes = maxContainerBytes;
+  }
+
+  /** The number of bytes that were read. */
+  get offset(): number {
+    return this.#offset;
+  }
+
+  get isAtEnd(): boolean {
+    return this.#offset === this.#bytes.length;
+  }
+
+  /** The approximate memory of the objects and arrays that were read, without their strings. */
+  get containerBytes(): number {
+    return this.#containerBytes;
+  }
+
+  byte(): number {
+    return this.#bytes[this.#advance(1)] ?? 0;
+  }
+
+  /** Reads the next value. Only the reader itself passes `depth`. */
+  value(depth = 0): Data | undefined {
+    const first = this.byte();
+    if (first < tag.shortObject) return first;
+    if (first >= tag.negativeNumber) return first - 256;
+    if (first < tag.shortArray) return this.#object(first - tag.shortObject, depth);
+    if (first < tag.shortString) return this.#array(first - tag.shortArray, depth);
+    if (first < tag.nil) return this.#string(first - tag.shortString);
+    switch (first) {
+      case tag.nil:
+        return null;
+      case tag.undefined:
+        return depth === 0 ? undefined : this.fail("undefined inside of a value");
+      case tag.false:
+        return false;
+      case tag.true:
+        return true;
+      case tag.bytes:
+        return this.#byteArray(this.#count());
+      case tag.float64:
+        return this.#float();
+      case tag.int32:
+        return this.#numberView(4).getInt32(0);
+      case tag.int64:
+        return this.#numberView(8).getBigInt64(0);
+      case tag.string16:
+        return this.#string(this.#numberView(2).getUint16(0));
+      case tag.string32:
+        return this.#string(this.#count());
+      case tag.array32:
+        return this.#array(this.#count(), depth);
+      case tag.object32:
+        return this.#object(this.#count(), depth);
+      default:
+        return this.fail(`unknown type ${first}`);
+    }
+  }
+
+  /** Reads the next value, which must not be undefined. */
+  data(): Data {
+    const value = this.value();
+    if (value === undefined) this.fail("expected a value, found undefined");
+    return value;
+  }
+
+  /** Reads the next value, which must be a string. */
+  string(): string {
+    const value = this.value();
+    if (typeof value !== "string") this.fail(`expected a string, found ${typeof value}`);
+    return value;
+  }
+
+  /** Like `string`, but faster for a name that occurs often, such as the name of a table. */
+  name(): string {
+    const bytes = this.#bytes;
+    const start = this.#offset + 1;
+    const length = (bytes[this.#offset] ?? 0) - tag.shortString;
+    const isShort = length > 0 && length < SHORT_STRING_LIMIT && start + length <= bytes.length;
+    if (!isShort) return this.string();
+
+    const cached = findName(bytes, start, length);
+    if (cached !== undefined) {
+      this.#offset = start + length;
+      return cached;
+    }
+    const name = this.string();
+    // Only an ASCII string has as many characters as bytes.
+    if (name.length === length) cacheName(name);
+    return name;
+  }
+
+  /** Reads the next value, which must be a whole number of at least `minimum`. */
+  wholeNumber(minimum: number): number {
+    const value = this.value();
+    if (typeof value === "number" && Number.isSafeInteger(value) && value >= minimum) return value;
+    return this.fail(`expected a whole number of at least ${minimum}`);
+  }
+
+  /** Reads a count, and then that many items. */
+  list<Item>(readItem: () => Item): Item[] {
+    const items: Item[] = [];
+    for (let count = this.wholeNumber(0); count > 0; count -= 1) items.push(readItem());
+    return items;
+  }
+
+  /** Reads the bytes of `Encoder.block`. The result shares the memory of the source. */
+  block(): Uint8Array {
+    const length = this.wholeNumber(0);
+    const start = this.#advance(length);
+    return this.#bytes.subarray(start, start + length);
+  }
+
+  /** Reads all remaining bytes. The result shares the memory of the source. */
+  rest(): Uint8Array {
+    const start = this.#advance(this.#bytes.length - this.#offset);
+    return this.#bytes.subarray(start);
+  }
+
+  /** Checks and skips the next value. It fills no objects and builds no short strings. */
+  skip(): void {
+    this.#isSkipping = true;
+    this.value();
+    this.#isSkipping = false;
+  }
+
+  skipBlock(): void {
+    this.#advance(this.wholeNumber(0));
+  }
+
+  /** Throws if bytes are left. Call it after the last value. */
+  end(): void {
+    const leftBytes = this.#bytes.length - this.#offset;
+    if (leftBytes > 0) this.fail(`${leftBytes} bytes follow the last value`);
+  }
+
+  /** Throws `QUORATE_BYTES_MALFORMED` with the current offset. */
+  fail(problem: string): never {
+    throw new QuorateError({
+      code: "QUORATE_BYTES_MALFORMED",
+      message: `byte ${this.#offset} of ${this.#bytes.length}: ${problem}`,
+      hint: "the bytes are corrupted, or another program wrote them; check what sends or stores them",
+    });
+  }
+
+  #object(count: number, depth: number): Data {
+    if (depth >= maxDataDepth) this.fail(TOO_DEEP);
+    this.#addContainerBytes(heapBytes.container + count * heapBytes.slot);
+    const object: Record<string, Data> = {};
+    for (let at = 0; at < count; at += 1) {
+      const name = this.name();
+      const value = this.value(depth + 1) as Data; // a nested value is never undefined
+      if (!this.#isSkipping) setProperty(object, name, value);
+    }
+    return object;
+  }
+
+  #array(count: number, depth: number): Data {
+    if (depth >= maxDataDepth) this.fail(TOO_DEEP);
+    // Each item has at least one byte, so a false count is rejected before it costs memory.
+    if (count > this.#bytes.length - this.#offset) this.fail(TOO_SHORT);
+    this.#addContainerBytes(heapBytes.container + count * heapBytes.slot);
+    // The first `push` reserves 17 slots, which would multiply the memory of nested single items.
+    if (count === 1) return [this.value(depth + 1) as Data]; // a nested value is never undefined
+    const array: Data[] = [];
+    for (let at = 0; at < count; at += 1) array.push(this.value(depth + 1) as Data);
+    return array;
+  }
+
+  #byteArray(length: number): Uint8Array {
+    const start = this.#advance(length);
+    this.#addContainerBytes(heapBytes.bytes);
+    // The source may be a `Buffer`, whose `slice` does not copy.
+    return new Uint8Array(this.#bytes.subarray(start, start + length));
+  }
+
+  #string(length: number): string {
+    const start = this.#advance(length);
+    // For a short ASCII string, this loop is faster than a call of the platform's decoder.
+    const units = length < SHORT_STRING_LIMIT ? unitLists[length] : undefined;
+    if (units !== undefined) {
+      let allBits = 0;
+      for (let at = 0; at < length; at += 1) {
+        const unit = this.#bytes[start + at] ?? 0;
+        units[at] = unit;
+        allBits |= unit;
+      }
+      const isAscii = allBits <= 0x7f;
+      if (isAscii) return this.#isSkipping ? "" : String.fromCharCode(...units);
+    }
+    try {
+      return readUtf8(this.#bytes, start, start + length);
+    } catch {
+      return this.fail("a string is not UTF-8");
+    }
+  }
+
+  #float(): number {
+    const value = this.#numberView(8).getFloat64(0);
+    if (Number.isNaN(value)) this.fail("NaN is not plain data");
+    return value + 0; // turns -0 into 0
+  }
+
+  #count(): number {
+    return this.#numberView(4).getUint32(0);
+  }
+
+  /** Reads the bytes of a number. The view is valid until any reader reads another number. */
+  #numberView(length: number): DataView {
+    const start = this.#advance(length);
+    for (let at = 0; at < length; at += 1) scratch.setUint8(at, this.#bytes[start + at] ?? 0);
+    return scratch;
+  }
+
+  /** Moves past `length` bytes, and returns the offset at which they begin. */
+  #advance(length: number): number {
+    const start = this.#offset;
+    if (length > this.#bytes.length - start) this.fail(TOO_SHORT);
+    this.#offset = start + length;
+    return start;
+  }
+
+  #addContainerBytes(sizeBytes: number): void {
+    this.#containerBytes += sizeBytes;
+    if (this.#containerBytes > this.#maxContainerBytes) {
+      this.fail(`the objects and arrays need more than ${this.#maxContainerBytes} bytes of memory`);
+    }
+  }
+}
+
+/** Reads the bytes of `encodeValue`. Each call returns a new copy of the value. */
+export function decodeValue(bytes: Uint8Array): Data {
+  return new Decoder(bytes).data();
+}
