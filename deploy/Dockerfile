@@ -2,7 +2,9 @@
 #   docker build --build-arg VERSION=0.1.0 --tag quorate:0.1.0 .
 FROM node:26-slim
 ARG VERSION=latest
+# quorate-counter has every command of quorate, so a link lets the guides work in this image.
 RUN npm install --global --ignore-scripts "@quorate/counter@${VERSION}" \
+  && ln -s quorate-counter /usr/local/bin/quorate \
   && npm cache clean --force \
   && install -d -o node -g node -m 0700 /var/lib/quorate
 
@@ -12,5 +14,5 @@ WORKDIR /etc/quorate
 ENV QUORATE_CONFIG=cluster.json
 # The ports for other nodes, for HTTP, and for clients of the binary protocol.
 EXPOSE 7101 8101 8201
-ENTRYPOINT ["quorate"]
+ENTRYPOINT ["quorate-counter"]
 CMD ["start"]

@@ -67,7 +67,7 @@ services:
     command:
       - |
         while true; do
-          quorate snapshot backup /backups --keep 24 --keep-daily 14
+          quorate-counter backup /backups --keep 24 --keep-daily 14
           sleep 3600
         done
 

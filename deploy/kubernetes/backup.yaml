@@ -28,7 +28,7 @@ spec:
           containers:
             - name: backup
               image: quorate
-              args: [snapshot, backup, /backups, --keep, "24", --keep-daily, "14"]
+              args: [backup, /backups, --keep, "24", --keep-daily, "14"]
               env:
                 - { name: QUORATE_ENDPOINTS, value: "https://quorate.quorate.svc:8101" }
                 - { name: QUORATE_CA_FILE, value: ca.pem }

@@ -47,7 +47,7 @@ test("the shop is started, inspected, backed up and recovered", { timeout: 120_0
 
   const stop = await start("first");
   expect(await shop("sell tea")).toBe("1\n");
-  const commands = ["status", "doctor", "members list", "snapshot backup backups"];
+  const commands = ["status", "doctor", "members list", "backup backups"];
   expect(await Promise.all(commands.map(shop))).toEqual([
     expect.stringMatching(/^n1 .* LEADER/m),
     expect.stringContaining("n1 leads and answers."),

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The entry point of the command `quorate`. It does what must happen before `main.ts` is loaded.
+// The entry point of the command `quorate-counter`. It does what must happen before `main.ts` is
+// loaded.
 
 import modules from "node:module";
 import { isAbsolute, join } from "node:path";

@@ -1,4 +1,4 @@
-// The command `quorate`: the command line of @quorate/cli, with commands for counters and
+// The command `quorate-counter`: the command line of @quorate/cli, with commands for counters and
 // registers.
 
 import { type CliOptions, runCli } from "@quorate/cli";
@@ -10,7 +10,7 @@ import type { ServiceState } from "./state/service-state.ts";
 /** The options of `runCli` that make it this program. */
 export const program: CliOptions<ServiceState> = {
   ...definition,
-  name: "quorate",
+  name: "quorate-counter",
   description: "Replicated counters and registers.",
   commands(cli) {
     addCounterCommands(cli);

@@ -28,7 +28,7 @@ test("HTTP sends the registers with a prefix, with their revisions", async () =>
   });
 });
 
-test("quorate register changes prints a copy, and continues after its cursor", async () => {
+test("quorate-counter register changes prints a copy, and continues after its cursor", async () => {
   const copy = await quorate("register changes cli/ --limit 1");
   const [, cursor] = /^cli\/1\t1\ncursor (\S+)\n$/.exec(copy.stdout) ?? [];
   await quorate("register set cli/1 2");
@@ -38,6 +38,6 @@ test("quorate register changes prints a copy, and continues after its cursor", a
   expect(stdout).toMatch(/^cli\/1\t2\ncursor \S+\ncli\/1\tdeleted\ncursor \S+\n$/);
 });
 
-test("quorate register changes exits with 5 for a cursor of another cluster", async () => {
+test("quorate-counter register changes exits with 5 for a cursor of another cluster", async () => {
   expect(await quorate("register changes --after other.1")).toMatchObject({ exitCode: 5 });
 });

@@ -156,7 +156,7 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await site.quorate("snapshot restore ~/backup --data ~/data/n1 --id n1");
 
     await operator.start(["n1", "n2"], three);
-    await operator.logs("n2", "quorate members add n2");
+    await operator.logs("n2", " members add n2");
     await operator.run(["n1"], `members add n2 ${operator.flagsOf("n2")} --wait`);
     await operator.logs("n3", "the store of n3 belongs to cluster");
     expect(await operator.run(["n2"], "counter get hits")).toBe("7\n");

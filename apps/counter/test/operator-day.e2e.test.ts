@@ -155,7 +155,7 @@ async function restoreElsewhere(acknowledged: ReadonlyMap<string, number>): Prom
   const after = new Map(acknowledged);
   site.configure("~/copy.json", { cluster: "copy", members: membersOf(["n6"]) }, config);
   await site.quorate("tls init --config ~/copy.json --directory ~/tls");
-  await site.quorate("snapshot restore ~/backup --data ~/data/n6 --cluster copy --id n6");
+  await site.quorate("restore ~/backup --data ~/data/n6 --cluster copy --id n6");
   await site.start(["n6"], "~/copy.json");
   for (const [name, count] of before) {
     const restored = Number(

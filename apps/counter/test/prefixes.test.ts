@@ -88,7 +88,7 @@ test("a watch over HTTP sends the page of its prefix after a change", async () =
   await reader?.cancel();
 });
 
-test("quorate counter watch prints the keys, then additions and deletions", async () => {
+test("quorate-counter counter watch prints the keys, then additions and deletions", async () => {
   await add("w/1");
   const steps: (() => Promise<unknown>)[] = [
     () => add("x", "w/2"),
@@ -101,7 +101,7 @@ test("quorate counter watch prints the keys, then additions and deletions", asyn
   expect(await Promise.all(printed)).toEqual(["w/1\t1\n", "w/2\t1\n", "w/1\tdeleted\n"]);
 });
 
-test("quorate counter watch rejects a prefix whose changes it would miss", async () => {
+test("quorate-counter counter watch rejects a prefix whose changes it would miss", async () => {
   expect(await quorate("counter watch many/")).toMatchObject({
     stdout: "",
     stderr: expect.stringContaining("longer"),

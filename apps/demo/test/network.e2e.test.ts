@@ -80,7 +80,7 @@ describe("the keys", () => {
   });
 });
 
-test("a node of `quorate start` ignores the demo's network faults", async () => {
+test("a node of `quorate-counter start` ignores the demo's network faults", async () => {
   const options = { command: serverCommand(), nodes: 1, transport: "tcp", storage: "file" };
   const cluster = await Cluster.create(options);
   onTestFinished(() => cluster.close());

@@ -8,10 +8,13 @@ import type { CommandContext } from "./program/command-context.ts";
 import type { ServiceDefinition } from "./service/start-service.ts";
 
 /** Options of `runCli`. */
-export type CliOptions<S extends State> = ServiceDefinition<S> & {
+export type CliOptions<S extends State> = Omit<ServiceDefinition<S>, "state"> & {
+  /** The state that `start` runs. Without it, the program only operates other programs' nodes. */
+  readonly state?: S;
   /**
    * The name of the program: lowercase letters, digits and hyphens. It is also the prefix of the
-   * environment variables, so `my-shop` reads `MY_SHOP_ENDPOINTS`.
+   * environment variables, so `my-shop` reads `MY_SHOP_ENDPOINTS`. A name that begins with
+   * `quorate-` keeps the prefix `QUORATE_`.
    */
   readonly name: string;
   /** The first line of the help. Default: none. */
@@ -38,7 +41,7 @@ const cliOptions = exactObject<CliOptions<State>>({
   ),
   version: text,
   description: optional(text),
-  state: anyObject,
+  state: optional(anyObject),
   routes: optional((value, path) =>
     typeof value === "function" ? undefined : honoApp(value, path),
   ),
@@ -52,5 +55,5 @@ const cliOptions = exactObject<CliOptions<State>>({
 /** Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`. */
 export function checkCliOptions<S extends State>(options: CliOptions<S>): void {
   check(cliOptions, { name: "", value: options, hint: "correct this option of runCli" });
-  checkState(options.state);
+  if (options.state !== undefined) checkState(options.state);
 }

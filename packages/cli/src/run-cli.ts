@@ -59,6 +59,8 @@ async function startNode<S extends State>(
   file: string | undefined,
   flags: Readonly<Record<string, unknown>>,
 ): Promise<number> {
+  const { state } = options;
+  if (state === undefined) throw new Error("a program without a state has no command start");
   const problem = nodeVersionProblem(process.versions.node);
   if (problem !== undefined) {
     const hint =
@@ -68,7 +70,7 @@ async function startNode<S extends State>(
   // The other commands need neither the server nor the adapters, and start faster without them.
   const { runNode } = await import("./service/run-node.ts");
   const name = new ProgramName(options.name, process.env);
-  return runNode(options, loadConfig(file, flags, name.variables), name);
+  return runNode({ ...options, state }, loadConfig(file, flags, name.variables), name);
 }
 
 /** Node still prints the exception and ends the process. Only the exit code changes. */

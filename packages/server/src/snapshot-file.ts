@@ -85,7 +85,7 @@ async function readHeader(
   } catch (cause) {
     const isDirectory = codeOf(cause) === "EISDIR";
     if (!isDirectory && codeOf(cause) !== "ENOENT") throw cause;
-    const hint = "Name one file that quorate snapshot save or quorate snapshot backup has written.";
+    const hint = "Name one file that quorate snapshot save or quorate backup has written.";
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
       message: isDirectory

@@ -1,13 +1,13 @@
 // `openDatabase`, which calls `start` of the package `quorate` with a worker thread and the engine
 // for SQLite.
 
-import { existsSync, statSync } from "node:fs";
+import { existsSync, rmSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { AdapterModule } from "@quorate/node";
 import { secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import { DATABASE_FOLDER, markDatabaseIn } from "@quorate/storage-file/internal";
+import { DATABASE_FOLDER, markDatabaseIn, restoredFileIn } from "@quorate/storage-file/internal";
 import { start } from "quorate";
 import type { Database } from "./database.ts";
 import { checkOptions, type DatabaseOptions } from "./options.ts";
@@ -58,9 +58,12 @@ export async function openDatabase<S extends State = Record<string, never>>(
   };
   checkIsNoFile(data);
   await checkPlatform(directory, setup);
+  // The backup that `quorate restore` has left is newer than the file in the option.
+  const restored = restoredFileIn(resolve(data));
+  const imported = existsSync(restored) ? restored : from;
   const database = await startDatabase({
     directory,
-    from: from === undefined ? undefined : resolve(from),
+    from: imported === undefined ? undefined : resolve(imported),
     setup,
     timeoutMs,
     statementHangMs,
@@ -73,6 +76,7 @@ export async function openDatabase<S extends State = Record<string, never>>(
   });
   if (options.storage === undefined) database.node.monitor.dataDirectory = resolve(data);
   await markDatabaseIn(resolve(data));
+  rmSync(restored, { force: true });
   return database;
 }
 

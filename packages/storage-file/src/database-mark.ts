@@ -38,6 +38,11 @@ export function checkNoDatabaseIn(data: string): void {
   });
 }
 
+/** Returns the path at which `quorate restore` leaves a SQLite file, until it is imported. */
+export function restoredFileIn(data: string): string {
+  return join(data, "restored-backup.db");
+}
+
 function markPath(data: string): string {
   return join(data, DATABASE_FOLDER, "created.txt");
 }

@@ -6,6 +6,7 @@ export {
   DATABASE_FOLDER,
   hasDatabaseMark,
   markDatabaseIn,
+  restoredFileIn,
 } from "./database-mark.ts";
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
 export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.ts";

@@ -1,4 +1,4 @@
-// quorate register changes: prints the change feed of the registers.
+// quorate-counter register changes: prints the change feed of the registers.
 
 import { quoteName, wholeNumber } from "@quorate/cli";
 import type { Command } from "commander";

@@ -1,4 +1,4 @@
-// quorate counter get|add|delete|list|watch
+// quorate-counter counter get|add|delete|list|watch
 
 import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";

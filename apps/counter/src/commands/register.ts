@@ -1,4 +1,4 @@
-// quorate register get|ttl|set|cas|delete|list|watch|changes
+// quorate-counter register get|ttl|set|cas|delete|list|watch|changes
 
 import {
   addReadOptions,
@@ -138,11 +138,11 @@ function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRe
 function parseComparison([first, second]: [string, string | undefined], flags: WriteFlags) {
   if (flags.ifAbsent) {
     if (second === undefined) return { expected: undefined, value: parseValue(first, flags) };
-    const hint = "quorate register cas --if-absent KEY VALUE";
+    const hint = "quorate-counter register cas --if-absent KEY VALUE";
     throw new UsageError("with --if-absent there is no EXPECTED", hint);
   }
   if (second === undefined) {
-    const hint = "quorate register cas KEY EXPECTED VALUE, or cas --if-absent KEY VALUE";
+    const hint = "quorate-counter register cas KEY EXPECTED VALUE, or cas --if-absent KEY VALUE";
     throw new UsageError("missing VALUE", hint);
   }
   return { expected: parseValue(first, flags), value: parseValue(second, flags) };

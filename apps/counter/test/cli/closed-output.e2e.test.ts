@@ -1,5 +1,5 @@
 // Commands that print without end stop when their reader has left, as in
-// `quorate counter watch | head -1`.
+// `quorate-counter counter watch | head -1`.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";

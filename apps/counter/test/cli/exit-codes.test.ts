@@ -45,7 +45,7 @@ const reads = [
   "jobs reset a",
   "snapshot take",
   "snapshot save ~/file",
-  "snapshot backup ~/backups",
+  "backup ~/backups",
 ];
 
 async function exitCodeOf(line: string, fetch: Fetch, endpoints = "a:80"): Promise<number> {
@@ -188,9 +188,9 @@ test.each([
   ["tls show ~", 2],
   ["log show ~/missing", 2],
   ["snapshot inspect ~/missing", 2],
-  ["snapshot restore ~/missing --data ~/new --cluster a --id a", 2],
-  ["snapshot restore ~/text --data ~/text --cluster a --id a", 2],
-  ["snapshot restore ~/text --data ~/new --cluster a --id a", 1],
+  ["restore ~/missing --data ~/new --cluster a --id a", 2],
+  ["restore ~/text --data ~/text --cluster a --id a", 2],
+  ["restore ~/text --data ~/new --cluster a --id a", 1],
   ["token create a --role read --save ~/missing/token", 1],
 ])("%s ends with %i", async (line, code) => {
   writeFileSync(join(directory, "text"), "text");

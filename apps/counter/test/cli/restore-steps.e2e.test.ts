@@ -1,4 +1,4 @@
-// `snapshot restore` prints the same steps as the guide, and these steps restore a cluster.
+// `restore` prints the same steps as the guide, and these steps restore a cluster.
 
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
@@ -27,7 +27,7 @@ test("the command prints the steps of the guide, and they restore a cluster", as
   await site.quorate("snapshot save ~/backup");
   await site.stop(["n1"]);
 
-  const printed = await site.quorate("snapshot restore ~/backup --data ~/new/n1 --id n1");
+  const printed = await site.quorate("restore ~/backup --data ~/new/n1 --id n1");
   expect(steps.filter((step) => !guide.includes(step))).toEqual([]);
   expect(steps.filter((step) => !printed.includes(step))).toEqual([]);
 

@@ -41,7 +41,7 @@ const installers = process.env["CI"] === "true" ? [await findInstalled("micromam
 async function shell(folder: string, line: string): Promise<string> {
   process.chdir(join(copy, folder));
   try {
-    if (!line.startsWith("quorate ")) return (await execute("sh", ["-c", line])).stdout;
+    if (!/^quorate(-counter)? /.test(line)) return (await execute("sh", ["-c", line])).stdout;
     const { exitCode, stdout, stderr } = await run(
       line.replaceAll("'", "").split(" ").slice(1),
       {},
@@ -78,14 +78,14 @@ test.each([
   { folder: "kubernetes", flags: "--advertise-http https://quorate-0.members.quorate.svc:8101" },
 ])("the configuration in $folder is valid with $flags, without a warning", async (given) => {
   const { folder, flags, node } = { node: "any instance", ...given };
-  const output = await shell(folder, `quorate config check cluster.json ${flags}`);
+  const output = await shell(folder, `quorate-counter config check cluster.json ${flags}`);
   const bootstrap =
     "bootstrapUntil 2000-01-01T00:00Z has passed: empty nodes bootstrap no cluster.\n";
   expect(output).toBe(`The configuration is valid for ${node}.\n${bootstrap}`);
 });
 
 test("the configuration without volumes is valid, and warns of its risks", async () => {
-  const output = await shell("ephemeral", "quorate config check cluster.json");
+  const output = await shell("ephemeral", "quorate-counter config check cluster.json");
   expect(output).toMatch(/two holders.*no TLS.*is valid for any instance/s);
 });
 

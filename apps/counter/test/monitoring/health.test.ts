@@ -173,7 +173,9 @@ test("doctor names the lost disks of a majority that has no HTTP addresses", asy
   await Promise.all(["n2", "n3"].map((id) => cluster.startEmpty(id, { members })));
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
-  expect(stdout).toMatch(/^Cause: .*with other disks run in the place of n2, n3.*quorate recover/);
+  expect(stdout).toMatch(
+    /^Cause: .*with other disks run in the place of n2, n3.*quorate-counter recover/,
+  );
 });
 
 test("doctor advises no recovery for a node that is cut off from a working cluster", async () => {

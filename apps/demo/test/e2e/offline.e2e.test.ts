@@ -150,18 +150,16 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const cut = join(directory, "cut.snapshot");
   writeFileSync(cut, readFileSync(file));
   truncateSync(cut, readFileSync(file).length - 1);
-  const rejected = await quorate(["snapshot", "restore", cut, ...initialVoter]);
+  const rejected = await quorate(["restore", cut, ...initialVoter]);
   expect(rejected.stderr).toContain("QUORATE_SNAPSHOT_CORRUPT");
   const rotten = readFileSync(file);
   rotten[rotten.length - 1] = (rotten.at(-1) ?? 0) ^ 1;
   writeFileSync(cut, rotten);
-  expect((await quorate(["snapshot", "restore", cut, ...initialVoter])).stderr).toContain(
+  expect((await quorate(["restore", cut, ...initialVoter])).stderr).toContain(
     "QUORATE_SNAPSHOT_CORRUPT",
   );
   expect(existsSync(data)).toBe(false);
-  expect(
-    await quorate(["snapshot", "restore", file, ...initialVoter, "--http", "127.0.0.1:1"]),
-  ).toMatchObject({
+  expect(await quorate(["restore", file, ...initialVoter, "--http", "127.0.0.1:1"])).toMatchObject({
     exitCode: 0,
   });
 

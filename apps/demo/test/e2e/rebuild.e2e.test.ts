@@ -77,7 +77,7 @@ describe("flipped bits on two nodes of three", () => {
       expect(output).toContain("requires 2 of 3 nodes with intact files");
       expect(output).toContain("segment-0000000001.log is corrupted at offset");
       expect(output).toMatch(
-        /keep .* and the directories of the other nodes.*quorate snapshot restore.*quorate recover/,
+        /keep .* and the directories of the other nodes.*-counter restore.*-counter recover/,
       );
     }
     expect(files.map((file) => readFileSync(file))).toEqual(corrupted);

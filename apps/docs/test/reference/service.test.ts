@@ -36,7 +36,7 @@ test("every metric is listed with its type and its labels", async () => {
 });
 
 test("commands of the command line and of the service are listed, but no hidden command", () => {
-  expect(parametersOf("snapshot restore")).toContain("--data <directory>");
+  expect(parametersOf("restore")).toContain("--data <directory>");
   expect(parametersOf("counter add")).toContain("--endpoints <urls>");
   expect(parametersOf("complete")).toBeUndefined();
 });

@@ -16,6 +16,7 @@ import {
   describeLog,
   describeSavedSnapshot,
   describeSnapshots,
+  describeSqliteFile,
   type Inconsistency,
   jsonOfEntry,
   jsonOfLog,
@@ -92,8 +93,14 @@ async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
   }
 }
 
-/** `path` is a data directory, or a file that `snapshot save` has written. */
+/** `path` is a data directory, or a backup of either kind. */
 async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
+  const { isSqliteFile, verifySqliteFile } = await import("../offline/sqlite-file.ts");
+  if (await isSqliteFile(path)) {
+    const database = verifySqliteFile(path);
+    cli.report({ format: "sqlite", database }, describeSqliteFile(path, database.sizeBytes));
+    return;
+  }
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) {
     const { verifySnapshotFile } = await import("@quorate/server/snapshot-file/internal");
     const saved = await verifySnapshotFile(path);

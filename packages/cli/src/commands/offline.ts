@@ -1,4 +1,4 @@
-// The commands that create a new cluster from old data: snapshot restore starts from a backup, and
+// The commands that create a new cluster from old data: restore starts from a backup, and
 // recover starts from one stopped node after the loss of a majority.
 
 import { randomBytes } from "node:crypto";
@@ -7,7 +7,7 @@ import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/internal
 import { type Command, Option } from "commander";
 import { storageTypes } from "../config/schema.ts";
 import { exitCodes } from "../program/exit-codes.ts";
-import type { NewCluster } from "../offline/new-cluster.ts";
+import type { NewCluster, Origin } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "../program/options.ts";
 import type { StorageType } from "../service/compose.ts";
@@ -17,22 +17,42 @@ type RestoreFlags = Flags & { readonly storageType: StorageType };
 type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
 
 export function addOfflineCommands(cli: Cli, snapshot: Command): void {
-  const storageType = new Option("--storage-type <type>", "storage of the new node");
-
-  addInitialVoterOptions(snapshot.command("restore <file>"))
-    .description("create the first node of a new cluster from a saved snapshot")
-    .requiredOption("--data <directory>", "directory to create; it must not exist yet")
-    .addOption(storageType.choices(storageTypes).default("file"))
-    .action((file: string, flags: RestoreFlags) => restore(cli, file, flags));
+  defineRestore(cli, cli.program.command("restore"));
+  // Users of etcd look for it beside `snapshot save`.
+  defineRestore(cli, snapshot.command("restore", { hidden: true }));
 
   addInitialVoterOptions(cli.program.command("recover"))
     .description(
       "create a new cluster from the data of one stopped node, if a majority is lost for good",
     )
-    .requiredOption("--data <directory>", "data directory of the stopped node; it is not changed")
+    .addOption(dataOption(cli, "data directory of the stopped node; it is not changed"))
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")
     .option("--yes", "create the new cluster; otherwise, only print the consequences")
     .action((flags: RecoverFlags) => recover(cli, flags));
+}
+
+function defineRestore(cli: Cli, command: Command): void {
+  const storageType = new Option("--storage-type <type>", "storage of the new node");
+  addInitialVoterOptions(command)
+    .argument("<file>", "a file of backup or snapshot save, or a SQLite file of db.backup")
+    .description("create the first node of a new cluster from a backup")
+    .addOption(dataOption(cli, "directory to create; it must be missing or empty"))
+    .addOption(storageType.choices(storageTypes).default("file"))
+    .action((file: string, flags: RestoreFlags) => restore(cli, file, flags));
+}
+
+/** Returns the option `--data`, with the default that `start` and `openDatabase` have. */
+function dataOption({ variables }: Cli, description: string): Option {
+  const directory = variables["QUORATE_DATA"] || "./data";
+  const option = new Option("--data <directory>", description);
+  return option.default(directory, "QUORATE_DATA, or ./data");
+}
+
+/** Returns the directory in `--data`. The variable of a service may contain `{id}`. */
+function directoryOf({ data, id }: Flags): string {
+  const directory = id === undefined ? data : data.replaceAll("{id}", id);
+  if (directory !== ":memory:" && !directory.includes("{id}")) return directory;
+  throw new UsageError(`${data} is not a directory`, "Name the data directory with --data.");
 }
 
 function addInitialVoterOptions(command: Command): Command {
@@ -47,14 +67,14 @@ async function restore(cli: Cli, file: string, flags: RestoreFlags): Promise<voi
   const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
   const clusterName = flags.cluster ?? (await clusterNameIn(file));
   const initialVoter = { ...node, clusterName, type: flags.storageType };
-  const created = await restoreInto(flags.data, file, initialVoter);
+  const created = await restoreInto(directoryOf(flags), file, initialVoter);
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
 
 async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
   const node = await firstNodeOf(flags);
   const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
-  const origin = await readOrigin(flags.data);
+  const origin = await readOrigin(directoryOf(flags));
   const initialVoter = { ...node, clusterName: flags.cluster ?? origin.cluster };
   cli.io.stderr(describeRisks(origin, initialVoter));
   if (flags.yes !== true) {
@@ -62,7 +82,7 @@ async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
     cli.exitCode = exitCodes.usage;
     return;
   }
-  const created = await recoverInto(flags.into, flags.data, initialVoter);
+  const created = await recoverInto(flags.into, directoryOf(flags), initialVoter);
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
 
@@ -95,7 +115,7 @@ async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "nodeId" | 
   return { nodeId: id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
-function describeRisks(from: NewCluster["from"], { clusterName, nodeId }: InitialVoter): string {
+function describeRisks(from: Origin, { clusterName, nodeId }: InitialVoter): string {
   const lines = [
     `DANGER: this creates a new cluster ${clusterName} with ${nodeId} as its only member, ` +
       `from the data of ${from.node} of cluster ${from.cluster}.`,
@@ -139,20 +159,33 @@ function report(
     "     quorate status shows the complete command for each of them.",
   ];
   const withPeers = [
-    '  3. Start one instance with this directory and with "peers".',
+    '  3. Start one node with this directory and with "peers".',
     "  4. Start the others with empty directories. They join by themselves.",
     '     If you use "members" instead of "peers", repeat this command with --id.',
   ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
-    `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
-    `The cluster id was ${from.clusterId}, and is now ${created.clusterId}.`,
+    ...describeContent(created),
     "Next steps:",
     "  1. Stop all nodes of the old cluster, and move their data directories away.",
     "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
     "     Until then, a holder from the old cluster may work at the same time as a new one.",
     ...(isNamed ? withMembers : withPeers),
-    ...(cluster === from.cluster ? [] : renaming),
+    ...(from === undefined || cluster === from.cluster ? [] : renaming),
   ];
   cli.report({ cluster, id, ...created }, `${lines.join("\n")}\n`);
+}
+
+function describeContent({ from, clusterId }: NewCluster): readonly string[] {
+  if (from === undefined) {
+    return [
+      "It contains the SQLite file, which openDatabase imports at its first start.",
+      "Such a file has neither the tables and locks of `state`, nor the name of its cluster.",
+      "If your application sets `cluster`, restore with the same name in --cluster.",
+    ];
+  }
+  return [
+    `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
+    `The cluster id was ${from.clusterId}, and is now ${clusterId}.`,
+  ];
 }

@@ -1,5 +1,5 @@
-// The commands `snapshot take`, `save` and `backup`, which work with running nodes. The commands
-// `snapshot restore` and `inspect` work with files, and are in `offline.ts` and `disk.ts`.
+// The commands `backup`, `snapshot take` and `save`, which work with running nodes. The commands
+// `restore` and `snapshot inspect` work with files, and are in `offline.ts` and `disk.ts`.
 
 import { QuorateError } from "@quorate/contracts";
 import type { TakenSnapshot } from "@quorate/server/http";
@@ -47,7 +47,14 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
       cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");
     });
 
-  addClusterOptions(snapshot.command("backup <directory>"))
+  defineBackup(cli, cli.program.command("backup"));
+  // Users of etcd look for it beside `snapshot save`.
+  defineBackup(cli, snapshot.command("backup", { hidden: true }));
+}
+
+function defineBackup(cli: Cli, command: Command): void {
+  addClusterOptions(command)
+    .argument("<directory>")
     .description(
       "save the state to a new file in the directory, verify it, then delete expired backups",
     )

@@ -1,6 +1,7 @@
-// The part of `recover` and `snapshot restore` for a cluster of `openDatabase`. The snapshot of a
+// The part of `recover` and `restore` for a cluster of `openDatabase`. The snapshot of a
 // member only names the files of its database, so a new directory needs a copy of them too.
 
+import { existsSync } from "node:fs";
 import { cp, open } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
@@ -13,7 +14,9 @@ import {
   hasDatabaseMark,
   inspectDatabase,
   markDatabaseIn,
+  restoredFileIn,
 } from "../service/compose.ts";
+import { copySqliteFile } from "./sqlite-file.ts";
 
 /**
  * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the
@@ -29,6 +32,8 @@ export async function copyDatabase(
   const report = source && (await databaseOf(source, from));
   // Before the first checkpoint, the database is only in the log.
   if (report !== undefined || hasDatabaseMark(from)) await markDatabaseIn(to);
+  // A restored node may have stopped before it has imported its backup.
+  if (existsSync(restoredFileIn(from))) await copySqliteFile({ file: restoredFileIn(from), to });
   if (report === undefined) return;
   checkIntact(report);
   const folder = join(to, DATABASE_FOLDER);

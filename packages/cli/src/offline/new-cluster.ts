@@ -4,7 +4,7 @@
 // All work happens in a scratch directory beside the target, with the subdirectories `old` and
 // `new`. One rename makes `new` the target, so a crash leaves no incomplete data directory.
 
-import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { restoreCommand } from "@quorate/node";
@@ -19,18 +19,37 @@ import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { renameDurably } from "../files/output-file.ts";
 import { copyDatabase } from "./database.ts";
+import { copySqliteFile, isSqliteFile, verifySqliteFile } from "./sqlite-file.ts";
+
+/** The default of the option `cluster` of `openDatabase`. */
+const DEFAULT_CLUSTER = "quorate";
+
+/** A SQLite file brings no log and no snapshot. */
+const noData: ClusterData = {
+  clusterId: "none",
+  identity: undefined,
+  term: 0,
+  base: { index: 0, term: 0 },
+  last: { index: 0, term: 0 },
+  configuration: { voters: [], learners: [] },
+  async *entries() {},
+  source: undefined,
+};
+
+/** The origin of the data, with the index and the term of its last entry. */
+export type Origin = Readonly<{
+  cluster: string;
+  clusterId: string;
+  node: string;
+  members: readonly string[];
+  index: number;
+  term: number;
+}>;
 
 export type NewCluster = {
   readonly directory: string;
-  /** The origin of the data, with the index and the term of its last entry. */
-  readonly from: Readonly<{
-    cluster: string;
-    clusterId: string;
-    node: string;
-    members: readonly string[];
-    index: number;
-    term: number;
-  }>;
+  /** Undefined for a SQLite file, which does not record its cluster. */
+  readonly from: Origin | undefined;
   readonly clusterId: string;
   /** The index of the entry with the new cluster's configuration. */
   readonly index: number;
@@ -38,7 +57,7 @@ export type NewCluster = {
 };
 
 /** Describes the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
-export async function readOrigin(data: string): Promise<NewCluster["from"]> {
+export async function readOrigin(data: string): Promise<Origin> {
   await using scratch = await createScratch(`${resolve(data)}.reading-`);
   await using copy = await openCopy(data, scratch.path);
   return originOf(await readClusterData(copy));
@@ -60,24 +79,31 @@ export function recoverInto(
 
 /** Returns the name of the cluster that a saved snapshot comes from. */
 export async function clusterNameIn(file: string): Promise<string> {
+  if (await isSqliteFile(file)) return DEFAULT_CLUSTER;
   const { saved } = await openSnapshotFile(file);
   return saved.cluster;
 }
 
-/** Creates the directory `into` from a saved snapshot. */
+/** Creates the directory `into` from a saved snapshot or from a SQLite file. */
 export function restoreInto(
   into: string,
   file: string,
   initialVoter: InitialVoter & { type: StorageType },
 ): Promise<NewCluster> {
   return build(into, async (scratch) => {
+    if (await isSqliteFile(file)) {
+      verifySqliteFile(file);
+      await copySqliteFile({ file, to: join(scratch, "new") });
+      const empty = await write(scratch, noData, initialVoter);
+      return { ...empty, from: undefined };
+    }
     const source = await openSnapshotFile(file);
     const clusterData = clusterDataFromSnapshot(source);
     await copyDatabase(clusterData, { from: file, to: join(scratch, "new") });
     const built = await write(scratch, clusterData, initialVoter);
     return {
       ...built,
-      from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node },
+      from: { ...originOf(clusterData), cluster: source.saved.cluster, node: source.saved.node },
     };
   });
 }
@@ -88,6 +114,7 @@ type Built = Omit<NewCluster, "directory">;
 async function build(into: string, work: (scratch: string) => Promise<Built>): Promise<NewCluster> {
   const directory = resolve(into);
   await rejectUsed(directory);
+  await rejectMountPoint(directory);
   await mkdir(dirname(directory), { recursive: true, mode: 0o700 });
   await using scratch = await createScratch(`${directory}.partial-`);
   const built = await work(scratch.path);
@@ -151,7 +178,7 @@ async function rejectRunning(data: string, type: StorageType): Promise<void> {
   await stores.storage.load();
 }
 
-function originOf({ clusterId, identity, configuration, last }: ClusterData): NewCluster["from"] {
+function originOf({ clusterId, identity, configuration, last }: ClusterData): Origin {
   const { voters, learners, outgoing = [] } = configuration;
   return {
     cluster: identity?.clusterName ?? "unknown",
@@ -171,11 +198,25 @@ async function rejectUsed(directory: string): Promise<void> {
     throw error;
   });
   if (names.length === 0) return;
-  const hint = "Use a directory that does not exist yet: existing files are never overwritten.";
+  const hint =
+    "Move it aside, or use a directory that does not exist yet: existing files are never overwritten.";
   throw new QuorateError<string>({
     code: "QUORATE_CONFIG_INVALID",
     message: `${directory} is not empty, or not a directory`,
     hint,
+  });
+}
+
+/** The final rename cannot replace the root of a volume. */
+async function rejectMountPoint(directory: string): Promise<void> {
+  const target = await stat(directory).catch(() => undefined);
+  if (target === undefined) return;
+  const parent = await stat(dirname(directory));
+  if (target.dev === parent.dev) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${directory} is the root of a volume, which cannot be replaced in one step`,
+    hint: `Use ${join(directory, "node")} instead, here and as the data directory of the node.`,
   });
 }
 

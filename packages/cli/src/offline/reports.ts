@@ -129,6 +129,16 @@ export function describeSavedSnapshot(
   return title + describeContent(saved) + pages + verifiedLine;
 }
 
+/**
+ * Describes a verified file of `db.backup`. It has no checksums, so only its structure is known.
+ */
+export function describeSqliteFile(file: string, sizeBytes: number): string {
+  return (
+    field("database", `${basename(file)}  a SQLite file of ${bytesText(sizeBytes)}`) +
+    field("verified", "SQLite has found no corruption")
+  );
+}
+
 function describeOwner({ identity }: Log): string {
   if (identity === undefined) return "no node yet";
   const { nodeId, clusterName, incarnation } = identity;

@@ -70,6 +70,8 @@ export class Cli {
   clusterId: string | undefined;
   /** The remedy, if a request has failed as it does at a wrong port. See `wrongPortHintOf`. */
   wrongPortHint: string | undefined;
+  /** Replaces a missing `QUORATE_ADMIN`. */
+  defaultAdmin = "";
   #fetch: FetchFunction | undefined;
   readonly #changesInFlight = new Set<Promise<unknown>>();
   #rejectsChanges = false;
@@ -102,7 +104,8 @@ export class Cli {
   /** Returns the URLs of the nodes. Throws `UsageError` if there is none, or if one is not HTTP. */
   endpoints(): readonly string[] {
     const list: string =
-      this.program.getOptionValue("endpoints") ?? this.variables["QUORATE_ENDPOINTS"] ?? "";
+      this.program.getOptionValue("endpoints") ??
+      (this.variables["QUORATE_ENDPOINTS"] || this.#adminEndpoint());
     const addresses = list
       .split(",")
       .map((address) => address.trim())
@@ -115,6 +118,13 @@ export class Cli {
     return addresses.map((address) =>
       baseOf(address.includes("://") ? address : `http://${address}`),
     );
+  }
+
+  /** Returns the address at which this machine reaches a node with the same `QUORATE_ADMIN`. */
+  #adminEndpoint(): string {
+    const admin = this.variables["QUORATE_ADMIN"]?.trim() || this.defaultAdmin;
+    const port = /^(?:0\.0\.0\.0:|\[::\]:)?(\d+)$/.exec(admin)?.[1];
+    return port === undefined ? admin : `127.0.0.1:${port}`;
   }
 
   /**

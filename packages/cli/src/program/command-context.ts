@@ -45,7 +45,8 @@ export type ReadingClient<S extends State> = AsyncDisposable &
 
 export function createCommandContext<S extends State>(
   cli: Cli,
-  { state, describeRejection }: ServiceDefinition<S>,
+  // Without the option, `S` has no definitions.
+  { state = {} as S, describeRejection }: Partial<ServiceDefinition<S>>,
 ): CommandContext<S> {
   /** Undefined unless the running command has the option `--idempotency-key`. */
   let keyFlags: { readonly idempotencyKey?: string } | undefined;

@@ -26,7 +26,7 @@ export function addClusterOptions(command: Command): Command {
   return addOutputOption(command)
     .option(
       "--endpoints <urls>",
-      "HTTP addresses of nodes, separated by commas (default: QUORATE_ENDPOINTS)",
+      "HTTP addresses of nodes, separated by commas (default: QUORATE_ENDPOINTS, or QUORATE_ADMIN)",
     )
     .option("--timeout-ms <ms>", "time limit (default: 10000)", milliseconds)
     .option(

@@ -12,14 +12,13 @@ const DEFAULT_PREFIX = "QUORATE_";
 /** Matches `quorate` as the first word of a command, but not in a path or the name of a package. */
 const commandPattern = new RegExp(
   String.raw`(?<![\w/.@-])quorate(?= (?:start|status|doctor|leader|members|locks?|jobs|snapshot|` +
-    String.raw`log|recover|tls|token|config|completion)\b)`,
+    String.raw`log|backup|restore|recover|tls|token|config|completion)\b)`,
   "g",
 );
 
 /** The variables without a flag of `start`. `…` occurs in "QUORATE_… variables". */
-const otherVariables = "ENDPOINTS TOKEN TOKEN_FILE CA_FILE CERT_FILE KEY_FILE INSECURE …".split(
-  " ",
-);
+const otherVariables =
+  "ADMIN ENDPOINTS TOKEN TOKEN_FILE CA_FILE CERT_FILE KEY_FILE INSECURE …".split(" ");
 
 /** The name of a program, and the environment variables that begin with that name. */
 export class ProgramName {
@@ -30,7 +29,8 @@ export class ProgramName {
   #variableNames: ReadonlySet<string> | undefined;
 
   constructor(name: string, env: Environment) {
-    const prefix = `${name.toUpperCase().replaceAll("-", "_")}_`;
+    const ownPrefix = `${name.toUpperCase().replaceAll("-", "_")}_`;
+    const prefix = ownPrefix.startsWith(DEFAULT_PREFIX) ? DEFAULT_PREFIX : ownPrefix;
     const renamed = Object.entries(env)
       .filter(([variable]) => variable.startsWith(prefix))
       .map(([variable, value]) => [DEFAULT_PREFIX + variable.slice(prefix.length), value]);
@@ -41,12 +41,11 @@ export class ProgramName {
 
   /** Returns a help text or a hint with the commands and the variables of this program. */
   translate(text: string): string {
-    if (this.#prefix === DEFAULT_PREFIX) return text;
-    return text
-      .replaceAll(commandPattern, this.name)
-      .replaceAll(/\bQUORATE_([A-Z\d_]+|…)/g, (word, suffix: string) =>
-        this.#isVariable(suffix) ? this.#prefix + suffix : word,
-      );
+    const renamed = text.replaceAll(commandPattern, this.name);
+    if (this.#prefix === DEFAULT_PREFIX) return renamed;
+    return renamed.replaceAll(/\bQUORATE_([A-Z\d_]+|…)/g, (word, suffix: string) =>
+      this.#isVariable(suffix) ? this.#prefix + suffix : word,
+    );
   }
 
   /** Error codes begin with `QUORATE_` too, and are the same in every program. */

@@ -23,6 +23,9 @@ import { createCommandContext } from "./command-context.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 
+/** The port of `admin` in the applications of `npm create quorate`. */
+const TEMPLATE_ADMIN = "8101";
+
 /**
  * Runs one command, and resolves with its exit code. `argv` begins after the name of the program.
  * Rejects only if the option `commands` throws.
@@ -33,6 +36,7 @@ export async function runCommand<S extends State>(
   options: CliOptions<S>,
 ): Promise<number> {
   const cli = new Cli(options.name, io);
+  if (options.state === undefined) cli.defaultAdmin = TEMPLATE_ADMIN;
   io.onCrash?.((exitCode) => exitCodeOfFailure(cli, exitCode));
   const translate = (text: string): string => cli.programName.translate(text);
   // A subcommand copies these settings when it is created, so they come first.
@@ -56,15 +60,20 @@ export async function runCommand<S extends State>(
   }
 }
 
-/** Returns true if a state has the definition of @quorate/locks under the name `locks`. */
-export function hasLocks(state: object): boolean {
+/**
+ * Returns true if a state has the definition of @quorate/locks under the name `locks`. Without a
+ * state, the program may meet any cluster, so it offers the commands for locks too.
+ */
+export function hasLocks(state: object | undefined): boolean {
+  if (state === undefined) return true;
   const { locks } = state as { readonly locks?: { readonly queries?: object } }; // as in `State`
   return Object.hasOwn(locks?.queries ?? {}, "listJobs");
 }
 
 /** The help lists the commands in this order. */
 async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): Promise<void> {
-  addStartCommand(cli);
+  const startsNodes = options.state !== undefined;
+  if (startsNodes) addStartCommand(cli);
   addStatusCommand(cli);
   addDoctorCommand(cli);
   addLeaderCommands(cli);
@@ -77,15 +86,13 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
     addLockCommands(cli);
     addJobCommands(cli);
   }
-  const snapshot = cli.program
-    .command("snapshot")
-    .description("take, save, restore and inspect snapshots");
+  const snapshot = cli.program.command("snapshot").description("take, save and inspect snapshots");
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
   addOfflineCommands(cli, snapshot);
   addTlsCommands(cli);
   addTokenCommands(cli);
-  addConfigCommands(cli);
+  if (startsNodes) addConfigCommands(cli);
   addCompletion(cli);
 }
 

@@ -21,6 +21,7 @@ export {
   inspectFileSnapshots,
   markDatabaseIn,
   readSnapshotStart,
+  restoredFileIn,
 } from "@quorate/storage-file/internal";
 
 export type StorageType = Config["storage"]["type"];

@@ -111,7 +111,7 @@ function impossible({ message }: Corruption, { id, members, data }: Config): Quo
       "Nothing was changed. If other nodes are stopped, start them, then this one. " +
       `If the files of ${voters - quorum + 1} or more nodes are corrupted, acknowledged writes ` +
       `may be lost: keep ${data} and the directories of the other nodes. ` +
-      "Then create a new cluster, either from a backup (quorate snapshot restore) " +
+      "Then create a new cluster, either from a backup (quorate restore) " +
       "or from the intact node with the newest data (quorate recover).",
   });
 }

@@ -1,4 +1,4 @@
-// quorate snapshot backup: which files it keeps, and that a failure deletes none.
+// quorate backup: which files it keeps, and that a failure deletes none.
 
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,10 +1,10 @@
-// `snapshot restore` checks the addresses that it would store in the log of the new cluster.
+// `restore` checks the addresses that it would store in the log of the new cluster.
 
 import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
 const restore = [
-  ..."snapshot restore missing.snapshot --data missing".split(" "),
+  ..."restore missing.snapshot --data missing".split(" "),
   ..."--cluster new --id n1 --http 10.0.0.1:8101".split(" "),
 ];
 

@@ -1,4 +1,4 @@
-// One file for all nodes, environment variables, quorate config check, and the JSON schema.
+// One file for all nodes, environment variables, quorate-counter config check, and the JSON schema.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -80,7 +80,7 @@ test("the help of an application's command lists the shared options", async () =
   expect((await run("cart show --help")).stdout).toContain("--endpoints");
 });
 
-test.each([{ name: "My Shop" }, { version: 1 }, { state: undefined }, { comands: () => {} }])(
+test.each([{ name: "My Shop" }, { version: 1 }, { state: null }, { comands: () => {} }])(
   "runCli rejects the option %o",
   async (wrong) => {
     await expect(runCli({ ...shop, ...wrong } as never)).rejects.toMatchObject({

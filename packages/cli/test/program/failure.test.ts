@@ -14,16 +14,16 @@ function temporaryDirectory(): string {
   return directory;
 }
 
-test("snapshot restore names a directory that was passed in place of a file", async () => {
+test("restore names a directory that was passed in place of a file", async () => {
   const backups = temporaryDirectory();
-  const { stderr } = await run(["snapshot", "restore", backups, "--data", join(backups, "d")], {});
+  const { stderr } = await run(["restore", backups, "--data", join(backups, "d")], {});
   expect(stderr).toContain(`${backups} is a directory`);
 });
 
 test("an error of the operating system has its code once, its path and a remedy", async () => {
   const file = join(temporaryDirectory(), "file");
   writeFileSync(file, "");
-  const { stderr } = await run(["snapshot", "backup", file], {});
+  const { stderr } = await run(["backup", file], {});
   expect(stderr).toBe(
     `error: EEXIST: file already exists, mkdir '${file}'\n` +
       "  Use another path, or move the existing file away.\n",

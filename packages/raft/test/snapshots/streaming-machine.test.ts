@@ -73,7 +73,7 @@ async function largeState(changes: Partial<StreamingStateMachine<never, never, n
     setImmediate(work);
   };
   const clock = { now: () => 0, wallTime: () => 0, schedule: () => () => {}, defer };
-  const inner = { apply: () => [], query: () => undefined, snapshot, restore, ...changes };
+  const inner = { apply: () => [], query: () => undefined, restore, ...changes };
   return { machine: withSnapshots(inner, { store, clock }), store, done };
 }
 

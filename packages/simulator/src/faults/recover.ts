@@ -1,4 +1,4 @@
-// Runs the tool behind `quorate recover` and `quorate snapshot restore` on simulated disks.
+// Runs the tool behind `quorate recover` and `quorate restore` on simulated disks.
 
 import { clusterDataFromSnapshot, readClusterData, writeNewCluster } from "@quorate/raft";
 import { Disk } from "../ports/disk.ts";

@@ -90,7 +90,7 @@ describe("snapshot save and restore", () => {
 
     expect(await quorate(["snapshot", "save", file], service)).toMatchObject({ exitCode: 0 });
     expect((await quorate(["snapshot", "inspect", file])).stdout).toContain("of SQLite pages");
-    const restore = await quorate(["snapshot", "restore", file, "--data", data]);
+    const restore = await quorate(["restore", file, "--data", data]);
 
     expect(restore).toMatchObject({ exitCode: 0 });
     expect((await quorate(["log", "verify", data])).stdout).toContain("8.0 KiB of SQLite pages");
@@ -116,8 +116,46 @@ describe("snapshot save and restore", () => {
     for (const bytes of [...cut, ...changed, Buffer.concat([intact, intact])]) {
       const data = temporaryDirectory();
       writeFileSync(file, bytes);
-      const restore = await quorate(["snapshot", "restore", file, "--data", data]);
+      const restore = await quorate(["restore", file, "--data", data]);
       expect(restore).toMatchObject({ exitCode: 1 });
+      expect(readdirSync(data)).toEqual([]);
+    }
+  });
+});
+
+describe("a file of db.backup", () => {
+  async function backUpShop(): Promise<string> {
+    const file = join(temporaryDirectory(), "shop.db");
+    await using old = await openShop(temporaryDirectory());
+    await old.backup(file);
+    return file;
+  }
+
+  it("is inspected and restored by the same commands, and imported only once", async () => {
+    const file = await backUpShop();
+    const data = temporaryDirectory();
+
+    expect((await quorate(["snapshot", "inspect", file])).stdout).toContain("a SQLite file");
+    expect(await quorate(["restore", file, "--data", data])).toMatchObject({ exitCode: 0 });
+
+    await expect(start({ data, state })).rejects.toMatchObject(found);
+    const db = await openDatabase({ data, state });
+    await db.sql`insert into orders values ('rum')`;
+    await db.close();
+    expect(await itemsIn(data)).toEqual(["tea", "milk", "rum"]);
+    expect(readdirSync(data)).not.toContain("restored-backup.db");
+  });
+
+  it("is rejected if it is cut short or corrupted, and nothing is written", async () => {
+    const file = await backUpShop();
+    const intact = readFileSync(file);
+    const cut = [20, PAGE_BYTES, intact.length - 1].map((end) => intact.subarray(0, end));
+
+    for (const bytes of [...cut, Buffer.from(intact).fill(7, PAGE_BYTES)]) {
+      const data = temporaryDirectory();
+      writeFileSync(file, bytes);
+      const { stderr } = await quorate(["restore", file, "--data", data]);
+      expect(stderr).toMatch(/the SQLite file .* is corrupted/);
       expect(readdirSync(data)).toEqual([]);
     }
   });

@@ -130,14 +130,14 @@ async function runServiceExample({ cwd }: Place): Promise<void> {
   writeFiles(cwd, { "cluster.json": config });
   const script =
     `PATH=$PWD/node_modules/.bin:$PATH\n${lines}` +
-    'echo "hits is $(quorate counter get hits)"; wait';
+    'echo "hits is $(quorate-counter counter get hits)"; wait';
   await using shell = start(["sh", "-ec", script], { cwd, deadlineMs: 120_000 });
   await shell.printed("hits is 5");
 }
 
 /**
- * Starts one node with the command `quorate`, and writes to it. The command is a bundle, so the
- * demo does not cover it.
+ * Starts one node with `quorate-counter`, writes to it, and inspects it with `quorate`. The first
+ * is a bundle, so the demo does not cover it.
  */
 async function runService({ exec }: Manager, project: Place, storage: string): Promise<void> {
   const n1 = { peer: await freeAddress(), http: await freeAddress() };
@@ -146,13 +146,17 @@ async function runService({ exec }: Manager, project: Place, storage: string): P
     [config]: { cluster: "check", id: "n1", data: `data-${storage}`, members: { n1 } },
   });
   await using server = start(
-    [...exec, "quorate", "start", "--config", config, "--storage", storage],
+    [...exec, "quorate-counter", "start", "--config", config, "--storage", storage],
     project,
   );
   await server.printed(n1.http);
   const endpoints = `--endpoints=http://${n1.http}`;
-  const output = await run([...exec, "quorate", "counter", "add", "hits", "5", endpoints], project);
+  const output = await run(
+    [...exec, "quorate-counter", "counter", "add", "hits", "5", endpoints],
+    project,
+  );
   assert.match(output, /\b5\b/);
+  assert.match(await run([...exec, "quorate", "status", endpoints], project), /LEADER/);
 }
 
 /**

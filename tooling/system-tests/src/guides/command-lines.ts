@@ -6,7 +6,11 @@ import { parse } from "shell-quote";
 import { describeProblem, type Snippet } from "./snippets.ts";
 
 /** The ways in which a document calls the command. `shop.ts` is the example of @quorate/cli. */
-const call = /(?:^|\s)(?:quorate|npx @quorate\/counter|node shop\.ts) (?=\S)/;
+const call =
+  /(?:^|\s)(?:(?:npx )?quorate(?:-counter)?|npx @quorate\/(?:cli|counter)|node shop\.ts) (?=\S)/;
+
+/** Only `quorate-counter` has these commands. All others are the same in `quorate`. */
+const serviceCall = /(?<![\w/-])(?:quorate|@quorate\/cli) (?:start|config|counter|register)\b/;
 
 /** Returns the problems of the calls in shell scripts, and of the mentions in sentences. */
 export async function commandProblems(snippets: readonly Snippet[]): Promise<readonly string[]> {
@@ -15,6 +19,8 @@ export async function commandProblems(snippets: readonly Snippet[]): Promise<rea
   for (const snippet of snippets) {
     const found = snippet.kind === "sh" ? await scriptProblems(snippet.code) : [];
     if (snippet.kind === "inline") found.push(...mentionProblems(command, snippet.code));
+    const misplaced = ["sh", "inline"].includes(snippet.kind) && serviceCall.exec(snippet.code);
+    if (misplaced) found.push(`${misplaced[0]}: this command belongs to quorate-counter`);
     problems.push(...found.map((problem) => describeProblem(snippet, problem)));
   }
   return problems;

@@ -26,8 +26,8 @@ test("a wrong option, a wrong type of an earlier block and an unknown name are f
 
 test.each([
   ["a && quorate status | jq . # quorate doctor", [["status"]]],
-  ["for id in a b; do quorate start \\\n --id $id & done", [["start", "--id", "1"]]],
-  ["index=$(A=b quorate counter add 'a b')", [["counter", "add", "a b"]]],
+  ["for id in a b; do quorate-counter start \\\n --id $id & done", [["start", "--id", "1"]]],
+  ["index=$(A=b quorate-counter counter add 'a b')", [["counter", "add", "a b"]]],
   ["npx @quorate/counter status", [["status"]]],
   ["kubectl -n quorate exec a -- quorate status", [["status"]]],
   ["kubectl -n quorate get pods", []],
@@ -39,7 +39,8 @@ test.each([
   [block("sh", "quorate member list"), "unknown command 'member'"],
   [block("sh", "quorate status --follow"), "unknown option '--follow'"],
   [block("sh", "quorate members remove"), "missing required argument"],
-  [block("sh", "quorate counter get a --consistency weak"), "'weak' is invalid"],
+  [block("sh", "quorate-counter counter get a --consistency weak"), "'weak' is invalid"],
+  [block("sh", "npx quorate start"), "belongs to quorate-counter"],
   ["Run `quorate snapshot load`.", "unknown command load"],
   ["Run `quorate members add ID --await`.", "unknown option --await"],
 ])("%j is rejected", async (text, problem) => {

@@ -1,0 +1,84 @@
+// The part of `restore` and `snapshot inspect` for an ordinary SQLite file, as `db.backup` writes.
+//
+// `restore` only puts the file into the new data directory. The application imports it, because an
+// import may need the functions and extensions of the application's option `setup`.
+
+import { createReadStream, realpathSync, statSync } from "node:fs";
+import { open, writeFile } from "node:fs/promises";
+import type { DatabaseSync } from "node:sqlite";
+import { messageOf, QuorateError } from "@quorate/contracts";
+import { markDatabaseIn, restoredFileIn } from "../service/compose.ts";
+
+/** "Database File Format", section 1.3. */
+const MAGIC = "SQLite format 3\0";
+const SQLITE_ERROR = 1;
+
+export async function isSqliteFile(path: string): Promise<boolean> {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  await using file = await open(path);
+  const { buffer } = await file.read(Buffer.alloc(MAGIC.length));
+  return buffer.toString("latin1") === MAGIC;
+}
+
+/** Returns the size of an intact file. Throws `QUORATE_SNAPSHOT_CORRUPT` for a corrupted file. */
+export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
+  rejectJournal(realpathSync(file));
+  const sizeBytes = statSync(file).size;
+  const problem = findProblem(file, sizeBytes);
+  if (problem === undefined) return { sizeBytes };
+  throw new QuorateError({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: `the SQLite file ${file} is corrupted: ${problem.replaceAll("\n", " ")}`,
+    hint: "Copy the file again, or use another backup.",
+  });
+}
+
+/** Copies the file into the data directory `to`, where `openDatabase` finds it. */
+export async function copySqliteFile({ file, to }: { file: string; to: string }): Promise<void> {
+  await markDatabaseIn(to);
+  await writeFile(restoredFileIn(to), createReadStream(file), { mode: 0o600, flush: true });
+}
+
+/** A copy of the file alone would lack commits, or contain a part of a transaction. */
+function rejectJournal(file: string): void {
+  for (const journal of [`${file}-wal`, `${file}-journal`]) {
+    if (!statSync(journal, { throwIfNoEntry: false })?.size) continue;
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `${file} is not a complete SQLite backup, because ${journal} belongs to it`,
+      hint: `Make a complete copy, and use that: sqlite3 ${file} ".backup copy.db"`,
+    });
+  }
+}
+
+function findProblem(file: string, sizeBytes: number): string | undefined {
+  // An import would make older versions of Node print a warning for every backup.
+  const sqlite = process.getBuiltinModule("node:sqlite");
+  const database = new sqlite.DatabaseSync(file, { readOnly: true });
+  try {
+    // SQLite fills the missing end of a page with zeros, and no check notices that inside a value.
+    if (sizeBytes % Number(pragma(database, "page_size")) !== 0) return "it is cut short";
+    const result = checkIntegrity(database);
+    return result === "ok" ? undefined : result;
+  } catch (error) {
+    return messageOf(error);
+  } finally {
+    database.close();
+  }
+}
+
+function checkIntegrity(database: DatabaseSync): string {
+  for (const check of ["integrity_check", "quick_check"]) {
+    try {
+      return pragma(database, check);
+    } catch (error) {
+      if (Object(error).errcode !== SQLITE_ERROR) throw error;
+    }
+  }
+  // The schema uses a function that only the application has. Its import repeats these checks.
+  return "ok";
+}
+
+function pragma(database: DatabaseSync, name: string): string {
+  return String(database.prepare(`pragma ${name}`).get()?.[name]);
+}
