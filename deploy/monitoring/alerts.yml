@@ -56,16 +56,18 @@ groups:
           description: quorate status shows its last error.
 
       - alert: QuorateNotBootstrapped
-        expr: quorate_membership_warning{code="QUORATE_NOT_BOOTSTRAPPED"} == 1
+        expr: quorate_condition{code="QUORATE_NOT_BOOTSTRAPPED"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.member }} has no data and bootstraps no cluster"
           description: Check that its volume is mounted. quorate doctor names the remedy.
 
-      - alert: QuorateMembershipProblem
+      - alert: QuorateMembershipCondition
         expr: >-
-          max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_BOOTSTRAPPED"}) == 1
+          max by (raft_cluster, code) (quorate_condition{
+          code=~"QUORATE_(CLUSTER_.+|DUPLICATE_ID|EPHEMERAL_MISMATCH|MEMBERS_OUTDATED|NO_LEADER)"
+          }) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -24,7 +24,7 @@ test("initial members that lost their disks do not bootstrap a second cluster wh
   const body = { id: "n4", http: "http://n4.test" };
   await cluster.request(await cluster.leader(), "POST", "/v1/cluster/members", { body });
   await eventually("n4 is a member", () =>
-    cluster.noticesOf("n4").find(({ type }) => type === "joined"),
+    cluster.serverEventsOf("n4").find(({ type }) => type === "joined"),
   );
 
   const initialVoters = ["n1", "n2", "n3"];

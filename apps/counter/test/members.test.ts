@@ -33,8 +33,8 @@ test("a new node waits until it is added, votes when it has caught up, and reads
   await using cluster = await MemoryCluster.start(3);
   await cluster.request(await cluster.leader(), "POST", increments, { body: { by: 5 } });
   await cluster.startNewNode("n4");
-  await eventually("n4 reports that it waits", () => cluster.noticesOf("n4")[0]);
-  expect(cluster.noticesOf("n4")).toEqual([
+  await eventually("n4 reports that it waits", () => cluster.serverEventsOf("n4")[0]);
+  expect(cluster.serverEventsOf("n4")).toEqual([
     {
       type: "joining",
       detail:
@@ -43,7 +43,7 @@ test("a new node waits until it is added, votes when it has caught up, and reads
     },
   ]);
   const ready = await cluster.request("n4", "GET", "/readyz");
-  expect(ready.json["reasons"]).toContain(cluster.noticesOf("n4")[0]?.detail);
+  expect(ready.json["reasons"]).toContain(cluster.serverEventsOf("n4")[0]?.detail);
   const added = await cluster.request(await cluster.leader(), "POST", members, {
     body: { id: "n4", http: "http://n4.test" },
   });
@@ -55,7 +55,7 @@ test("a new node waits until it is added, votes when it has caught up, and reads
   });
   expect(read.json).toMatchObject({ value: 5 });
   expect(read.headers.get("raft-consistency")).toBe("linearizable");
-  expect(cluster.noticesOf("n4").map(({ type }) => type)).toContain("joined");
+  expect(cluster.serverEventsOf("n4").map(({ type }) => type)).toContain("joined");
   const list = (await cluster.request("n4", "GET", `${members}?consistency=stale`)).json["members"];
   const fromLog = cluster.ids.map((id) =>
     expect.objectContaining({ id, http: `http://${id}.test` }),
@@ -93,7 +93,7 @@ test("a leader that removes itself commits that and hands over", async () => {
   const removed = await cluster.request(old, "DELETE", `${members}/${old}`);
   expect(removed.status).toBe(200);
   const notice = await eventually("the old leader says that it was removed", () =>
-    cluster.noticesOf(old).find(({ type }) => type === "removed"),
+    cluster.serverEventsOf(old).find(({ type }) => type === "removed"),
   );
   expect(notice.detail).toContain(`${old} was removed from the cluster. Stop this node`);
   await cluster.stopNode(old);
@@ -115,7 +115,7 @@ test("a follower that was removed while it was cut off learns of it when the lin
   expect((await cluster.request(leader, "DELETE", `${members}/${removed}`)).status).toBe(200);
   cluster.network.heal();
   const notice = await eventually("it says that it was removed", () =>
-    cluster.noticesOf(removed).find(({ type }) => type === "removed"),
+    cluster.serverEventsOf(removed).find(({ type }) => type === "removed"),
   );
   expect(notice.detail).toContain(`add it again: quorate members add ${removed} --http`);
 });
@@ -240,7 +240,7 @@ test("two of three initial voters bootstrap no cluster, and name the missing ini
   await cluster.startNode("n2");
   const notice = await eventually("somebody complains", () =>
     cluster
-      .noticesOf("n1")
+      .serverEventsOf("n1")
       .find(({ type, detail }) => type === "noLeader" && detail.includes("No answer: n3")),
   );
   expect(notice.detail).toContain("bootstrapping a cluster requires all 3 voters");

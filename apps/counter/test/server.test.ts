@@ -160,14 +160,14 @@ describe("the client port's certificate", () => {
     const { cert, key, pem } = await writeCertificate(365);
     await using server = await start({ listen: everyPort, client: { tls: { cert, key } } });
     expect(await shownAt(server)).toBe(pem.replaceAll("\r", ""));
-    expect(lines.filter(({ msg }) => msg === "clientCertificateWarning")).toEqual([]);
+    expect(lines.filter(({ msg }) => msg === "clientCertificateCondition")).toEqual([]);
 
     const next = await writeCertificate(3);
     await eventually("the new certificate is loaded", () =>
       lines.filter(({ msg }) => msg === "clientCertificateLoaded").length === 2 ? true : undefined,
     );
     expect(await shownAt(server)).toBe(next.pem.replaceAll("\r", ""));
-    const warning = lines.find(({ msg }) => msg === "clientCertificateWarning");
+    const warning = lines.find(({ msg }) => msg === "clientCertificateCondition");
     expect(warning).toMatchObject({ level: "warn", code: "QUORATE_CERTIFICATE_EXPIRING" });
   });
 
@@ -229,7 +229,7 @@ test("the log has the warnings from the start of a node, such as a certificate t
   expect(lines.find(({ msg }) => msg === "certificateLoaded")).toMatchObject({
     validUntilMs: expect.any(Number),
   });
-  expect(lines.find(({ msg }) => msg === "transportWarning")).toMatchObject({
+  expect(lines.find(({ msg }) => msg === "condition")).toMatchObject({
     level: "warn",
     code: "QUORATE_CERTIFICATE_EXPIRING",
   });

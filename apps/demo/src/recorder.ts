@@ -85,7 +85,7 @@ export class Recorder {
       timeMs: Date.now(),
       members: this.#members,
       links,
-      problems: [],
+      conditions: [],
       elections,
       lanes,
       bars,

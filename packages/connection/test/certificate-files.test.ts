@@ -14,7 +14,7 @@ test("an option that is undefined has its default", async () => {
     files: { cert: "missing.pem", key: "missing-key.pem" },
     name: undefined as never,
   };
-  const files = new CertificateFiles(options, { onLoaded: () => {}, onWarning: () => {} });
+  const files = new CertificateFiles(options, { onLoaded: () => {}, onCondition: () => {} });
   await expect(files.start()).rejects.toThrow("tls.cert (missing.pem) cannot be used");
 });
 
@@ -32,7 +32,7 @@ test("a renewed certificate in the same file takes over when it becomes valid", 
     { files: { cert: file, key: file }, reloadMs: 1, wallClock: () => nowMs },
     {
       onLoaded: ({ loaded }) => seen.push(loaded.fingerprint),
-      onWarning: ({ code }) => seen.push(code),
+      onCondition: ({ code }) => seen.push(code),
     },
   );
   onTestFinished(() => files.close());

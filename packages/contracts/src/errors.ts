@@ -16,7 +16,7 @@ export type ErrorFields<Code extends string = string> = {
   /** Describes the failure, with names and numbers. */
   readonly message: string;
   /** The remedy. Default: the hint in `errorCatalogue`. */
-  readonly hint?: string;
+  readonly hint?: string | undefined;
   /** True if the same call may succeed later. Default: the value in `errorCatalogue`, or false. */
   readonly retryable?: boolean;
   /** Default: the value in `errorCatalogue`, or `unknown`. Pass `none` only with a proof. */

@@ -15,6 +15,7 @@ export type {
 } from "@quorate/core";
 export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
+export type { Condition, ConditionEvent } from "./conditions.ts";
 export type * from "./durable-state-machine.ts";
 export type * from "./engine.ts";
 export * from "./error-catalogue.ts";

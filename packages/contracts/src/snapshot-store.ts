@@ -76,7 +76,7 @@ export type SnapshotReader = {
    * place rejects with `QUORATE_SNAPSHOT_STALE` if it could not keep the bytes for this reader.
    *
    * Corruption stops a leader that is sending the snapshot, unless the error is `retryable`. The
-   * leader then reports it as a warning, and later opens a new reader.
+   * leader then reports it as a condition, and later opens a new reader.
    */
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
   /** Idempotent. */

@@ -1,6 +1,7 @@
 // The port that carries messages between servers. Raft tolerates lost, repeated and reordered
 // messages, so a transport needs no acknowledgements and no retries.
 
+import type { ConditionEvent } from "./conditions.ts";
 import type { Message, MessageType } from "./message.ts";
 
 /**
@@ -47,7 +48,7 @@ export type PeerFailure = {
   readonly detail: string;
   /**
    * True if the settings of the two servers do not permit a connection: their secrets,
-   * certificates, cluster names or versions. The peer may be running, so the node's warning
+   * certificates, cluster names or versions. The peer may be running, so the node's condition
    * advises to correct the settings, and not to recover the cluster.
    */
   readonly isRejection?: boolean;
@@ -126,12 +127,7 @@ export type TransportEvent =
    */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
   /** The transport works but needs attention, for example because a certificate expires soon. */
-  | {
-      readonly type: "transportWarning";
-      readonly code: string;
-      readonly detail: string;
-      readonly hint?: string;
-    }
+  | ConditionEvent
   /** Messages were dropped. `count` is their number since the previous event of this kind. */
   | {
       readonly type: "messagesDropped";

@@ -97,7 +97,7 @@ export function quorumOf({ members }: Picture): { needed: number; voters: number
 
 /** Returns the most important fact about the cluster, such as who leads or why writes wait. */
 export function headlineOf(picture: Picture): Headline {
-  const { tolerates, problems, rejection, viewer = "", outsider } = picture;
+  const { tolerates, conditions, rejection, viewer = "", outsider } = picture;
   const proof = proofHeadlineOf(picture);
   if (proof !== undefined) return proof;
   if (outsider !== undefined) {
@@ -112,7 +112,7 @@ export function headlineOf(picture: Picture): Headline {
     const detail = formatSentences([...troubles, texts().rejects(leader.id, rejection)]);
     return { ...title, detail, tone: "bad" };
   }
-  const tone = troubles.length + problems.length > 0 || !tolerates ? "warning" : "good";
+  const tone = troubles.length + conditions.length > 0 || !tolerates ? "warning" : "good";
   const detail = formatSentences([...troubles, describeTolerance(picture, troubles.length > 0)]);
   return { ...title, detail, tone };
 }
@@ -128,9 +128,10 @@ export function troublesOf({ members, links }: Picture): readonly string[] {
 }
 
 /** Returns why the viewer takes part in no election, with the remedy. */
-export function suspensionOf({ problems }: Picture): string | undefined {
+export function suspensionOf({ conditions }: Picture): string | undefined {
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
-  return problems.find(({ code = "", rejectsWrites }) => rejectsWrites && codes.has(code))?.detail;
+  return conditions.find(({ code = "", rejectsWrites }) => rejectsWrites && codes.has(code))
+    ?.detail;
 }
 
 function proofHeadlineOf({ demo, members }: Picture): Headline | undefined {

@@ -5,7 +5,7 @@
 import { formatBytes, formatCount } from "./format.ts";
 import type { History } from "./history.ts";
 import { translated } from "./language.ts";
-import { problemsOf } from "./node-problems.ts";
+import { conditionsOf } from "./node-conditions.ts";
 import type {
   LeaderView,
   Link,
@@ -59,7 +59,7 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
     members,
     links: cutLinksOf(view?.id ?? id, members),
     tolerates: view?.tolerates ?? (isWithoutMajority ? -1 : undefined),
-    ...problemsOf(status, view, history.formerClusterId),
+    ...conditionsOf(status, view, history.formerClusterId),
     elections: history.elections,
     lanes: history.lanes,
     bars: history.bars,
@@ -112,10 +112,10 @@ function totalOf({ commitIndex }: Sample): number | undefined {
 
 /** Returns the view of the viewer's current leader. A view from an earlier term is outdated. */
 function leaderViewOf(status: NodeStatus, reported: LeaderView | undefined) {
-  const { id, role, term, leaderId, commitIndex, tolerates, members, problems } = status;
+  const { id, role, term, leaderId, commitIndex, tolerates, members, conditions } = status;
   if (role === "leader") {
     const [, contactTimeoutMs] = status.electionTimeoutMs;
-    return { id, term, commitIndex, tolerates, contactTimeoutMs, members, problems };
+    return { id, term, commitIndex, tolerates, contactTimeoutMs, members, conditions };
   }
   const isLeaderSilent = members.some((each) => each.id === leaderId && each.state === "silent");
   const isCurrent = reported?.id === leaderId && reported?.term === term;
@@ -166,12 +166,12 @@ function memberOf(
   const missingEntries = view && reported && countMissingEntries(reported, view);
   const trouble = troubles[state];
   if (id === status.id) {
-    // A leader that does not hear the viewer says so in its problems. The viewer itself runs.
+    // A leader that does not hear the viewer says so in its conditions. The viewer itself runs.
     const progress = state === "silent" ? {} : { missingEntries, roundTripMs, trouble };
     return { ...memberFromStatus(status), isLearner: !voter, ...progress };
   }
   const known = { id, term: status.term, isLearner: !voter, url: http ?? undefined };
-  const isForeign = [...status.problems, ...(view?.problems ?? [])].some(
+  const isForeign = [...status.conditions, ...(view?.conditions ?? [])].some(
     ({ code, peer }) => code === "QUORATE_CLUSTER_MISMATCH" && peer === id,
   );
   // If the member responds, the mismatch comes from another node that uses the same id.

@@ -26,9 +26,9 @@ export type Picture = {
   readonly tolerates: number | undefined;
   /** Why the leader rejects writes. */
   readonly rejection?: string | undefined;
-  /** The problems that neither the headline nor the ring shows. */
-  readonly problems: readonly Problem[];
-  /** The nodes' own words on the problems that the headline and the ring show. */
+  /** The conditions that neither the headline nor the ring shows. */
+  readonly conditions: readonly Condition[];
+  /** The nodes' own words on the conditions that the headline and the ring show. */
   readonly details?: readonly string[];
   /** Oldest first. */
   readonly elections: readonly Election[];
@@ -65,7 +65,7 @@ export type Member = {
   readonly url?: string | undefined;
 };
 
-/** A member's problem, as the end of the sentence "n1 is …". */
+/** A member's trouble, as the end of the sentence "n1 is …". */
 export type Trouble =
   | "unreachable"
   | "catching up"
@@ -76,10 +76,11 @@ export type Trouble =
   | "cut off"
   | "not responding";
 
-export type Problem = {
+export type Condition = {
   readonly code?: string;
   readonly peer?: string | undefined;
   readonly detail: string;
+  readonly hint?: string | undefined;
   readonly rejectsWrites?: boolean;
   readonly lacksInitialVoters?: boolean | undefined;
 };
@@ -178,7 +179,7 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly electionTimeoutMs: readonly [min: number, max: number];
   readonly tolerates?: number | undefined;
   readonly diagnosis?: string | undefined;
-  readonly problems: readonly Problem[];
+  readonly conditions: readonly Condition[];
   readonly lastElection?: Election | undefined;
   readonly database?: { readonly sizeBytes: number };
   readonly members: readonly (MemberReport & {
@@ -195,5 +196,5 @@ export type LeaderView = {
   readonly tolerates: number | undefined;
   readonly contactTimeoutMs: number;
   readonly members: readonly MemberReport[];
-  readonly problems: readonly Problem[];
+  readonly conditions: readonly Condition[];
 };

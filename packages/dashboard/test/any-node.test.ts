@@ -52,19 +52,21 @@ test("a follower that has lost its leader's connection drops that leader's repor
 });
 
 test("a follower that alone cannot reach a peer shows it as a follower, and warns", () => {
-  const problems = [{ code: "QUORATE_PEER_UNREACHABLE", peer: "n2", detail: "cannot reach n2" }];
-  const picture = seenBy({ ...following, problems }, calm);
+  const conditions = [{ code: "QUORATE_PEER_UNREACHABLE", peer: "n2", detail: "cannot reach n2" }];
+  const picture = seenBy({ ...following, conditions }, calm);
   expect(titlesIn(picture)).toEqual(["follower", "follower", "leader"]);
-  expect(picture.problems).toEqual(problems);
+  expect(picture.conditions).toEqual(conditions);
 });
 
 test("a follower reports that its leader rejects writes, and does not blame it for its own disk", () => {
-  const problems = [{ detail: "the disk is full", rejectsWrites: true }];
-  expect(headlineOf(seenBy(healthyFollower, { ...calm, problems }))).toMatchObject({
+  const conditions = [{ detail: "the disk is full", rejectsWrites: true }];
+  expect(headlineOf(seenBy(healthyFollower, { ...calm, conditions }))).toMatchObject({
     detail: "n3 rejects writes: the disk is full.",
     tone: "bad",
   });
-  expect(headlineOf(seenBy({ ...healthyFollower, problems }, calm)).detail).toMatch(/^Writes cont/);
+  expect(headlineOf(seenBy({ ...healthyFollower, conditions }, calm)).detail).toMatch(
+    /^Writes cont/,
+  );
 });
 
 test("of two leaders, only that of the later term is drawn as a leader", () => {
@@ -141,12 +143,12 @@ test("terms without a winner are named, after an election and during one", () =>
 });
 
 test("without a leader, log lines are details, and unobserved peers get no role", () => {
-  const problems = [
+  const conditions = [
     { code: "QUORATE_NO_LEADER", detail: "no leader for 4000 ms" },
     { code: "QUORATE_PEER_UNREACHABLE", peer: "n3", detail: "cannot reach n3: ECONNREFUSED" },
   ];
-  const picture = seenBy({ ...electing, problems, diagnosis: "n1 is a pre-candidate." });
-  expect(picture.problems).toEqual([]);
+  const picture = seenBy({ ...electing, conditions, diagnosis: "n1 is a pre-candidate." });
+  expect(picture.conditions).toEqual([]);
   expect(picture.details).toHaveLength(3);
   expect(reasonsIn(picture)).toEqual([
     "n3 is unreachable",
@@ -163,11 +165,11 @@ test("a wiped node is not described as a cluster", () => {
 });
 
 test("the page explains a missing initial voter in its own words", () => {
-  const problems = [
+  const conditions = [
     { code: "QUORATE_NOT_BOOTSTRAPPED", detail: "No answer: n2", lacksInitialVoters: true },
   ];
-  const picture = seenBy({ ...wiped, problems });
-  expect(picture.problems).toEqual([]);
+  const picture = seenBy({ ...wiped, conditions });
+  expect(picture.conditions).toEqual([]);
   expect(reasonsIn(picture).slice(-2)).toEqual([
     "A new cluster needs the votes of all 3 initial voters",
     "Start the missing nodes, or repair the network",
@@ -175,16 +177,18 @@ test("the page explains a missing initial voter in its own words", () => {
 });
 
 test("an empty node whose cluster is down shows its own reason, and nothing about initial voters", () => {
-  const problems = [{ code: "QUORATE_NOT_BOOTSTRAPPED", detail: "n2 has the data of cluster aa" }];
-  const picture = seenBy({ ...wiped, problems });
-  expect(picture.problems).toEqual(problems);
+  const conditions = [
+    { code: "QUORATE_NOT_BOOTSTRAPPED", detail: "n2 has the data of cluster aa" },
+  ];
+  const picture = seenBy({ ...wiped, conditions });
+  expect(picture.conditions).toEqual(conditions);
   expect(reasonsIn(picture).join()).not.toContain("initialVoters");
 });
 
 test("a removed node says so, with its remedy", () => {
   const picture = seenBy({ ...alone, membership: "removed", diagnosis: "Stop this node" });
   expect(headlineOf(picture).title).toBe("n1 was removed");
-  expect(picture.problems).toEqual([{ detail: "Stop this node" }]);
+  expect(picture.conditions).toEqual([{ detail: "Stop this node" }]);
 });
 
 test("a replay shows only the roles that the winner has seen", () => {

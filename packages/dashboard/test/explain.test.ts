@@ -21,7 +21,7 @@ test.each([
   ["n3 leads: n1 follows it, but has no report on the other nodes.", healthyFollower],
   [
     "n3 leads: n3 rejects writes: its disk is full.",
-    { ...calm, problems: [{ detail: "its disk is full", rejectsWrites: true }] },
+    { ...calm, conditions: [{ detail: "its disk is full", rejectsWrites: true }] },
   ],
   [
     "n1 has no leader: n3 is unreachable. Writes to n1 wait until it finds a leader or wins.",
@@ -44,14 +44,14 @@ test("the page discards the past of a cluster that was replaced, and names that 
   const picture = pictureOf(restored, history);
   expect(picture.elections).toEqual([first]);
   expect(picture.title).toContain("id 00000000000000aa");
-  expect(picture.problems[0]?.detail).toContain(`belonged to the cluster ${calm.clusterId}`);
+  expect(picture.conditions[0]?.detail).toContain(`belonged to the cluster ${calm.clusterId}`);
 });
 
 test("a node that was empty for a while has not changed its cluster", () => {
   const history = new History();
   pictureOf(calm, history);
   pictureOf({ ...electing, clusterId: null }, history);
-  expect(pictureOf(calm, history).problems).toEqual([]);
+  expect(pictureOf(calm, history).conditions).toEqual([]);
 });
 
 test("an election is a chain from the last message of the old leader to the first commit", () => {
@@ -102,17 +102,17 @@ test("a time without samples stays empty", () => {
   expect(history.bars).toEqual([]);
 });
 
-test("the headline names a wrong volume, and the problem appears once", () => {
+test("the headline names a wrong volume, and the condition appears once", () => {
   const detail = "n3 has the data of cluster aa. To do: check the volumes";
-  const problems = [{ code: "QUORATE_CLUSTER_MISMATCH", peer: "n3", detail }];
+  const conditions = [{ code: "QUORATE_CLUSTER_MISMATCH", peer: "n3", detail }];
   const diagnosis = "n1 asks for votes.\nn3 has the data of cluster aa.\nTo do: check the volumes.";
-  const picture = pictureOf({ ...electing, problems, diagnosis }, new History());
+  const picture = pictureOf({ ...electing, conditions, diagnosis }, new History());
   expect(headlineOf(picture)).toMatchObject({
     title: "n1 has no leader",
     detail: expect.stringMatching(/^n3 is in another cluster\. Check the volumes/),
     tone: "bad",
   });
-  expect(picture.problems.map((problem) => problem.detail)).toEqual([detail]);
+  expect(picture.conditions.map((condition) => condition.detail)).toEqual([detail]);
   expect(picture.details).toEqual(["n1 asks for votes."]);
 });
 
@@ -130,8 +130,8 @@ test("the title has the size of a database", () => {
 
 test("the page of a suspended node shows the cause, and promises no election", () => {
   const fork = { code: "QUORATE_CLUSTER_MISMATCH", detail: "a fork", rejectsWrites: true };
-  const picture = pictureOf({ ...alone, problems: [fork] }, new History());
-  expect(picture.problems).toEqual([fork]);
+  const picture = pictureOf({ ...alone, conditions: [fork] }, new History());
+  expect(picture.conditions).toEqual([fork]);
   expect(headlineOf(picture).detail).toContain("suspended");
   expect(stepsWithoutLeader(picture)).toEqual([{ text: fork.detail, kind: "bad" }]);
 });

@@ -41,7 +41,7 @@ export const calm: NodeStatus = {
   lastApplied: 22_866,
   electionTimeoutMs: [150, 300],
   tolerates: 1,
-  problems: [],
+  conditions: [],
   lastElection: election,
   members: membersOf("ok", "ok", "ok"),
 };

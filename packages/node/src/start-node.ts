@@ -9,7 +9,7 @@ import {
   type MemberAddress,
   type NodeEvent,
   NodeMonitor,
-  type NodeWarning,
+  type ConditionEvent,
   RaftNode,
 } from "@quorate/raft";
 import {
@@ -111,12 +111,12 @@ async function startMember<S extends State>(
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
   if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
-  const onWarning = (warning: NodeWarning): void => {
-    monitor.onEvent(warning);
-    onEvent(warning);
+  const onCondition = (condition: ConditionEvent): void => {
+    monitor.onEvent(condition);
+    onEvent(condition);
   };
   const timeLimit = options.host?.timeLimit ?? vmTimeLimit();
-  const machine = newMachine(options, { timeLimit, onWarning });
+  const machine = newMachine(options, { timeLimit, onCondition });
   const listed = new Map(
     Object.entries(members).map(([member, entry]) => [member, recordOf(entry)]),
   );
@@ -162,7 +162,7 @@ async function startMember<S extends State>(
     ending,
     snapshots: store,
     closeTimeoutMs: options.closeTimeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS,
-    onWarning,
+    onCondition,
   });
   started.resolve(stateNode);
   // The warm-up only saves the time for compiling, which a virtual clock does not count.
@@ -215,7 +215,10 @@ function warmUpWhenLeaderIsLost<S extends State>(node: StateNode<S>, timeLimit: 
 
 function newMachine<S extends State>(
   options: AnyOptions<S>,
-  { timeLimit, onWarning }: { timeLimit: TimeLimit; onWarning: (warning: NodeWarning) => void },
+  {
+    timeLimit,
+    onCondition,
+  }: { timeLimit: TimeLimit; onCondition: (condition: ConditionEvent) => void },
 ): ReplicatedState {
   const { clock = systemClock, wallClock = Date.now, random = secureRandom, host = {} } = options;
   return new ReplicatedState(options.state, {
@@ -228,8 +231,8 @@ function newMachine<S extends State>(
     extension: host.extension,
     around: host.around,
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
-    onWarning: ({ code, message, hint }) =>
-      onWarning({ type: "nodeWarning", code, detail: message, hint }),
+    onCondition: ({ code, message, hint }) =>
+      onCondition({ type: "condition", code, detail: message, hint }),
   });
 }
 

@@ -268,8 +268,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const report = await this.#reports.request();
     if (report === undefined) return undefined;
     // A leader that has just handed over sends no view. That must not fail a readiness probe.
-    const problems = report.view?.problems ?? [];
-    const rejections = problems.filter(({ rejectsWrites }) => rejectsWrites === true);
+    const conditions = report.view?.conditions ?? [];
+    const rejections = conditions.filter(({ rejectsWrites }) => rejectsWrites === true);
     return rejections.map(({ detail }) => detail);
   }
 
@@ -294,7 +294,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
     if (data[0] === callTypes.stateHash) return this.#divergence.answer(data);
     const { extension, hangNotices } = this.machine;
-    if (data[0] === callTypes.hangNotice) hangNotices.receive(data, this.#parts.onWarning);
+    if (data[0] === callTypes.hangNotice) hangNotices.receive(data, this.#parts.onCondition);
     if (data[0] === callTypes.extension && extension) return extension.answer(data.subarray(1));
     return this.#reports.answer(data) ?? new Uint8Array(0);
   }
@@ -324,12 +324,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Reports a problem of the extension as the event `nodeWarning`.
+   * Reports a condition of the extension as the event `condition`.
    *
    * @internal
    */
   warn({ code, message, hint }: QuorateError): void {
-    this.#parts.onWarning({ type: "nodeWarning", code, detail: message, hint });
+    this.#parts.onCondition({ type: "condition", code, detail: message, hint });
   }
 
   /**
@@ -384,7 +384,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       return { snapshot, chunks: () => chunksOf(reader) };
     } catch (error) {
       await reader.close();
-      // The operator must learn of the corruption, and the warning makes a database repair its
+      // The operator must learn of the corruption, and the condition makes a database repair its
       // pages.
       if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") this.warn(error);
       throw error;
@@ -397,7 +397,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * All hooks run concurrently. Their signal aborts after nine tenths of the time limit, or if the
    * node fails. After the abort, they have half of the remaining time. An error of a hook becomes
-   * the warning `QUORATE_CLOSE_HOOK_FAILED`.
+   * the condition `QUORATE_CLOSE_HOOK_FAILED`.
    */
   beforeClose(hook: CloseHook): () => void {
     checkArgument(schema.callback, "hook", hook);

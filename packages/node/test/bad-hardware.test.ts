@@ -57,12 +57,12 @@ class SlowCluster extends Cluster {
   /** Returns the warnings that a member has recorded for its log. */
   warningsOf(id: string): readonly string[] {
     const events = this.node(id).monitor.history.after();
-    const warnings = events.filter((event) => event.type === "nodeWarning");
+    const warnings = events.filter((event) => event.type === "condition");
     return warnings.map(({ code, peer = id }) => `${code} ${peer}`);
   }
 
-  problemsOf(id: string): readonly string[] {
-    return healthOf(this.node(id)).problems.map(({ code, peer = id }) => `${code} ${peer}`);
+  conditionsOf(id: string): readonly string[] {
+    return healthOf(this.node(id)).conditions.map(({ code, peer = id }) => `${code} ${peer}`);
   }
 }
 
@@ -70,7 +70,7 @@ test("slow disks are named, a successor is elected, and fast timeouts return", a
   const cluster = await SlowCluster.start();
   for (const id of members) cluster.writeMs.set(id, 400);
   for (let count = 0; count < 4; count += 1) await cluster.write("a");
-  expect(cluster.problemsOf("a")).toEqual(members.map((id) => `QUORATE_DISK_SLOW ${id}`));
+  expect(cluster.conditionsOf("a")).toEqual(members.map((id) => `QUORATE_DISK_SLOW ${id}`));
   cluster.silence("a");
   expect(await cluster.write("b")).toBeLessThan(30 * 400);
   cluster.writeMs.clear();
@@ -85,7 +85,7 @@ test("a leader names the limit that keeps it from sending an entry", async () =>
   await cluster.write("a");
   const drop = { peer: "c", lane: "append", count: 1, reason: "tooLarge" } as const;
   cluster.node("a").monitor.onEvent({ type: "messagesDropped", ...drop });
-  expect(cluster.problemsOf("a")).toEqual(["QUORATE_TOO_LARGE c"]);
+  expect(cluster.conditionsOf("a")).toEqual(["QUORATE_TOO_LARGE c"]);
 });
 
 test.each(["disks", "links"])("a new cluster bootstraps on %s of 900 ms", async (part) => {
@@ -104,7 +104,7 @@ test("slow links are named, and a follower still answers linearizable reads", as
   const follower = cluster.leader === "b" ? "c" : "b";
   const read = cluster.node(follower).read.counters.get("hits", { timeoutMs: 20_000 });
   expect(await cluster.settle(read)).toBe(1);
-  expect(cluster.problemsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
+  expect(cluster.conditionsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
   expect(cluster.warningsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
 });
 
@@ -129,9 +129,9 @@ test.each([400, 650, 900])("a transfer succeeds on disks of %i ms", async (write
 test("an event loop that stalls repeatedly is named until that ends", async () => {
   const cluster = await SlowCluster.start();
   for (let count = 0; count < 3; count += 1) await cluster.clock.jump(600);
-  expect(cluster.problemsOf("a")).toContain("QUORATE_LOOP_SLOW a");
+  expect(cluster.conditionsOf("a")).toContain("QUORATE_LOOP_SLOW a");
   await cluster.clock.run(10_000);
-  expect(cluster.problemsOf("a")).toEqual([]);
+  expect(cluster.conditionsOf("a")).toEqual([]);
   expect(cluster.warningsOf("a")).toContain("QUORATE_LOOP_SLOW a");
 });
 
@@ -173,7 +173,7 @@ test.each([[[900, 900, 0]], [[900, 0]], [[900, 0, 0]]])(
       await cluster.clock.run(1000);
     }
     expect(cluster.leader).not.toBe("a");
-    expect(cluster.problemsOf("a")).toContain("QUORATE_DISK_SLOW a");
+    expect(cluster.conditionsOf("a")).toContain("QUORATE_DISK_SLOW a");
   },
 );
 
@@ -184,7 +184,7 @@ test("a leader with an occasional slow write keeps its role", async () => {
     await cluster.write("b");
   }
   expect(cluster.leader).toBe("a");
-  expect(cluster.problemsOf("a")).toEqual([]);
+  expect(cluster.conditionsOf("a")).toEqual([]);
 });
 
 test.each([2000, 2060, 2120, 2180, 2240])(

@@ -67,7 +67,7 @@ function warnIfMeantForCluster<S extends State>(
   const code = "QUORATE_RUNS_ALONE";
   const detail = "this instance has a secret but no peers, so it shares no state and no locks";
   const hint = errorCatalogue[code]?.hint ?? "";
-  const warning = { type: "nodeWarning", code, detail, hint } as const;
-  node.monitor.onEvent(warning);
-  onEvent(warning);
+  const condition = { type: "condition", code, detail, hint } as const;
+  node.monitor.onEvent(condition);
+  onEvent(condition);
 }

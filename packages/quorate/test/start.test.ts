@@ -75,7 +75,7 @@ test("without peers, the options of a cluster are ignored, and a secret is repor
     bootstrapUntil: "2000-01-01T00:00Z",
   };
   const onEvent = (event: NodeEvent) => void events.push(event);
-  const warnings = () => events.filter(({ type }) => type === "nodeWarning");
+  const warnings = () => events.filter(({ type }) => type === "condition");
 
   await countOnce({ ...place, data: newFolder(), secret: undefined, onEvent });
   expect(warnings()).toEqual([]);

@@ -1,11 +1,11 @@
 // The types that all layers of a node share with its users: the options and results of calls, the
 // events and the status.
 
-import type { SnapshotStore, TransportEvent } from "@quorate/contracts";
+import type { Condition, ConditionEvent, SnapshotStore, TransportEvent } from "@quorate/contracts";
 import type { Consistency } from "@quorate/contracts/internal";
 import type { ChangeRequest, Configuration, NodeId, RaftEvent, RaftStatus } from "@quorate/core";
 
-export type { Consistency };
+export type { Condition, ConditionEvent, Consistency };
 
 /** A position in the log. Pass its index as `minIndex` to read your own write on another node. */
 export type LogPosition = {
@@ -96,24 +96,8 @@ export type NodeEvent =
   | { readonly type: "snapshotPostponed"; readonly detail: string; readonly retryInMs: number }
   /** The log's disk is nearly full, or has space again. While it is full, commands are rejected. */
   | { readonly type: "spaceChanged"; readonly isShort: boolean }
-  | NodeWarning
+  | ConditionEvent
   | NodeFailed;
-
-/** The node continues to work, but has a problem that needs an operator. */
-export type NodeWarning = { readonly type: "nodeWarning" } & MemberWarning;
-
-/** A problem that needs an operator: a `QUORATE_…` code, what is wrong, and what to do. */
-export type MemberWarning = {
-  readonly code: string;
-  readonly detail: string;
-  readonly hint: string;
-  /** The server that the problem concerns, if there is one. */
-  readonly peer?: NodeId;
-  /** True if the node would bootstrap a new cluster, but some initial voters do not respond. */
-  readonly lacksInitialVoters?: boolean;
-  /** True if the node neither leads nor follows because of this problem. */
-  readonly rejectsWrites?: boolean;
-};
 
 /**
  * The node has stopped permanently: a `QUORATE_…` code, what happened, and what to do.
@@ -139,8 +123,8 @@ export type NodeStatus = RaftStatus & {
   readonly clusterName: string;
   /** The random id of the cluster. It is undefined while the store is empty, and then constant. */
   readonly clusterId: string | undefined;
-  /** The lasting problems of the membership. Each is also reported once, as `nodeWarning`. */
-  readonly warnings: readonly MemberWarning[];
+  /** The conditions of the membership. `healthOf` adds those of disks, links and the state. */
+  readonly conditions: readonly Condition[];
   /** True if the store is empty, and the leader has reported that this node is not a member. */
   readonly isWaitingToBeAdded: boolean;
   /** This node's own address in the form that the log stores; undefined while it is unknown. */

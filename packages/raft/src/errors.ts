@@ -15,10 +15,10 @@ import type { NodeFailed, NodeStatus } from "./api.ts";
 
 /** Returns `QUORATE_NOT_LEADER`, or `QUORATE_NO_LEADER` if the leader is unknown. */
 export function notLeader(
-  status: RaftStatus & Partial<Pick<NodeStatus, "warnings">>,
+  status: RaftStatus & Partial<Pick<NodeStatus, "conditions">>,
 ): QuorateError {
-  const { id, leaderId, term, warnings } = status;
-  const suspension = warnings?.find(({ rejectsWrites }) => rejectsWrites);
+  const { id, leaderId, term, conditions } = status;
+  const suspension = conditions?.find(({ rejectsWrites }) => rejectsWrites);
   if (suspension !== undefined) {
     const { detail: message, hint } = suspension;
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { term } });

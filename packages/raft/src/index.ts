@@ -43,14 +43,13 @@ export type {
 // Events, health and metrics
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";
-export type { Notice } from "./monitor/event-kinds.ts";
+export type { ServerEvent } from "./monitor/event-kinds.ts";
 export {
   type Health,
   healthOf,
   type MemberHealth,
 } from "./monitor/health.ts";
 export type { MachineDiagnostics, MetricTable, MonitoredNode } from "./monitor/monitored-node.ts";
-export type { Problem } from "./monitor/problem.ts";
 export {
   metricsOf,
   type MetricValues,

@@ -59,6 +59,6 @@ export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";
 export { measure, Measurements, Operation } from "./monitor/measurements.ts";
 export type { Readings } from "./monitor/monitor.ts";
-export { rejecting } from "./monitor/problem.ts";
+export { rejecting } from "./monitor/health.ts";
 export { chunksOf } from "./snapshots/bytes.ts";
 export { ChecksumReader } from "./snapshots/checksum.ts";

@@ -14,7 +14,7 @@ export type { HttpPort, ServeOptions } from "./options.ts";
 
 export { listenHttp } from "./http/listener/listener.ts";
 export type { HttpHandler, HttpListener } from "./http/listener/listener.ts";
-export type { Notice } from "@quorate/raft";
+export type { ServerEvent } from "@quorate/raft";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
 export type { Action, Authorization, CallerDetails, User } from "./access/authorization.ts";

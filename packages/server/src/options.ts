@@ -2,7 +2,7 @@
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, schema } from "@quorate/contracts/internal";
-import type { MetricTable, Notice } from "@quorate/raft";
+import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import type { AccessOptions } from "./access/access-control.ts";
 import { type Authorization, authorizationSchema, type User } from "./access/authorization.ts";
@@ -67,7 +67,7 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
    * Called when the node's membership changes, and when it rejects the origin of a page. Must not
    * throw. Default: prints rejected origins.
    */
-  readonly onNotice?: ((notice: Notice) => void) | undefined;
+  readonly onEvent?: ((event: ServerEvent) => void) | undefined;
 };
 
 const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = schema;
@@ -98,7 +98,7 @@ const serveOptions = exactObject<ServeOptions>({
   version: optional(schema.string),
   describeRejection: optional(callback),
   onDefect: optional(callback),
-  onNotice: optional(callback),
+  onEvent: optional(callback),
 });
 
 /** Throws `QUORATE_OPTIONS_INVALID`, also for an unknown option such as a misspelled `access`. */

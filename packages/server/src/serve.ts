@@ -108,7 +108,7 @@ export async function serve<S extends State, U extends User = User>(
     name: options.name,
     version: options.version,
     describeRejection: options.describeRejection,
-    onNotice: options.onNotice,
+    onEvent: options.onEvent,
     onDefect,
     hostRules: hostRulesOf(options),
     access,

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { browserTest, visit } from "@quorate/testkit/browser";
 import { build } from "rolldown";
 import { expect, vi } from "vitest";
-import { hashToken, type Notice } from "../src/index.ts";
+import { hashToken, type ServerEvent } from "../src/index.ts";
 import { proxiedCluster } from "./support/proxied-cluster.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -57,10 +57,10 @@ for (const access of ["open", { tokens }] as const) {
   browserTest(
     `with ${kind}, a rejected origin is reported to the page and logged once`,
     async () => {
-      const notices: Notice[] = [];
+      const notices: ServerEvent[] = [];
       const http = { host: "127.0.0.1", port: 0, hosts: ["shop.localhost"] };
-      const onNotice = (notice: Notice) => notices.push(notice);
-      const { origin } = await proxiedCluster({ http, access, onNotice }, script);
+      const onEvent = (notice: ServerEvent) => notices.push(notice);
+      const { origin } = await proxiedCluster({ http, access, onEvent }, script);
       const tryFrom = async (host: string) => {
         const { page } = await visit(origin.replace("127.0.0.1", host));
         return page.evaluate(`tryEndpoint("${origin}/a")`);

@@ -50,7 +50,7 @@ export class Certificates {
     this.files = new CertificateFiles(options, {
       check: ({ identities }) => checkOwnName(identities, ownName),
       onLoaded: (credentials) => this.#use(credentials),
-      onWarning: (warning) => owner.emit({ type: "transportWarning", ...warning }),
+      onCondition: (warning) => owner.emit({ type: "condition", ...warning }),
       onFilesRead: () => this.#checkWatched(),
     });
   }

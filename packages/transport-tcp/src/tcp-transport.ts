@@ -234,7 +234,7 @@ class RunningTransport implements TcpTransport {
     if (this.#settings.insecure) {
       const detail =
         "plain TCP between the servers: any device in that network can read and change the data";
-      context.emit({ type: "transportWarning", code: "QUORATE_PLAIN_TEXT", detail });
+      context.emit({ type: "condition", code: "QUORATE_PLAIN_TEXT", detail });
     }
     await context.certificates?.files.start();
     const listen = (): Promise<TcpAddress> => {
@@ -243,7 +243,7 @@ class RunningTransport implements TcpTransport {
     };
     return afterPredecessor(listen, {
       clock: this.#settings.clock,
-      onWaiting: (warning) => context.emit({ type: "transportWarning", ...warning }),
+      onWaiting: (warning) => context.emit({ type: "condition", ...warning }),
     });
   }
 

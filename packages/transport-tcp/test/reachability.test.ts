@@ -213,7 +213,7 @@ describe("listening", () => {
   test("with the option insecure emits a warning", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { insecure: true });
-    expect(eventOf(n1, "transportWarning")?.code).toBe("QUORATE_PLAIN_TEXT");
+    expect(eventOf(n1, "condition")?.code).toBe("QUORATE_PLAIN_TEXT");
   });
 
   test("works once per transport", async () => {

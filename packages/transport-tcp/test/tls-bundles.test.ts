@@ -14,7 +14,7 @@ const cases = Object.entries(first).map(([name, own]) => [name, own, second[name
 
 function problemsOf(actors: readonly Actor[]): readonly object[] {
   const events = actors.flatMap((actor) => actor.events);
-  return events.filter(({ type }) => /Rejected|Warning|Disconnected/.test(type));
+  return events.filter(({ type }) => /Rejected|condition|Disconnected/.test(type));
 }
 
 test.each(cases)("servers connect, and stay connected, with %s", async (_name, own, other) => {

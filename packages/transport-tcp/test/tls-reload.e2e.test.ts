@@ -121,13 +121,11 @@ describe("files that change while a server runs", () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
     files[0].write({ key: "nothing" });
-    await eventually(() =>
-      expect(eventOf(n1, "transportWarning")?.code).toBe("QUORATE_TLS_UNUSABLE"),
-    );
+    await eventually(() => expect(eventOf(n1, "condition")?.code).toBe("QUORATE_TLS_UNUSABLE"));
     await untilBothHear(n1, n2);
     files[0].write(older.issue({ nodeId: "n1" }));
     await eventually(() => expect(loads(n1)).toBe(2));
-    expect(n1.events.filter((event) => event.type === "transportWarning").length).toBe(1);
+    expect(n1.events.filter((event) => event.type === "condition").length).toBe(1);
   });
 });
 
@@ -136,7 +134,7 @@ test("a new certificate that names another server is unusable", async () => {
   const { n1, n2, files } = await pair(stage);
   files[0].write(older.issue({ nodeId: "n3" }));
   await eventually(() =>
-    expect(eventOf(n1, "transportWarning")?.detail).toMatch(/names quorate:\/\/c-1\/n3, but/),
+    expect(eventOf(n1, "condition")?.detail).toMatch(/names quorate:\/\/c-1\/n3, but/),
   );
   expect(loads(n1)).toBe(1);
   await untilBothHear(n1, n2);
@@ -150,7 +148,7 @@ describe("the expiry of a certificate", () => {
     const { cert, key } = between.issue({ nodeId: "n1" });
     files.write({ cert: cert + between.pem, key });
     const n1 = await stage.start("n1", tlsOf(files));
-    expect(eventOf(n1, "transportWarning")).toMatchObject({
+    expect(eventOf(n1, "condition")).toMatchObject({
       code: "QUORATE_CERTIFICATE_EXPIRING",
       detail: expect.stringMatching(
         /^the certificate CN=Department, in the chain of tls\.cert \(.*\), expires on /,
@@ -162,11 +160,11 @@ describe("the expiry of a certificate", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf(filesOf("n1", [-1, 10])));
     const n2 = await stage.start("n2", tlsOf(filesOf("n2", [-1, 20])));
-    expect(eventOf(n1, "transportWarning")?.code).toBe("QUORATE_CERTIFICATE_EXPIRING");
-    expect(eventOf(n1, "transportWarning")?.detail).toMatch(/expires on \d{4}-\d{2}-\d{2}T/);
+    expect(eventOf(n1, "condition")?.code).toBe("QUORATE_CERTIFICATE_EXPIRING");
+    expect(eventOf(n1, "condition")?.detail).toMatch(/expires on \d{4}-\d{2}-\d{2}T/);
     await untilBothHear(n1, n2);
-    expect(n1.events.filter((event) => event.type === "transportWarning").length).toBe(1);
-    expect(eventOf(n2, "transportWarning")).toBeUndefined();
+    expect(n1.events.filter((event) => event.type === "condition").length).toBe(1);
+    expect(eventOf(n2, "condition")).toBeUndefined();
   });
 
   test("closes its connections, and is reported", async () => {

@@ -125,13 +125,13 @@ test("a member with the data of another cluster does not count for the quorum", 
 /** A voter of three without a leader, which warns of a peer with another cluster id. */
 function leaderless(id: string, clusterId: string): FakeService {
   const service = new FakeService({ id });
-  const warning = {
+  const condition = {
     code: "QUORATE_CLUSTER_MISMATCH",
     detail: "a peer has the data of another cluster",
     hint: "start the wrong node with an empty directory",
   } as const;
   const role = "follower";
-  service.status = { clusterId, role, leaderId: undefined, peers: [], warnings: [warning] };
+  service.status = { clusterId, role, leaderId: undefined, peers: [], conditions: [condition] };
   service.failure = new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" });
   return service;
 }

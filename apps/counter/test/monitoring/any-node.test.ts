@@ -153,7 +153,7 @@ test("a follower passes on the leader's view of the members, and its rejection o
     id: "n1",
     tolerates: 1,
     members: ids.map((id) => ({ id, state: "ok" })),
-    problems: [{ code: "QUORATE_STORAGE_FULL", rejectsWrites: true }],
+    conditions: [{ code: "QUORATE_STORAGE_FULL", rejectsWrites: true }],
   });
 });
 

@@ -7,7 +7,7 @@ import { memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { brokerDown, ids, unreachable, VirtualCluster } from "./virtual-cluster.ts";
 
-test("a healthy cluster tolerates one failure and has no problems", async () => {
+test("a healthy cluster tolerates one failure and has no conditions", async () => {
   await using cluster = await VirtualCluster.start();
   const stdout = expect.stringMatching(
     /quorum 2 {2}tolerates 1 more failure {2}id [0-9a-f]{16,}\n/,
@@ -57,14 +57,14 @@ test("the last errors of a peer and of the broker stay in the status after they 
   await using cluster = await VirtualCluster.start();
   cluster.report("n1", unreachable("n2"));
   cluster.report("n1", brokerDown);
-  expect((await cluster.status("n1")).problems).toMatchObject([
+  expect((await cluster.status("n1")).conditions).toMatchObject([
     { code: brokerDown.code },
     { peer: "n2" },
   ]);
   cluster.report("n1", { type: "brokerConnected", broker: "nats://b" });
   await cluster.write();
   expect(await cluster.status("n1")).toMatchObject({
-    problems: [],
+    conditions: [],
     broker: { connected: true, lastError: { detail: "rejected", current: false } },
     members: [
       {},
@@ -236,7 +236,9 @@ test("a state that differs from the leader's is reported while no majority can d
   await cluster.corruption("n3", "corrupted");
   await cluster.write();
   await cluster.clock.run(3000);
-  expect((await cluster.status("n3")).problems).toMatchObject([{ code: "QUORATE_STATE_DIVERGED" }]);
+  expect((await cluster.status("n3")).conditions).toMatchObject([
+    { code: "QUORATE_STATE_DIVERGED" },
+  ]);
   expect((await cluster.cli(["status"])).stdout).toMatch(/^n3 .*state differs$/m);
   expect(await cluster.cli(["doctor"])).toMatchObject({
     exitCode: 1,
@@ -244,7 +246,7 @@ test("a state that differs from the leader's is reported while no majority can d
   });
   await cluster.write("corrupted");
   await cluster.clock.run(200);
-  expect((await cluster.status("n3")).problems).toEqual([]);
+  expect((await cluster.status("n3")).conditions).toEqual([]);
 });
 
 test("doctor and /readyz name the step that ends a fork", async () => {

@@ -198,7 +198,7 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
     ],
     [
       "a node lists only itself",
-      ["MembershipProblem"],
+      ["MembershipCondition"],
       (cluster) => cluster.startEmpty("n3", { members: { n3: { http: "http://n3.test" } } }),
     ],
     [

@@ -1,7 +1,7 @@
-// The problems that `doctor` lists. One fault causes problems on several nodes, so they are ordered
-// from the likely cause to its symptoms.
+// The conditions that `doctor` lists. One fault causes conditions on several nodes, so they are
+// ordered from the likely cause to its symptoms.
 
-import type { Problem } from "@quorate/raft";
+import type { Condition } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
 import {
   ADDRESS_HINT,
@@ -9,7 +9,7 @@ import {
   diagnosisOf,
   foreignClusterOf,
   leaderIdOf,
-  problemsOf,
+  conditionsOf,
 } from "./health.ts";
 import { wrongPortHintOf } from "./http.ts";
 import type { NodeReport } from "./node-reports.ts";
@@ -18,12 +18,12 @@ import type { NodeReport } from "./node-reports.ts";
  * - `data`: a node has other data than the cluster.
  * - `writes`: a node rejects writes.
  * - `down`: a node has stopped or does not respond.
- * - `fault`: any other problem that names its cause.
+ * - `fault`: any other condition that names its cause.
  * - `leaderless`: a node has no leader.
  * - `slow`: a disk, a link or an event loop is slow.
- * - `symptom`: a problem that many faults cause.
+ * - `symptom`: a condition that many faults cause.
  * - `job`: a scheduled job is failing.
- * - `notice`: the cluster still works as usual.
+ * - `minor`: the cluster still works as usual.
  */
 const kinds = [
   "data",
@@ -34,7 +34,7 @@ const kinds = [
   "slow",
   "symptom",
   "job",
-  "notice",
+  "minor",
 ] as const;
 type Kind = (typeof kinds)[number];
 
@@ -50,7 +50,7 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_COMMIT_STALLED: "symptom",
   QUORATE_MEMBER_BEHIND: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",
-  QUORATE_CERTIFICATE_EXPIRING: "notice",
+  QUORATE_CERTIFICATE_EXPIRING: "minor",
 };
 
 export type Finding = {
@@ -70,7 +70,7 @@ export function listFindings(
   if (view !== undefined) findings.push(...failingJobsIn(metrics[view.id] ?? "", view.id));
   for (const node of unlocated) {
     findings.push({
-      kind: "notice",
+      kind: "minor",
       node,
       detail: "has no known HTTP address",
       hint: ADDRESS_HINT,
@@ -103,9 +103,9 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   if (error !== undefined && portHint !== undefined) {
     return [{ kind: "down", node, detail: error.message, hint: portHint }];
   }
-  const own = status === undefined ? [] : problemsOf(status, health);
-  const problems = error === undefined ? own : [{ code: error.code, detail: error.message }];
-  const findings = problems.map((problem) => findingOf(node, problem));
+  const own = status === undefined ? [] : conditionsOf(status, health);
+  const conditions = error === undefined ? own : [{ code: error.code, detail: error.message }];
+  const findings = conditions.map((condition) => findingOf(node, condition));
   if (status === undefined || view === undefined) return findings;
   if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({
@@ -128,7 +128,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   for (const key of ["cluster", "version"] as const) {
     if (status[key] !== view[key]) {
       findings.push({
-        kind: key === "cluster" ? "data" : "notice",
+        kind: key === "cluster" ? "data" : "minor",
         node,
         detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}`,
       });
@@ -147,13 +147,10 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   return findings;
 }
 
-/**
- * Prefers the remedy at the end of a problem's detail, which names nodes and values, to the general
- * remedy of its code.
- */
-function findingOf(node: string, problem: Problem): Finding {
-  const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
-  const kind = kindOfCode[problem.code] ?? (problem.rejectsWrites === true ? "writes" : "fault");
+function findingOf(node: string, condition: Condition): Finding {
+  const { detail, hint = describeCode(condition.code).hint } = condition;
+  const kind =
+    kindOfCode[condition.code] ?? (condition.rejectsWrites === true ? "writes" : "fault");
   // A node without a leader may advise a recovery, although the other nodes have a leader.
   const isRash = kind === "leaderless" && hint.includes("recover");
   return { kind, node, detail, hint: isRash ? "Check that it can reach the other voters." : hint };

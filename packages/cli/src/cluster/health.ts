@@ -1,6 +1,7 @@
 // Combines the reports of all nodes: whether the cluster has a leader now, and how many more
 // failures it tolerates. The commands `status` and `doctor` print the result.
 
+import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
@@ -58,12 +59,12 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     statuses.toSorted((a, b) => b.commitIndex - a.commitIndex || b.lastIndex - a.lastIndex)[0];
   const voters = view?.members.filter(({ voter }) => voter).map(({ id }) => id) ?? [];
   const quorum = Math.floor(voters.length / 2) + 1;
-  const isHealthy = ({ id, cluster, broker, problems }: NodeStatus): boolean =>
+  const isHealthy = ({ id, cluster, broker, conditions }: NodeStatus): boolean =>
     voters.includes(id) &&
     cluster === view?.cluster &&
     broker?.connected !== false &&
     (view.id !== leaderId || stateOf(view, id) === "ok") &&
-    !problems.some(({ code }) => code === "QUORATE_STORAGE_FULL");
+    !conditions.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
   const details = {
@@ -108,11 +109,11 @@ function unlocatedOf(view: NodeStatus | undefined, reports: readonly NodeReport[
   return ids.filter((id) => !reports.some((report) => report.id === id));
 }
 
-/** Returns the problem of a node that belongs to another cluster than the other nodes. */
+/** Returns the condition of a node that belongs to another cluster than the other nodes. */
 export function foreignClusterOf(
   { endpoint, status }: NodeReport,
   clusterId: string | undefined,
-): { readonly code: string; readonly detail: string } | undefined {
+): Condition | undefined {
   if (clusterId === undefined) return undefined;
   if (!status?.clusterId || status.clusterId === clusterId) return undefined;
   const detail = `${endpoint} belongs to the cluster ${status.clusterId}, not to ${clusterId}`;
@@ -166,23 +167,32 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
 /** Returns why a node is suspended, with the remedy, or undefined if no node is. */
 export function suspensionIn(statuses: readonly NodeStatus[]): string | undefined {
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
-  const problems = statuses.flatMap((status) => status.problems);
-  const cause = problems.find(({ code, rejectsWrites }) => rejectsWrites && codes.has(code));
-  return cause && `${cause.detail}.`;
+  const conditions = statuses.flatMap((status) => status.conditions);
+  const cause = conditions.find(({ code, rejectsWrites }) => rejectsWrites && codes.has(code));
+  return cause && `${withRemedy(cause)}.`;
 }
 
 /**
- * Returns the problems of a node. During a dispute it omits a cluster mismatch, because the remedy
- * for that problem could make the operator empty the wrong directory.
+ * Returns the conditions of a node. During a dispute it omits a cluster mismatch, because the
+ * remedy for that condition could make the operator empty the wrong directory.
  */
-export function problemsOf(status: NodeStatus, { dispute }: ClusterHealth): NodeStatus["problems"] {
-  if (dispute === undefined) return status.problems;
-  return status.problems.filter(({ code }) => code !== "QUORATE_CLUSTER_MISMATCH");
+export function conditionsOf(
+  status: NodeStatus,
+  { dispute }: ClusterHealth,
+): NodeStatus["conditions"] {
+  if (dispute === undefined) return status.conditions;
+  return status.conditions.filter(({ code }) => code !== "QUORATE_CLUSTER_MISMATCH");
 }
 
-/** Returns the lines of a node's diagnosis that none of its problems repeats. */
-export function diagnosisOf({ diagnosis, problems }: NodeStatus): readonly string[] {
-  const isRepeated = (line: string) => problems.some(({ detail }) => `${detail}.`.includes(line));
+/** Returns the description of a condition, followed by its remedy if the node has sent one. */
+export function withRemedy({ detail, hint }: Condition): string {
+  return hint === undefined ? detail : `${detail}. To do: ${hint}`;
+}
+
+/** Returns the lines of a node's diagnosis that none of its conditions repeats. */
+export function diagnosisOf({ diagnosis, conditions }: NodeStatus): readonly string[] {
+  const isRepeated = (line: string) =>
+    conditions.some((each) => `${withRemedy(each)}.`.includes(line));
   return diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
 }
 

@@ -1,7 +1,7 @@
 // Reads and changes the list of members, and waits until members have caught up.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import type { MemberWarning } from "@quorate/raft";
+import type { Condition } from "@quorate/raft";
 import type { ListedMember } from "@quorate/server/http";
 import { type Cli, UsageError } from "../program/cli.ts";
 import type { Body } from "./http.ts";
@@ -11,7 +11,7 @@ import { pause } from "./pause.ts";
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];
   readonly leaderId?: string;
-  readonly warnings?: readonly MemberWarning[];
+  readonly conditions?: readonly Condition[];
 };
 
 export const MEMBERS_PATH = "/v1/cluster/members";
@@ -24,8 +24,8 @@ const POLL_MS = 100;
  */
 const MAX_LAG_MS = 1000;
 /**
- * How long a promotion must be withheld before the wait fails. The leader's warning about outdated
- * lists may concern a later promotion, so the awaited promotion may still happen.
+ * How long a promotion must be withheld before the wait fails. The leader's condition about
+ * outdated lists may concern a later promotion, so the awaited promotion may still happen.
  */
 const WITHHELD_MS = 1000;
 
@@ -104,11 +104,13 @@ export function requireMembers({ members }: MemberList, ids: readonly string[]):
 
 /** Returns an error if an awaited learner has caught up, and the leader withholds its vote. */
 function withheldPromotion(
-  { warnings = [] }: MemberList,
+  { conditions = [] }: MemberList,
   awaited: readonly ListedMember[],
 ): QuorateError | undefined {
   const code = "QUORATE_MEMBERS_OUTDATED";
-  const outdated = warnings.flatMap((warning) => (warning.code === code ? warning.peer : []));
+  const outdated = conditions.flatMap((condition) =>
+    condition.code === code ? condition.peer : [],
+  );
   const learner = awaited.find(
     ({ promotes, matchIndex = 0, lagMs = Infinity }) =>
       promotes && matchIndex > 0 && lagMs < MAX_LAG_MS,

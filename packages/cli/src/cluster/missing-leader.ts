@@ -2,7 +2,13 @@
 // from the most certain to the most general, and the first that applies is reported.
 
 import type { NodeStatus } from "@quorate/server/http";
-import { ADDRESS_HINT, type ClusterHealth, foreignClusterOf, suspensionIn } from "./health.ts";
+import {
+  ADDRESS_HINT,
+  type ClusterHealth,
+  foreignClusterOf,
+  suspensionIn,
+  withRemedy,
+} from "./health.ts";
 
 const slowCodes = new Set(["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"]);
 
@@ -39,9 +45,9 @@ function explainAbsentVoters(
   }
   if (!running.some(hasData)) {
     if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
-    const problems = running.flatMap((status) => status.problems);
-    const notBootstrapped = problems.find(({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
-    if (notBootstrapped !== undefined) return `${notBootstrapped.detail}.`;
+    const conditions = running.flatMap((status) => status.conditions);
+    const notBootstrapped = conditions.find(({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
+    if (notBootstrapped !== undefined) return `${withRemedy(notBootstrapped)}.`;
   }
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
@@ -77,7 +83,9 @@ function explainImpairedVoters(
       .filter(matches)
       .map(({ id }) => id)
       .join(", ");
-  const stopped = idsOf(({ problems }) => problems.some(({ code }) => code === "QUORATE_CLOSED"));
+  const stopped = idsOf(({ conditions }) =>
+    conditions.some(({ code }) => code === "QUORATE_CLOSED"),
+  );
   if (stopped !== "") return `${stopped} has stopped. Repair the cause in its log, and restart it.`;
   const misnamed = idsOf(({ cluster }) => cluster !== view?.cluster);
   if (misnamed !== "") {
@@ -90,8 +98,8 @@ function explainImpairedVoters(
   if (withoutBroker !== "") {
     return `${withoutBroker} cannot reach the broker. Start it, or correct transport.servers.`;
   }
-  const full = idsOf(({ problems }) =>
-    problems.some(({ code }) => code === "QUORATE_STORAGE_FULL"),
+  const full = idsOf(({ conditions }) =>
+    conditions.some(({ code }) => code === "QUORATE_STORAGE_FULL"),
   );
   if (full !== "") return `The disk of ${full} is full. Free some space.`;
   const withData = running.filter(hasData).length;
@@ -109,7 +117,7 @@ function explainImpairedVoters(
 
 function explainSlowElection(running: readonly NodeStatus[]): string {
   const slow = running
-    .flatMap(({ problems }) => problems)
+    .flatMap(({ conditions }) => conditions)
     .filter(({ code }) => slowCodes.has(code));
   if (slow.length === 0) {
     return (
@@ -123,8 +131,8 @@ function explainSlowElection(running: readonly NodeStatus[]): string {
 
 /** Returns a node's own explanation with its remedy. It has one after 5 s without a leader. */
 function explanationOf(status: NodeStatus | undefined): string | undefined {
-  const problem = status?.problems.find(({ code }) => code === "QUORATE_NO_LEADER");
-  return problem?.detail.includes("To do: ") === true ? `${problem.detail}.` : undefined;
+  const condition = status?.conditions.find(({ code }) => code === "QUORATE_NO_LEADER");
+  return condition?.hint === undefined ? undefined : `${withRemedy(condition)}.`;
 }
 
 function quorumText({ quorum, voters }: ClusterHealth): string {

@@ -1,4 +1,4 @@
-// The command `doctor`. It names the one cause to repair first, and lists the problems of every
+// The command `doctor`. It names the one cause to repair first, and lists the conditions of every
 // reachable node with their remedies.
 
 import type { ServiceEvent } from "@quorate/server/http";
@@ -24,7 +24,7 @@ const MAX_RECENT_EVENTS = 10;
 
 export function addDoctorCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("doctor"))
-    .description("explain problems, such as a missing leader")
+    .description("explain conditions, such as a missing leader")
     .option(
       "--bundle <file>",
       "also save status, events and metrics of all nodes; contains no secrets and no data",
@@ -54,7 +54,7 @@ export function addDoctorCommand(cli: Cli): void {
 /** Returns the one cause to repair first, with its remedy. */
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
   if (health.leaderId === undefined) return explainMissingLeader(health);
-  if (first === undefined || first.kind === "notice") return undefined;
+  if (first === undefined || first.kind === "minor") return undefined;
   const fact = `${first.node}: ${first.detail.replace(/\.$/, "")}.`;
   return first.hint === undefined ? fact : `${fact} To do: ${first.hint}`;
 }
@@ -73,7 +73,7 @@ function textOf(
     const timeOfDay = new Date(timeMs).toISOString().slice(11, 23);
     lines.push(`  ${timeOfDay}  ${node}  ${text}`);
   }
-  lines.push("", findings.length > 0 ? "Problems" : "No problems.");
+  lines.push("", findings.length > 0 ? "Conditions" : "No condition needs attention.");
   for (const [position, { node, detail, hint }] of findings.entries()) {
     lines.push(`  ${node}  ${detail}`);
     const isSharedWithNext = hint === findings[position + 1]?.hint;

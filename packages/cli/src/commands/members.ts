@@ -212,7 +212,7 @@ function addRepeatHint(error: unknown): never {
 }
 
 function print(cli: Cli, list: MemberList): void {
-  const { members, configurationIndex, committed, warnings = [] } = list;
+  const { members, configurationIndex, committed, conditions = [] } = list;
   const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
   const counts = membersText({
     voters: members.filter(({ role }) => role === "voter").length,
@@ -220,7 +220,7 @@ function print(cli: Cli, list: MemberList): void {
   });
   const pending = committed === true ? "" : ", not committed yet";
   const summary = `${counts}, configuration at index ${String(configurationIndex)}${pending}`;
-  const lines = warnings.map(({ detail, hint }) => `warning: ${detail}. To do: ${hint}.\n`);
+  const lines = conditions.map(({ detail, hint }) => `warning: ${detail}. To do: ${hint}.\n`);
   const rows = members.map((member) => rowOf(member, list.leaderId));
   cli.report(list, `${tableText(head, rows)}${summary}\n${lines.join("")}`);
 }

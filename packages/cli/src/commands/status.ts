@@ -7,13 +7,14 @@ import {
   ADDRESS_HINT,
   checkHealth,
   type ClusterHealth,
+  conditionsOf,
   databaseLinesOf,
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
-  problemsOf,
   stateOf,
   summaryOf,
+  withRemedy,
 } from "../cluster/health.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
@@ -25,8 +26,8 @@ type Flags = { readonly watch?: true; readonly intervalMs: number; readonly coun
 
 const CLEAR_SCREEN = "\u001b[H\u001b[J";
 
-/** Short names of problems, for the table. Any other problem appears with its code. */
-const problemNames: Readonly<Record<string, string>> = {
+/** Short names of conditions, for the table. Any other condition appears with its code. */
+const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
   QUORATE_NOT_BOOTSTRAPPED: "no cluster",
@@ -140,9 +141,9 @@ function roleOf({ id, role, members }: NodeStatus): string {
 function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): string {
   if (foreignClusterOf(report, clusterId) !== undefined) return "other cluster";
   const { id, status, error } = report;
-  const ownProblems = status?.problems.filter(({ peer }) => peer === undefined) ?? [];
-  const problems = error === undefined ? ownProblems : [error];
-  const errors = problems.map(({ code }) => problemNames[code] ?? code);
+  const ownConditions = status?.conditions.filter(({ peer }) => peer === undefined) ?? [];
+  const conditions = error === undefined ? ownConditions : [error];
+  const errors = conditions.map(({ code }) => conditionNames[code] ?? code);
   const stateAtLeader = view?.role === "leader" ? stateOf(view, id) : undefined;
   if (stateAtLeader !== undefined && stateAtLeader !== "ok") errors.push(stateAtLeader);
   for (const { id: peer, lastError } of status?.members ?? []) {
@@ -176,8 +177,8 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
     return hint === undefined ? [failure] : [failure, `  ${hint}`];
   }
   const foreign = foreignClusterOf(report, health.clusterId);
-  const problems = (foreign === undefined ? problemsOf(status, health) : [foreign]).map(
-    ({ code, detail }) => `${code}: ${detail}`,
+  const conditions = (foreign === undefined ? conditionsOf(status, health) : [foreign]).map(
+    (condition) => `${condition.code}: ${withRemedy(condition)}`,
   );
-  return [...problems, ...diagnosisOf(status)].map((line) => `${status.id}: ${line}`);
+  return [...conditions, ...diagnosisOf(status)].map((line) => `${status.id}: ${line}`);
 }

@@ -27,7 +27,7 @@ export async function checkCertificates(config: Config): Promise<readonly string
         });
       },
       onLoaded: () => {},
-      onWarning: ({ detail }) => warnings.push(detail),
+      onCondition: ({ detail }) => warnings.push(detail),
     });
     await loader.start().finally(() => loader.close());
   };

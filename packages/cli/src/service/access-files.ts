@@ -51,7 +51,7 @@ export class AccessFiles {
             const text = `the ${port} certificate expires ${expiry}`;
             this.#logger.info({ ...loaded, text }, `${port}CertificateLoaded`);
           },
-          onWarning: (warning) => this.#logger.warn(warning, `${port}CertificateWarning`),
+          onCondition: (warning) => this.#logger.warn(warning, `${port}CertificateCondition`),
         },
       );
       this.#certificates.push(certificate);

@@ -124,7 +124,7 @@ async function storeOptionsOf(
   // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return { ephemeral: true, snapshots } as const;
   await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
-    onWaiting: (warning) => monitor.onEvent({ type: "nodeWarning", ...warning }),
+    onWaiting: (warning) => monitor.onEvent({ type: "condition", ...warning }),
   });
   // A conversion keeps the database, and this command is the only one that converts.
   checkNoDatabaseIn(data);

@@ -31,7 +31,7 @@ export type ServiceOptions<S extends State> = (
   | Omit<StartNodeOptions<S>, "state">
   | Omit<EphemeralNodeOptions<S>, "state">
 ) &
-  Omit<ServeOptions, keyof ServiceDefinition<S>>;
+  Omit<ServeOptions, keyof ServiceDefinition<S> | "onEvent">;
 
 /** A running node of a service. */
 export type RunningService<S extends State> = ServedNode & { readonly node: StateNode<S> };
@@ -66,8 +66,8 @@ export async function startService<S extends State>(
       metrics: options.metrics,
       onAudit: options.onAudit,
       onDefect: options.onDefect,
-      // The monitor of the node records every notice, so `serve` must not print them too.
-      onNotice: options.onNotice ?? (() => {}),
+      // The monitor of the node records every event, so `serve` must not print them too.
+      onEvent: () => {},
       name,
       version,
       routes,

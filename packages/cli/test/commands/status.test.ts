@@ -94,20 +94,20 @@ test("an endpoint that redirects to no address is reported, and the others are s
   expect(shown.stderr).toContain("http://127.0.0.1:8102: QUORATE_ANSWER_INVALID");
 });
 
-test("a problem that the diagnosis repeats is printed once", async () => {
+test("a condition that the diagnosis repeats is printed once", async () => {
   const { service, nodes } = oneNode();
-  const warning = {
+  const condition = {
     code: "QUORATE_NOT_BOOTSTRAPPED",
     detail: "n1 has no data",
     hint: "wait",
   } as const;
-  service.status = { role: "follower", leaderId: undefined, peers: [], warnings: [warning] };
+  service.status = { role: "follower", leaderId: undefined, peers: [], conditions: [condition] };
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     const response = await service.handle(new Request(url, init));
     if (!url.endsWith("/v1/status")) return response;
     const diagnosis = "n1 has no data.\nTo do: wait.";
-    const problems = [{ code: warning.code, detail: "n1 has no data. To do: wait" }];
-    return Response.json({ ...((await response.json()) as object), diagnosis, problems });
+    const conditions = [condition];
+    return Response.json({ ...((await response.json()) as object), diagnosis, conditions });
   };
   const { stderr } = await run(["status"], nodes, { fetch });
   expect(stderr).toBe("n1: QUORATE_NOT_BOOTSTRAPPED: n1 has no data. To do: wait\n");

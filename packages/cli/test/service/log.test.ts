@@ -18,14 +18,14 @@ function logged(...events: NodeEvent[]): string[] {
 
 test("a warning of the node is logged with its own remedy", () => {
   const lines = logged({
-    type: "nodeWarning",
+    type: "condition",
     code: "QUORATE_NOT_BOOTSTRAPPED",
     detail: "n4",
     hint: 'set "bootstrapUntil": "2027-01-15T12:00Z"',
   });
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
     {
-      msg: "nodeWarning",
+      msg: "condition",
       code: "QUORATE_NOT_BOOTSTRAPPED",
       hint: expect.stringContaining("2027-01-15T12:00Z"),
     },

@@ -198,7 +198,7 @@ export class FakeService {
       incarnation: "0000",
       state: "running" as const,
       isDiskLow: false,
-      warnings: [],
+      conditions: [],
       isWaitingToBeAdded: false,
       desiredVoters: undefined,
       isAwaitingVoters: false,

@@ -4,7 +4,7 @@
 import type { LogStorage, Transport } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import type { NodeEvent, RaftTuning } from "@quorate/raft";
-import type { Notice } from "@quorate/server";
+import type { ServerEvent } from "@quorate/server";
 import type { State } from "@quorate/state";
 import {
   type RunningService,
@@ -29,7 +29,6 @@ export class MemoryCluster implements AsyncDisposable {
   listsHttp = true;
   readonly #initialVoters: readonly string[];
   readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
-  readonly #notices = new Map<string, Notice[]>();
   readonly #running = new Map<string, RunningService<State>>();
   readonly #raft: RaftTuning;
   readonly #transportOf: (id: string) => Transport;
@@ -77,7 +76,6 @@ export class MemoryCluster implements AsyncDisposable {
       ),
       // The HTTP addresses are not on loopback, so nodes on a real transport need the option.
       bootstrapUntil: this.bootstrapUntil ?? new Date(Date.now() + 3_600_000).toISOString(),
-      onNotice: (notice) => this.#notices.set(id, [...this.noticesOf(id), notice]),
       storage: decorate(memoryLogStorage(disk)),
       snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 },
       transport: this.#transportOf(id),
@@ -101,9 +99,14 @@ export class MemoryCluster implements AsyncDisposable {
     await this.startNode(id);
   }
 
-  /** Returns the notices that a node has reported. */
-  noticesOf(id: string): readonly Notice[] {
-    return this.#notices.get(id) ?? [];
+  /** Returns the events that the server of a running node has recorded. */
+  serverEventsOf(id: string): readonly ServerEvent[] {
+    const types = ["joining", "joined", "noLeader", "removed"] as const;
+    const { history } = this.#service(id).node.monitor;
+    return history.after().flatMap((event) => {
+      const type = types.find((each) => each === event.type);
+      return type !== undefined && "detail" in event ? [{ type, detail: event.detail }] : [];
+    });
   }
 
   eventsOf(id: string): AsyncIterable<NodeEvent> {

@@ -3,7 +3,7 @@
 
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
-import { type Clock, codeOf, messageOf, systemClock } from "@quorate/contracts";
+import { type Clock, codeOf, type Condition, messageOf, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/internal";
 import { unusable } from "../pem.ts";
 import {
@@ -24,16 +24,15 @@ export type CertificateFilesOptions = {
   readonly uses?: readonly CertificateUse[];
   /** How often the files are read, in ms. Default 5000. */
   readonly reloadMs?: number;
-  /** `onWarning` is called this many days before a certificate of the chain expires. Default 14. */
+  /**
+   * `onCondition` is called this many days before a certificate of the chain expires. Default 14.
+   */
   readonly expiryWarningDays?: number;
   /** Returns the ms since 1970, against which validity is checked. Default `Date.now`. */
   readonly wallClock?: () => number;
   /** Default: the system's monotonic clock. */
   readonly clock?: Clock;
 };
-
-/** `detail` is a sentence for the log. */
-export type CertificateWarning = { readonly code: string; readonly detail: string };
 
 /** The callbacks of `CertificateFiles`. All are synchronous. */
 export type CertificateFilesEvents = {
@@ -45,10 +44,10 @@ export type CertificateFilesEvents = {
   /** Called with the credentials that new connections must use. */
   onLoaded(credentials: Credentials, texts: CertificateSet): void;
   /**
-   * Called once for each problem: a certificate expires soon or has expired, or changed files are
+   * Called once for each condition: a certificate expires soon or has expired, or changed files are
    * unusable.
    */
-  onWarning(warning: CertificateWarning): void;
+  onCondition(condition: Condition): void;
   /**
    * Called after each periodic read of the files, even if they are unchanged or unusable.
    *
@@ -66,7 +65,7 @@ export class CertificateFiles {
   #inUse: { readonly texts: CertificateSet; readonly credentials: Credentials } | undefined;
   #cancel: () => void = () => {};
   #isClosed = false;
-  /** The last warning, so that each is reported once. */
+  /** The last condition, so that each is reported once. */
   #reported: string | undefined;
   /**
    * The problem of the last read. It is reported only if it occurs twice, because the files may
@@ -80,7 +79,7 @@ export class CertificateFiles {
       "options",
       options,
     );
-    checkArgument(schema.port("an object", "onLoaded", "onWarning"), "events", events);
+    checkArgument(schema.port("an object", "onLoaded", "onCondition"), "events", events);
     const {
       files,
       name = "tls",
@@ -181,10 +180,10 @@ export class CertificateFiles {
     }
   }
 
-  #warn(warning: CertificateWarning): void {
-    if (this.#reported === warning.detail) return;
-    this.#reported = warning.detail;
-    this.#events.onWarning(warning);
+  #warn(condition: Condition): void {
+    if (this.#reported === condition.detail) return;
+    this.#reported = condition.detail;
+    this.#events.onCondition(condition);
   }
 }
 

@@ -5,6 +5,5 @@ export { CertificateFiles } from "./files.ts";
 export type {
   CertificateFilesEvents,
   CertificateFilesOptions,
-  CertificateWarning,
 } from "./files.ts";
 export { certificateIdentity } from "./identity.ts";

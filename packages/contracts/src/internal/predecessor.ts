@@ -4,6 +4,7 @@
 // process gave up at once, the deploy would stop the old one anyway, and so every node in turn.
 
 import { type Clock, systemClock } from "../clock.ts";
+import type { Condition } from "../conditions.ts";
 import { codeOf, isQuorateError, type QuorateError } from "../errors.ts";
 
 /** A process manager lets the processes overlap for some seconds, and a close takes up to 15 s. */
@@ -11,18 +12,12 @@ const MAX_WAIT_MS = 30_000;
 const FIRST_PAUSE_MS = 50;
 const MAX_PAUSE_MS = 500;
 
-export type PredecessorWarning = {
-  readonly code: string;
-  readonly detail: string;
-  readonly hint: string;
-};
-
 export type PredecessorOptions = {
   readonly clock?: Clock | undefined;
   /** Ends the wait early, with the same error as the time limit. */
   readonly signal?: AbortSignal | undefined;
   /** Called once, if the first attempt finds the directory or the port in use. */
-  readonly onWaiting?: ((warning: PredecessorWarning) => void) | undefined;
+  readonly onWaiting?: ((condition: Condition) => void) | undefined;
 };
 
 /** Retries `acquire` while its directory or port is in use. Rejects with that error after 30 s. */
@@ -39,7 +34,7 @@ export async function afterPredecessor<Acquired>(
       // A store that cannot be loaded twice must not hide the cause.
       if (codeOf(error) === "QUORATE_NOT_LOADED") throw inUse ?? error;
       if (!isQuorateError(error) || !isInUse(error) || clock.now() >= deadlineMs) throw error;
-      if (inUse === undefined) onWaiting?.(warningOf(error));
+      if (inUse === undefined) onWaiting?.(conditionOf(error));
       inUse = error;
     }
     await new Promise<void>((resolve) => void clock.schedule(clock.now() + pauseMs, resolve));
@@ -47,13 +42,13 @@ export async function afterPredecessor<Acquired>(
   }
 }
 
-/** Returns true for an error or a warning about a directory or a port that is in use. */
+/** Returns true for an error or a condition about a directory or a port that is in use. */
 export function isInUse(report: unknown): boolean {
   const code = codeOf(report);
   return code === "QUORATE_DATA_LOCKED" || code === "QUORATE_ADDRESS_IN_USE";
 }
 
-function warningOf({ code, message, hint }: QuorateError): PredecessorWarning {
+function conditionOf({ code, message, hint }: QuorateError): Condition {
   return {
     code,
     detail: `${message} The start waits up to ${MAX_WAIT_MS / 1000} s for its release`,

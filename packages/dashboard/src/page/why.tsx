@@ -80,14 +80,14 @@ type Props = Choice & {
 };
 
 export function Why({ picture, election, choose, currentStep }: Props): JSX.Element {
-  const { problems, details = [] } = picture;
+  const { conditions, details = [] } = picture;
   const steps = election === undefined ? stepsWithoutElection(picture) : stepsOf(election);
   const outcome = election && outcomeOf(election);
   const timeOf = (atMs: number) => formatDuration(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
   return (
     <section class="why" aria-label={texts().why} tabIndex={0}>
       <h2>{headingOf(picture, election)}</h2>
-      {problems.map(({ detail }, at) => (
+      {conditions.map(({ detail }, at) => (
         <p key={at} class="warning">
           {detail}
         </p>

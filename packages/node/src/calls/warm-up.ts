@@ -69,7 +69,7 @@ function scratchState(timeLimit: TimeLimit): ReplicatedState {
     random: Math.random,
     timeLimit,
     onCommandFailed: ignore,
-    onWarning: ignore,
+    onCondition: ignore,
   };
   return new ReplicatedState({ scratch }, dependencies);
 }

@@ -125,7 +125,7 @@ export class Supervisor<S extends State> {
   }
 
   #onEventOfMember(event: NodeEvent): void {
-    if (event.type === "nodeWarning" && event.code === "QUORATE_CLUSTER_CHANGED") {
+    if (event.type === "condition" && event.code === "QUORATE_CLUSTER_CHANGED") {
       this.#dropData(event.detail);
       return;
     }
@@ -178,9 +178,9 @@ export class Supervisor<S extends State> {
     const { raft, monitor } = old.node;
     const reason = clusterLost(cause, raft.clusterId);
     const { code, message: detail, hint } = reason;
-    const warning = { type: "nodeWarning", code, detail, hint } as const;
-    monitor.onEvent(warning);
-    this.#publish(warning);
+    const condition = { type: "condition", code, detail, hint } as const;
+    monitor.onEvent(condition);
+    this.#publish(condition);
     try {
       // The new transport needs the same port.
       await old.transport?.close();

@@ -70,7 +70,7 @@ async function runSteps(migrator: Migrator, options: CallOptions): Promise<void>
  * through leaders whose release lacks the step.
  */
 async function runSliceWithRetries(migrator: Migrator, step: Step, options: CallOptions) {
-  const { clock, ending, machine, onWarning } = migrator.member;
+  const { clock, ending, machine, onCondition } = migrator.member;
   const { timeoutMs = Infinity, signal } = options;
   const deadlineMs = clock.now() + timeoutMs;
   for (let attempts = 0; ; attempts += 1) {
@@ -85,7 +85,7 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
       if (attempts === 0) {
         const detail = `the migration ${step.name} waits: ${error.message}`;
         const hint = "it continues when a member with this step leads; complete the rollout";
-        onWarning({ type: "nodeWarning", code: error.code, detail, hint });
+        onCondition({ type: "condition", code: error.code, detail, hint });
       }
       await migrator.leaderChanges.pause(clock, PAUSE_MS, signal);
     }

@@ -12,13 +12,13 @@ const PAUSE_MS = 1000;
 
 /** Warns once when this member becomes outdated, and from then on transfers its leadership. */
 export function stepAsideIfOutdated(member: Member, leaderChanges: LeaderChanges): void {
-  const { id, machine, onWarning } = member;
+  const { id, machine, onCondition } = member;
   const check = (): void => {
     if (machine.outdated === undefined) return;
     unsubscribe();
     const { code, message, hint } = machine.outdated;
     const detail = `${id} rejects commands and queries: ${message}`;
-    onWarning({ type: "nodeWarning", code, detail, hint });
+    onCondition({ type: "condition", code, detail, hint });
     void avoidLeading(member, leaderChanges);
   };
   const unsubscribe = machine.tables.subscribe({ onReplaced: check });

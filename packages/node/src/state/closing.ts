@@ -7,7 +7,7 @@
 // One time limit covers all steps, because a supervisor kills a slow process.
 
 import { type Clock, messageOf } from "@quorate/contracts";
-import type { NodeWarning } from "@quorate/raft";
+import type { ConditionEvent } from "@quorate/raft";
 import type { Extension } from "./extension.ts";
 import type { StateRaft } from "./state-raft.ts";
 
@@ -41,7 +41,7 @@ type Parts = {
   readonly clock: Clock;
   /** Aborted when the node is closed or has failed. */
   readonly ending: AbortController;
-  readonly onWarning: (warning: NodeWarning) => void;
+  readonly onCondition: (condition: ConditionEvent) => void;
 };
 
 export class Closing {
@@ -154,7 +154,7 @@ export class Closing {
       await run(this.#hookTime.signal);
     } catch (error) {
       if (!this.#hookTime.signal.aborted) {
-        this.#parts.onWarning(hookFailed(error));
+        this.#parts.onCondition(hookFailed(error));
       }
     }
   }
@@ -177,9 +177,9 @@ export class Closing {
   }
 }
 
-function hookFailed(error: unknown): NodeWarning {
+function hookFailed(error: unknown): ConditionEvent {
   return {
-    type: "nodeWarning",
+    type: "condition",
     code: "QUORATE_CLOSE_HOOK_FAILED",
     detail: `a hook of beforeClose has failed: ${messageOf(error)}`,
     hint: "handle this error in the hook. The node closes anyway",

@@ -1,8 +1,8 @@
-// The problems and metrics of tables, sessions, jobs and the database.
+// The conditions and metrics of tables, sessions, jobs and the database.
 
 import type { QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { MachineDiagnostics, MetricTable, Problem } from "@quorate/raft";
+import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
 import { rejecting } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
 import type { DatabaseStatus } from "./database-status.ts";
@@ -29,7 +29,7 @@ type Observed = {
 
 export function diagnosticsOf(machine: Observed): StateDiagnostics {
   return {
-    problems: (id) => stateProblems(machine, id),
+    conditions: (id) => stateConditions(machine, id),
     health: () => (machine.extension ? { database: machine.extension.status() } : {}),
     metrics: () => ({
       ...stateMetrics(machine),
@@ -39,7 +39,7 @@ export function diagnosticsOf(machine: Observed): StateDiagnostics {
   };
 }
 
-function* stateProblems(machine: Observed, id: NodeId): Generator<Problem> {
+function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
   const { rejection, outdated, divergence } = machine;
   if (rejection !== undefined) yield rejecting(rejection.code, rejection.message);
   if (outdated !== undefined) {
@@ -49,7 +49,7 @@ function* stateProblems(machine: Observed, id: NodeId): Generator<Problem> {
     const { code, message } = divergence;
     yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };
   }
-  yield* machine.extension?.problems() ?? [];
+  yield* machine.extension?.conditions() ?? [];
   const limit = machine.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
@@ -127,13 +127,6 @@ function databaseMetrics(machine: Observed): MetricTable {
     quorate_database_waiting_writes: [
       "Leader: writes that wait for the write lock",
       () => now().waitingWrites,
-    ],
-    quorate_database_problem: [
-      "1 for the code of a current problem of the database",
-      () => {
-        const codes = new Set(Array.from(extension.problems(), ({ code }) => code));
-        return Array.from(codes, (code) => [{ code }, 1]);
-      },
     ],
   };
 }

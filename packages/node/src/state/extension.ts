@@ -2,7 +2,7 @@
 // sessions and the snapshots of the tables.
 
 import type { DurableStateMachine, Engine } from "@quorate/contracts";
-import type { Problem, SnapshotParts, StreamingStateMachine } from "@quorate/raft";
+import type { Condition, SnapshotParts, StreamingStateMachine } from "@quorate/raft";
 import type { Call } from "@quorate/state/internal";
 import type { DatabaseStatus } from "./database-status.ts";
 import type { HangNotices } from "../worker/hang-notices.ts";
@@ -30,7 +30,7 @@ export type Extension = {
   /** Describes the data of the engine, for the status and the metrics. */
   status(): DatabaseStatus;
   /** Returns the conditions of the engine that need an operator now. */
-  problems(): Iterable<Problem>;
+  conditions(): Iterable<Condition>;
   /** Runs an operator's query on this member's copy. It can neither write nor stall the member. */
   inspect(query: string): Promise<Inspection>;
   /** The last work of an orderly close, after the hand-over. Must not reject. */

@@ -1,8 +1,8 @@
 // Lets a follower request the facts that only the leader has: the summary of its election, its
-// problems, and the state of each member.
+// conditions, and the state of each member.
 
 import { schema } from "@quorate/contracts/internal";
-import { type ElectionCompleted, healthOf, type MemberHealth, type Problem } from "@quorate/raft";
+import { type ElectionCompleted, healthOf, type MemberHealth, type Condition } from "@quorate/raft";
 import { ask, callTypes, electionReasons, encodeJson } from "@quorate/raft/internal";
 import type { Member } from "./member.ts";
 
@@ -15,7 +15,7 @@ export type LeaderView = {
   /** A member that has not responded for this long is `silent`. */
   readonly contactTimeoutMs: number;
   readonly members: readonly Omit<MemberHealth, "lastError">[];
-  readonly problems: readonly Problem[];
+  readonly conditions: readonly Condition[];
 };
 
 type Report = {
@@ -64,9 +64,11 @@ const memberSchema = object<LeaderView["members"][number]>({
   lastContactMs: optional(number),
   roundTripMs: optional(number),
 });
-const problemSchema = object<Problem>({
+const conditionSchema = object<Condition>({
   code: text,
+  reason: optional(text),
   detail: text,
+  hint: optional(text),
   peer: optional(text),
   rejectsWrites: optional(flag),
   lacksInitialVoters: optional(flag),
@@ -78,7 +80,7 @@ const viewSchema = object<LeaderView>({
   tolerates: count,
   contactTimeoutMs: number,
   members: listOf(memberSchema),
-  problems: listOf(problemSchema),
+  conditions: listOf(conditionSchema),
 });
 const reportSchema = object<Report>({
   election: optional(electionSchema),
@@ -139,9 +141,9 @@ export class LeaderReports {
   #ownReport(): Report {
     const { raft, monitor } = this.#member;
     const { id, term, commitIndex, contactTimeoutMs } = raft.currentStatus();
-    const { problems, tolerates, ...health } = healthOf(this.#member);
+    const { conditions, tolerates, ...health } = healthOf(this.#member);
     const members = health.members.map(({ lastError: _lastError, ...member }) => member);
-    const view = { id, term, commitIndex, contactTimeoutMs, members, problems };
+    const view = { id, term, commitIndex, contactTimeoutMs, members, conditions };
     return {
       election: monitor.lastElection,
       view: tolerates === undefined ? undefined : { ...view, tolerates },

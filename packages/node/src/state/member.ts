@@ -3,7 +3,7 @@
 
 import type { Clock, SnapshotStore } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { AddressBook, NodeMonitor, NodeWarning } from "@quorate/raft";
+import type { AddressBook, NodeMonitor, ConditionEvent } from "@quorate/raft";
 import type { ReplicatedState } from "./replicated-state.ts";
 import type { StateRaft } from "./state-raft.ts";
 
@@ -21,6 +21,6 @@ export type Member = {
   readonly wallClock: () => number;
   /** Aborted when the node is closed or has failed. After a failure, the reason is the error. */
   readonly ending: AbortController;
-  readonly onWarning: (warning: NodeWarning) => void;
+  readonly onCondition: (condition: ConditionEvent) => void;
   readonly closeTimeoutMs: number;
 };

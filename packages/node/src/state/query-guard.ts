@@ -7,14 +7,14 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
 import { TIME_LIMIT_MS, type TimeLimit } from "../calls/leader/time-limit.ts";
-import { blockWarning, READ_LIMIT_MS } from "../worker/block.ts";
+import { blockCondition, READ_LIMIT_MS } from "../worker/block.ts";
 import type { LongWork } from "../worker/long-work.ts";
 
 type GuardParts = {
   readonly clock: Clock;
   readonly timeLimit: TimeLimit;
   readonly longWork: LongWork;
-  readonly onWarning: (warning: QuorateError) => void;
+  readonly onCondition: (condition: QuorateError) => void;
 };
 
 export class QueryGuard {
@@ -61,7 +61,11 @@ export class QueryGuard {
 
   #warn({ path }: Call, durationMs: number): void {
     const work = { kind: "read", name: path } as const;
-    const { code, detail, hint } = blockWarning("this member", { work, durationMs, isHang: false });
-    this.#parts.onWarning(new QuorateError({ code, message: detail, hint }));
+    const { code, detail, hint } = blockCondition("this member", {
+      work,
+      durationMs,
+      isHang: false,
+    });
+    this.#parts.onCondition(new QuorateError({ code, message: detail, hint }));
   }
 }

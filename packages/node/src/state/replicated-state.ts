@@ -41,7 +41,7 @@ export type ReplicatedStateParts = {
   /** Wraps all code of the user. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
-  readonly onWarning: (warning: QuorateError) => void;
+  readonly onCondition: (condition: QuorateError) => void;
 };
 
 /** The size of a state. */
@@ -85,7 +85,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   #isInUserCode = false;
 
   constructor(state: State, parts: ReplicatedStateParts) {
-    const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
+    const { limits, clock, around = (run) => run(), onCommandFailed, onCondition } = parts;
     this.limits = limits;
     this.longWork = parts.extension?.longWork ?? new LongWork();
     this.hangNotices = parts.extension?.hangNotices ?? new HangNotices(clock);
@@ -93,7 +93,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
-      onAlarm: onWarning,
+      onAlarm: onCondition,
       onStart: (path) => {
         this.longWork.begin({ kind: "command" });
         this.longWork.setName(path);

@@ -6,7 +6,7 @@
 //   a write of SQL    its own limit    a transfer discards the write
 //   other code        `worker.hangMs`
 
-import type { NodeWarning } from "@quorate/raft";
+import type { ConditionEvent } from "@quorate/raft";
 import type { RunningWork } from "./long-work.ts";
 
 export const READ_LIMIT_MS = 1500;
@@ -101,13 +101,16 @@ type BlockDetails = Pick<Block, "durationMs" | "isHang"> & {
   readonly work: Pick<RunningWork, "kind" | "name"> | undefined;
 };
 
-export function blockWarning(id: string, { work, durationMs, isHang }: BlockDetails): NodeWarning {
+export function blockCondition(
+  id: string,
+  { work, durationMs, isHang }: BlockDetails,
+): ConditionEvent {
   const cause = work === undefined ? "the application" : `a ${work.kind}`;
   const fact = `${cause} has blocked the thread of ${id} for ${Math.round(durationMs)} ms`;
   const consequence = isHang ? `, so ${id} must not lead` : "";
   const name = work?.name === undefined ? "" : `: ${work.name}`;
   return {
-    type: "nodeWarning",
+    type: "condition",
     code: "QUORATE_LOOP_SLOW",
     detail: fact + consequence + name,
     hint: hints[work?.kind ?? "other"],

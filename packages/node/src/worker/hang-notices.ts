@@ -2,18 +2,18 @@
 // on them. Their applications answer the notice, not their workers. It has three purposes:
 //
 // - A response proves that the member can lead. See watchdog.ts.
-// - The receivers log the warning. The sender's application may never be able to do so.
+// - The receivers log the condition. The sender's application may never be able to do so.
 // - The receivers do not run the write that blocks the sender. Its caller repeats it, and every
 //   member of a release sends the same migration. It would otherwise block each leader in turn.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { concatBytes, schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import type { NodeWarning } from "@quorate/raft";
+import type { ConditionEvent } from "@quorate/raft";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { Culprit } from "./block.ts";
 
-type Notice = Pick<NodeWarning, "detail" | "hint"> & {
+type Notice = Pick<ConditionEvent, "detail" | "hint"> & {
   readonly peer: NodeId;
   readonly culprit: Culprit | undefined;
 };
@@ -42,8 +42,8 @@ export class HangNotices {
     this.#clock = clock;
   }
 
-  /** Records a notice. Calls `onWarning` unless it repeats the previous notice of its sender. */
-  receive(data: Uint8Array, onWarning: (warning: NodeWarning) => void): void {
+  /** Records a notice. Calls `onCondition` unless it repeats the previous notice of its sender. */
+  receive(data: Uint8Array, onCondition: (condition: ConditionEvent) => void): void {
     // `decodeJson` checks the schema.
     const notice = decodeJson(data.subarray(1), noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
@@ -51,7 +51,7 @@ export class HangNotices {
     this.#expire();
     const isNew = this.#latest.get(peer)?.detail !== detail;
     this.#latest.set(peer, { ...notice, untilMs: this.#clock.now() + VALID_MS });
-    if (isNew) onWarning({ type: "nodeWarning", code: "QUORATE_LOOP_SLOW", detail, hint, peer });
+    if (isNew) onCondition({ type: "condition", code: "QUORATE_LOOP_SLOW", detail, hint, peer });
   }
 
   /**

@@ -134,7 +134,7 @@ export class RaftHost {
         reporter.report();
         channel.notify("ping", undefined);
       },
-      onWarning: (warning) => reporter.onEvent(warning),
+      onCondition: (condition) => reporter.onEvent(condition),
     });
     this.#machine.hasStarted = true;
     this.#running = { raft, reporter, watchdog };

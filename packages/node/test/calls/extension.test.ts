@@ -9,7 +9,7 @@ import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
 const otherMethods = {
   answer: () => new Uint8Array(0),
   inspect: async () => ({ columns: [], rows: [], hasMore: false }),
-  problems: () => [],
+  conditions: () => [],
   status: () => ({
     sizeBytes: 0,
     walBytes: 0,

@@ -31,7 +31,7 @@ test("initial voters wait for the last one, and name it", async () => {
   const [a] = await startEach("ab");
   await site.run(10_000);
   expect(a?.raft.explain()).toContain("requires all 3 voters. No answer: c");
-  expect(a?.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
+  expect(a?.events.filter(({ type }) => type === "condition")).toMatchObject([
     {
       code: "QUORATE_NOT_BOOTSTRAPPED",
       detail: expect.stringContaining("No answer: c"),
@@ -47,7 +47,7 @@ test("a node that the cluster has not added reports that", async () => {
   await site.bootstrap(0);
   const d = await site.start("d", { members: listOf("abcd") });
   await site.run(5000);
-  expect(d.raft.currentStatus().warnings).toMatchObject([
+  expect(d.raft.currentStatus().conditions).toMatchObject([
     { detail: expect.stringContaining("has not added this node") },
   ]);
 });
@@ -56,7 +56,7 @@ test("a member without a majority names the missing voters, until it has a leade
   const [a, b, c] = await site.bootstrap(0);
   await closeAll([b, c]);
   await site.run(10_000);
-  expect(a.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
+  expect(a.events.filter(({ type }) => type === "condition")).toMatchObject([
     { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No answer: b, c") },
   ]);
   await site.restart(b);
@@ -81,7 +81,7 @@ test.each([
   await closeAll([b, c]);
   reportFailures("bc", { rejecting });
   await site.run(10_000);
-  expect(a.raft.currentStatus().warnings).toMatchObject([
+  expect(a.raft.currentStatus().conditions).toMatchObject([
     { detail: expect.stringContaining("b (the cause)"), hint: expect.stringMatching(hint) },
   ]);
 });
@@ -93,7 +93,7 @@ test("one rejecting voter does not hide that a majority is down", async () => {
   await closeAll([b, c, ...others]);
   reportFailures("bcde", { rejecting: "b" });
   await site.run(10_000);
-  expect(a.raft.currentStatus().warnings).toMatchObject([
+  expect(a.raft.currentStatus().conditions).toMatchObject([
     { hint: expect.stringMatching(/^correct the secret.*; start a majority.*recover/) },
   ]);
 });
@@ -108,7 +108,9 @@ test.each([
     await site.run(100);
     reportFailures("bc", { rejecting });
     await site.run(10_000);
-    expect(a.raft.currentStatus().warnings).toMatchObject([{ hint: expect.stringMatching(hint) }]);
+    expect(a.raft.currentStatus().conditions).toMatchObject([
+      { hint: expect.stringMatching(hint) },
+    ]);
   },
 );
 
@@ -219,7 +221,7 @@ describe("bootstrapUntil", () => {
     const initialVoters = await startEach("abc", { bootstrapUntil });
     await site.run(10_000);
     expectEmpty(initialVoters);
-    expect(initialVoters[0]?.events.filter(({ type }) => type === "nodeWarning")).toEqual([
+    expect(initialVoters[0]?.events.filter(({ type }) => type === "condition")).toEqual([
       expect.objectContaining({
         code: "QUORATE_NOT_BOOTSTRAPPED",
         detail: expect.stringContaining(reason),
@@ -268,7 +270,7 @@ describe("bootstrapUntil", () => {
     const wiped = await site.start("a", { bootstrapUntil: "2027-01-01T00:00Z" });
     await site.settle(wiped.ready());
     expect(votersOf(wiped)).toBe("abc");
-    expect(wiped.events.map(({ type }) => type)).not.toContain("nodeWarning");
+    expect(wiped.events.map(({ type }) => type)).not.toContain("condition");
   });
 
   test.each(["2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z", "2027-01-15T25:00Z", "", 5])(

@@ -70,12 +70,12 @@ test("a member on the disk of another cluster stops, and the cluster keeps its d
     details: { clusterId: staging[0].raft.clusterId, otherClusterId: b.raft.clusterId },
   });
   expect(await site.hitsAt(b)).toBe(20);
-  expect(healthOf(b).problems).toContainEqual(
+  expect(healthOf(b).conditions).toContainEqual(
     expect.objectContaining({ code: "QUORATE_CLUSTER_MISMATCH", peer: "a" }),
   );
 });
 
-test("the right disk, or an empty disk, ends the mistake and its warning", async () => {
+test("the right disk, or an empty disk, ends the mistake and its condition", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b] = production;
   await a.close();

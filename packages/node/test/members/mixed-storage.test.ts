@@ -67,14 +67,14 @@ describe.each([
   });
 });
 
-test("the warning of the members ends when the instance has stopped", async () => {
+test("the condition of the members ends when the instance has stopped", async () => {
   const [one] = await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4]);
   const four = await fleet.start(4, EPHEMERAL);
-  await fleet.until(() => one.raft.currentStatus().warnings.length > 0);
+  await fleet.until(() => one.raft.currentStatus().conditions.length > 0);
   await fleet.crash([four]);
   await fleet.run(6000);
-  expect(one.raft.currentStatus().warnings).toEqual([]);
+  expect(one.raft.currentStatus().conditions).toEqual([]);
 });
 
 test("a named member that returns as an ephemeral one is not readmitted", async () => {

@@ -17,7 +17,7 @@ test("a list bootstraps a cluster at once, without bootstrapUntil", async () => 
   expect(instances.flatMap(reported)).toEqual([]);
 });
 
-test("DNS bootstraps a cluster after 5 s, without a warning", async () => {
+test("DNS bootstraps a cluster after 5 s, without a condition", async () => {
   const instances = await fleet.bootstrap();
   expect(fleet.clock.now()).toBeGreaterThanOrEqual(5000);
   expect(fleet.clock.now()).toBeLessThan(7000);

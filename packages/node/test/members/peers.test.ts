@@ -1,4 +1,4 @@
-// Nodes with random ids: their identity, their addresses, their options and their warnings.
+// Nodes with random ids: their identity, their addresses, their options and their conditions.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { healthOf } from "@quorate/raft";
@@ -147,8 +147,8 @@ describe("addresses", () => {
     expect(one.raft.currentStatus().leaderId).toBeUndefined();
     expect(votersOf(one)).toEqual(idsOf(initialVoters));
     expect(reported(one)).toEqual([expect.stringMatching(/NO_LEADER.*reaches 1 of 3 voters/)]);
-    const { problems } = healthOf(one);
-    expect(problems.filter(({ code }) => code === "QUORATE_NO_LEADER")).toHaveLength(1);
+    const { conditions } = healthOf(one);
+    expect(conditions.filter(({ code }) => code === "QUORATE_NO_LEADER")).toHaveLength(1);
   });
 
   test("advertise gives every member the addresses for clients", async () => {
@@ -190,14 +190,14 @@ describe("addresses", () => {
   });
 });
 
-describe("warnings", () => {
+describe("conditions", () => {
   test("a name without addresses is reported once", async () => {
     const one = await fleet.start(1);
     await fleet.run(20_000);
     expect(reported(one)).toEqual([expect.stringContaining(`${NAME} does not resolve`)]);
   });
 
-  test("a voter that answers only now and then causes no repeated warning", async () => {
+  test("a voter that answers only now and then causes no repeated condition", async () => {
     const [one, two, three] = await fleet.bootstrap();
     await fleet.crash([three]);
     fleet.isLost = ({ type, from }) => {

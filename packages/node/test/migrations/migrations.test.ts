@@ -72,7 +72,7 @@ test("a migration waits for a leader that has its steps, and warns meanwhile", a
   const migrating = cluster.node("a").migrate();
   await cluster.clock.run(12_000);
   expect(await hitsAt("a")).toBe(1);
-  expect(cluster.problems).toMatchObject([{ id: "a", event: { type: "nodeWarning" } }]);
+  expect(cluster.problems).toMatchObject([{ id: "a", event: { type: "condition" } }]);
   await lead("a");
   await cluster.settle(migrating);
   expect(await hitsAt("c")).toBe(3);
@@ -142,7 +142,7 @@ test("a member without a begun breaking step replicates and votes, but serves no
     await expect(cluster.settle<unknown>(use())).rejects.toMatchObject(outdated);
   }
   expect(old.machine.stateHash()).toBe(cluster.node("a").machine.stateHash());
-  expect(healthOf(old).problems).toContainEqual(expect.objectContaining(outdated));
+  expect(healthOf(old).conditions).toContainEqual(expect.objectContaining(outdated));
   expect(cluster.problems.filter(({ id }) => id === "c")).toMatchObject([{ event: outdated }]);
 });
 

@@ -178,7 +178,7 @@ export class Fleet {
 /** Returns the warnings that an instance has reported, each with its hint. */
 export function reported({ events }: Pick<Instance, "events">): readonly string[] {
   return events.flatMap((event) =>
-    event.type === "nodeWarning" ? `${event.code}: ${event.detail}. ${event.hint}` : [],
+    event.type === "condition" ? `${event.code}: ${event.detail}. ${event.hint}` : [],
   );
 }
 

@@ -27,7 +27,7 @@ export class InstantState {
       random: Math.random,
       timeLimit: (run) => run(),
       onCommandFailed: () => {},
-      onWarning: () => {},
+      onCondition: () => {},
     });
     this.machine.layer.connect({
       propose: (data) => this.#commit(data),

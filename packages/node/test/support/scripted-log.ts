@@ -159,7 +159,7 @@ export class Member {
       wallClock: () => clock.wallTime(),
       random: seededRandom(1),
       timeLimit: options.timeLimit ?? ((run) => run()),
-      onWarning: ({ code }) => this.warnings.push(code),
+      onCondition: ({ code }) => this.warnings.push(code),
     });
     this.layer.connect({
       propose: (data) =>

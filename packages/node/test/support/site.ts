@@ -185,9 +185,9 @@ export async function closeAll(processes: readonly Process[]): Promise<void> {
   for (const process of processes) await process.close({ timeoutMs: 0 });
 }
 
-/** Returns the codes of a process's current warnings. */
+/** Returns the codes of a process's current conditions. */
 export function warningsOf({ raft }: Process): readonly string[] {
-  return raft.currentStatus().warnings.map(({ code }) => code);
+  return raft.currentStatus().conditions.map(({ code }) => code);
 }
 
 /** Returns the event with which a process has stopped by itself. */

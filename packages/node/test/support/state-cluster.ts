@@ -8,7 +8,7 @@ import {
   memoryNetwork,
   VirtualClock,
 } from "@quorate/memory";
-import type { NodeFailed, NodeWarning } from "@quorate/raft";
+import type { NodeFailed, ConditionEvent } from "@quorate/raft";
 import { defineState, rejection, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { startNode, type StartNodeOptions, type StateNode } from "../../src/index.ts";
@@ -41,13 +41,13 @@ export function newState(state: State, clock: Clock = systemClock): ReplicatedSt
     random: Math.random,
     timeLimit: (run) => run(),
     onCommandFailed: () => {},
-    onWarning: () => {},
+    onCondition: () => {},
   });
 }
 
 type Problem = {
   readonly id: string;
-  readonly event: NodeFailed | NodeWarning;
+  readonly event: NodeFailed | ConditionEvent;
   readonly leader: string;
 };
 
@@ -88,7 +88,7 @@ export class Cluster {
       storage: memoryLogStorage(this.#disk(id)),
       transport: this.#transport(id),
       onEvent: (event) => {
-        if (event.type === "failed" || event.type === "nodeWarning") {
+        if (event.type === "failed" || event.type === "condition") {
           this.problems.push({ id, event, leader: this.leader });
         }
       },

@@ -157,7 +157,7 @@ test("health, metrics and the history show what the worker has measured", async 
   const node = cluster.node(cluster.leader);
   await cluster.settle(node.call.counters.add(hit));
   await cluster.clock.run(3000);
-  expect(healthOf(node)).toMatchObject({ problems: [], tolerates: 1 });
+  expect(healthOf(node)).toMatchObject({ conditions: [], tolerates: 1 });
   expect(node.monitor.lastElection?.asked).toHaveLength(2);
   const countOf = (name: string) =>
     metricsOf(node)

@@ -1,7 +1,7 @@
 // Delivers events to `for await` loops, and prints problems if a program has passed no listener.
 
 import { errorCatalogue } from "@quorate/contracts";
-import type { NodeEvent, NodeWarning } from "../api.ts";
+import type { Condition, ConditionEvent, NodeEvent } from "../api.ts";
 
 /** The number of values that wait for one reader. Beyond it, the oldest values are dropped. */
 const MAX_BUFFERED = 10_000;
@@ -61,10 +61,10 @@ export class Broadcast<T> {
   }
 }
 
-/** Returns the warning for a node that has a durable log but no snapshot store. */
-export function endlessLog(nodeId: string): NodeWarning {
+/** Returns the condition for a node that has a durable log but no snapshot store. */
+export function endlessLog(nodeId: string): ConditionEvent {
   return {
-    type: "nodeWarning",
+    type: "condition",
     code: "QUORATE_NO_SNAPSHOTS",
     detail:
       `${nodeId} keeps its whole log: ` +
@@ -80,10 +80,10 @@ export function toDo(hint: string): string {
 
 /** The default of `onEvent`. A node must not stop, or fill its disk, without any output. */
 export function printProblem(event: NodeEvent): void {
-  if (event.type === "nodeWarning" || event.type === "transportWarning") printWarning(event);
+  if (event.type === "condition") printCondition(event);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
   if (event.type === "peerRejected" && event.code !== "QUORATE_PEER_MISMATCH") {
-    printWarning({ code: event.code, detail: `rejected ${event.peer}: ${event.detail}` });
+    printCondition({ code: event.code, detail: `rejected ${event.peer}: ${event.detail}` });
   }
   if (event.type === "removed") {
     const fact = `This node was removed from the cluster as of index ${event.index}.`;
@@ -95,7 +95,7 @@ export function printProblem(event: NodeEvent): void {
   }
 }
 
-function printWarning(warning: { code: string; detail: string; hint?: string }): void {
-  const { code, detail, hint = errorCatalogue[code]?.hint } = warning;
+function printCondition(condition: Condition): void {
+  const { code, detail, hint = errorCatalogue[code]?.hint } = condition;
   console.warn(hint === undefined ? `${code}: ${detail}` : `${code}: ${detail}. ${toDo(hint)}`);
 }

@@ -87,7 +87,7 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly peerAddress?: (address: string) => string | undefined;
   /**
    * Receives every event, including the events of the start, for which `events()` comes too late.
-   * It must not throw, and the node waits while it runs. Default: prints failures and warnings.
+   * It must not throw, and the node waits while it runs. Default: prints failures and conditions.
    */
   readonly onEvent?: (event: NodeEvent) => void;
   /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */

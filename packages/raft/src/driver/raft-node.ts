@@ -53,7 +53,7 @@ import { secureRandom } from "../members/identity/random-id.ts";
 import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/peer-options.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
-import { SlownessWarnings } from "../monitor/slowness-warnings.ts";
+import { SlownessEvents } from "../monitor/slowness-events.ts";
 import {
   changesSchema,
   checkCommand,
@@ -107,7 +107,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #statuses = new StatusFeed(() => this.currentStatus());
   readonly #operations: Measurements["operations"] | undefined;
   readonly #writes: Operation | undefined;
-  readonly #slowness: SlownessWarnings | undefined;
+  readonly #slowness: SlownessEvents | undefined;
   #nextExpiryMs = 0;
   #isExpiryPlanned = false;
   #state: NodeStatus["state"] = "running";
@@ -451,7 +451,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       lastApplied: this.#replica.last.index,
       clusterName: this.#identity.clusterName,
       clusterId: this.#members.clusterId,
-      warnings: this.#members.warnings,
+      conditions: this.#members.conditions,
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       address: this.#members.ownAddress,
       desiredVoters: this.#options.voters,
@@ -581,7 +581,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     });
     this.#log = new LogWork(loop);
     this.#proposals = new Proposals(this.#raft);
-    this.#reads = new PendingReads(loop, replica, () => this.#members.warnings);
+    this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
     this.#changes = new PendingChanges(loop);
     this.#members = new Members(loop, {
       incarnation: identity.incarnation,
@@ -608,7 +608,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       this.#operations = monitor.attach(this.#raft.options.timing, queues);
       this.#writes = options.measuresProposals === false ? undefined : this.#operations.write;
       const status = () => this.currentStatus();
-      this.#slowness = new SlownessWarnings({ monitor, status, publish: loop.publish });
+      this.#slowness = new SlownessEvents({ monitor, status, publish: loop.publish });
     }
   }
 
@@ -629,7 +629,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
         monitor?.onEvent(event);
         onEvent(event);
         this.#events.publish(event);
-        if (event.type === "nodeWarning") this.#statuses.onChange();
+        if (event.type === "condition") this.#statuses.onChange();
       },
     };
   }

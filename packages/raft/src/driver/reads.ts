@@ -7,7 +7,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { LeaseClock, RecentMap } from "@quorate/contracts/internal";
 import type { Ready } from "@quorate/core";
-import type { Consistency, MemberWarning, Queried, QueryOptions } from "../api.ts";
+import type { Consistency, Condition, Queried, QueryOptions } from "../api.ts";
 import { busy, notLeader, readTimeout, tooOld } from "../errors.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
@@ -33,7 +33,7 @@ export class PendingReads<Query, Answer> {
   readonly #loop: Loop;
   readonly #replica: Replica<Query, Answer, unknown>;
   /** They tell a caller why a suspended node has no leader. */
-  readonly #warnings: () => readonly MemberWarning[];
+  readonly #conditions: () => readonly Condition[];
   readonly #leaseClock: LeaseClock;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
   /** The reads that wait until the state machine has applied `index` and is not busy. */
@@ -42,10 +42,10 @@ export class PendingReads<Query, Answer> {
   constructor(
     loop: Loop,
     replica: Replica<Query, Answer, unknown>,
-    warnings: () => readonly MemberWarning[],
+    conditions: () => readonly Condition[],
   ) {
     this.#loop = loop;
-    this.#warnings = warnings;
+    this.#conditions = conditions;
     this.#replica = replica;
     this.#leaseClock = new LeaseClock(loop.clock, loop.raft.options);
   }
@@ -135,7 +135,7 @@ export class PendingReads<Query, Answer> {
     const result = raft.readIndex({ forward: forward === true });
     if (result.accepted) return result.readId;
     if (result.reason === "busy") throw busy("reads");
-    throw notLeader({ ...raft.status(), warnings: this.#warnings() });
+    throw notLeader({ ...raft.status(), conditions: this.#conditions() });
   }
 
   /**

@@ -59,8 +59,8 @@ function loadWhenFree<Content>(
 ): Promise<Content> {
   return afterPredecessor(() => store.load(), {
     clock,
-    onWaiting(warning) {
-      const event = { type: "nodeWarning", ...warning } as const;
+    onWaiting(condition) {
+      const event = { type: "condition", ...condition } as const;
       monitor?.onEvent(event);
       onEvent(event);
     },

@@ -1,7 +1,7 @@
 // What a node reports about itself: the feed behind `status()`, and the text of `explain()`.
 
 import type { CompleteOptions, RaftStatus, Ready } from "@quorate/core";
-import type { MemberWarning, NodeStatus } from "../api.ts";
+import type { Condition, NodeStatus } from "../api.ts";
 import { storageFull } from "../errors.ts";
 import { Broadcast, toDo } from "./events.ts";
 import type { Loop } from "./loop.ts";
@@ -72,27 +72,30 @@ export function withoutLeader<Status extends RaftStatus>(status: Status): Status
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }
 
-/** The problems of the membership, as `Members` reports them. */
-type MemberProblems = {
+/** The conditions of the membership, as `Members` reports them. */
+type MemberConditions = {
   readonly isWaitingToBeAdded: boolean;
-  readonly obstacle: Pick<MemberWarning, "detail" | "hint"> | undefined;
-  readonly warnings: readonly MemberWarning[];
+  readonly notBootstrapped: Condition | undefined;
+  readonly conditions: readonly Condition[];
 };
 
-/** Returns the core's explanation, with the problems that the core does not see. */
+/** Returns the core's explanation, with the conditions that the core does not see. */
 export function explainRunningNode(
   loop: Loop,
-  members: MemberProblems,
+  members: MemberConditions,
   isDiskLow: boolean,
 ): string {
   const { raft, clock } = loop;
   const { id } = raft.options;
-  const { obstacle, warnings, isWaitingToBeAdded } = members;
+  const { notBootstrapped, conditions, isWaitingToBeAdded } = members;
   if (isWaitingToBeAdded) return `${id} waits to be added to the cluster.`;
-  if (obstacle !== undefined) return `${obstacle.detail}.\n${toDo(obstacle.hint)}`;
-  const lines = [raft.explain(clock.now())];
-  for (const { detail, hint } of warnings) lines.push(`${detail}.`, toDo(hint));
+  if (notBootstrapped !== undefined) return explainCondition(notBootstrapped);
+  const lines = [raft.explain(clock.now()), ...conditions.map(explainCondition)];
   const explanation = lines.join("\n");
   if (!isDiskLow) return explanation;
   return `${explanation}; ${storageFull(id).message}`;
+}
+
+function explainCondition({ detail, hint }: Condition): string {
+  return hint === undefined ? `${detail}.` : `${detail}.\n${toDo(hint)}`;
 }

@@ -22,11 +22,11 @@
 //   forks/      the suspension of a node that meets a copy of itself, or a second cluster
 //   peers/      the addresses of peers, and their discovery through DNS
 //   changes/    adding, promoting and removing members; readiness and departure
-//   problems/   the warnings for operators
+//   conditions/ the reports for operators
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
-import type { MemberWarning } from "../api.ts";
+import type { Condition } from "../api.ts";
 import { lostEntries } from "../errors.ts";
 import type { Loop } from "../driver/loop.ts";
 import { addressChanges } from "./changes/address-changes.ts";
@@ -48,8 +48,8 @@ import { peerAddressIn } from "./peers/addresses.ts";
 import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
 import type { DiscoveryMode } from "./peers/peer-discovery.ts";
 import { PeerRegistry } from "./peers/peer-registry.ts";
-import { Duplicates } from "./problems/duplicates.ts";
-import { Problems } from "./problems/problems.ts";
+import { Duplicates } from "./conditions/duplicates.ts";
+import { Conditions } from "./conditions/conditions.ts";
 
 export type MembersOptions = IdentityOptions & {
   /** The metadata, including the run that this start added. Already on disk. */
@@ -62,8 +62,8 @@ export type MembersOptions = IdentityOptions & {
 export type Admitted = RaftMessage | CallRequest | CallResponse;
 
 /**
- * The time between two reviews while there is no leader, a problem lasts, or an address in the log
- * is outdated.
+ * The time between two reviews while there is no leader, a condition lasts, or an address in the
+ * log is outdated.
  */
 const UNSETTLED_REVIEW_MS = 250;
 const FORK_CODES = ["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"];
@@ -82,7 +82,7 @@ export class Members {
   readonly #departure: Departure;
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
-  readonly #problems: Problems;
+  readonly #conditions: Conditions;
   readonly #succession: Succession;
   readonly #suspension: Suspension;
   readonly #waiting = new WaitingMessages();
@@ -128,7 +128,7 @@ export class Members {
     this.#sentTerm = raft.status().term;
     this.#succession = new Succession(notebook, contacts);
     this.#suspension = new Suspension({ ...shared, deployment, notebook, onChange });
-    this.#problems = new Problems({ ...shared, deployment, suspension: this.#suspension });
+    this.#conditions = new Conditions({ ...shared, deployment, suspension: this.#suspension });
     this.#hellos = new HelloExchange({
       ...shared,
       incarnation: options.incarnation,
@@ -160,14 +160,14 @@ export class Members {
     return this.#notebook.durable.clusterId;
   }
 
-  /** The current problems of this node's membership. */
-  get warnings(): readonly MemberWarning[] {
-    return this.#problems.warnings;
+  /** The current conditions of this node's membership. */
+  get conditions(): readonly Condition[] {
+    return this.#conditions.conditions;
   }
 
   /** The reason why an empty node has no cluster. */
-  get obstacle(): MemberWarning | undefined {
-    return this.#identity.obstacle;
+  get notBootstrapped(): Condition | undefined {
+    return this.#identity.notBootstrapped;
   }
 
   get isWaitingToBeAdded(): boolean {
@@ -330,7 +330,7 @@ export class Members {
     publish(event);
     // These events also arrive while the transport waits for its port. A review would start the
     // turns of a node that does not listen yet.
-    if (event.type === "transportWarning" || event.type === "certificateLoaded") return;
+    if (event.type === "condition" || event.type === "certificateLoaded") return;
     this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
       // A new connection may lead to another process, or to a machine that was set back.
@@ -388,12 +388,12 @@ export class Members {
     raft.reportInitialVoters(identity.initialVotersByMember());
     const isSearching = this.#searchWithoutLeader(nowMs);
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
-    const hasPassingWarnings = this.#problems.review(nowMs, { leaderlessMs });
+    const hasPassingConditions = this.#conditions.review(nowMs, { leaderlessMs });
     this.#peers.expire(nowMs);
     this.#hellos.send(nowMs);
     const isMoving = this.#proposeAddressChanges();
     const isUnsettled =
-      isSearching || hasPassingWarnings || isMoving || this.#suspension.isUnsettled;
+      isSearching || hasPassingConditions || isMoving || this.#suspension.isUnsettled;
     // The steps above may have requested another review.
     const requestedAtMs = this.#reviewAtMs;
     const discoveryAtMs = this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode());
@@ -427,7 +427,7 @@ export class Members {
   }
 
   #discoveryMode(): DiscoveryMode {
-    const mayBeForked = this.warnings.some(({ code }) => FORK_CODES.includes(code));
+    const mayBeForked = this.conditions.some(({ code }) => FORK_CODES.includes(code));
     if (this.#leaderlessSinceMs !== undefined || mayBeForked) return "searching";
     return this.#loop.raft.isLeader && this.#identity.mayBootstrapThroughDns ? "guarding" : "idle";
   }

@@ -4,13 +4,13 @@ import type { NodeEvent } from "../api.ts";
 import type { ElectionCompleted } from "./elections.ts";
 
 /** An event of the program around a node, such as a server. `detail` is its description. */
-export type Notice = {
+export type ServerEvent = {
   readonly type: "joining" | "joined" | "noLeader" | "removed" | "originRejected";
   readonly detail: string;
 };
 
 /** Every event that a monitor records. */
-export type MonitoredEvent = NodeEvent | ElectionCompleted | Notice;
+export type MonitoredEvent = NodeEvent | ElectionCompleted | ServerEvent;
 
 /** How much attention an event needs. */
 export type EventLevel = "debug" | "info" | "warn" | "error";
@@ -225,8 +225,7 @@ const kinds: {
     sampling: "always",
     describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
   },
-  transportWarning: { level: "warn", sampling: "always", describe: coded },
-  nodeWarning: { level: "warn", sampling: "always", describe: coded },
+  condition: { level: "warn", sampling: "always", describe: coded },
   failed: {
     level: "error",
     sampling: "always",

@@ -1,14 +1,13 @@
-// Computes the health of a node: its current problems, and the state of each member.
+// Computes the health of a node: its current conditions, and the state of each member.
 
 import { checkArgument } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import type { IncomingSnapshot, NodeStatus } from "../api.ts";
+import type { Condition, IncomingSnapshot, NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError } from "./links.ts";
 import type { NodeMonitor } from "./monitor.ts";
 import { type MonitoredNode, nodeSchema } from "./monitored-node.ts";
-import { type Problem, rejecting } from "./problem.ts";
-import { slownessProblems } from "./slowness.ts";
+import { slowConditions } from "./slowness.ts";
 
 /**
  * The health of one member, as seen from one node. A follower can report only on itself, its leader
@@ -35,7 +34,7 @@ export type MemberHealth = {
 /** One node's view of the cluster. */
 export type Health = {
   readonly members: readonly MemberHealth[];
-  readonly problems: readonly Problem[];
+  readonly conditions: readonly Condition[];
   /** Only from the leader: how many of the voters that are `ok` may fail before writes stop. */
   readonly tolerates?: number | undefined;
 };
@@ -55,19 +54,24 @@ export function healthOf<More = unknown>(node: MonitoredNode<More>): Health & Mo
   const ids = new Set([...voters, ...outgoing, ...learners]);
   const members = Array.from(ids, (id) => memberHealth(id, status, node.monitor));
   const diagnostics = node.machine?.diagnostics;
-  const problems = [
-    ...nodeProblems(node.monitor, status),
-    ...(diagnostics?.problems(status.id) ?? []),
-    ...connectionProblems(node.monitor, status.id),
-    ...members.flatMap((member) => memberProblems(member, status)),
-    ...slownessProblems(status, node.monitor),
+  const conditions = [
+    ...nodeConditions(node.monitor, status),
+    ...(diagnostics?.conditions(status.id) ?? []),
+    ...connectionConditions(node.monitor, status.id),
+    ...members.flatMap((member) => memberConditions(member, status)),
+    ...slowConditions(status, node.monitor),
   ];
   // Without a machine, nothing is inferred for `More`.
-  const health = { members, problems, ...(diagnostics?.health() as More) };
+  const health = { members, conditions, ...(diagnostics?.health() as More) };
   if (status.role !== "leader") return { ...health, tolerates: undefined };
   // During a change of voters, both the old and the new voters need a majority.
   const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
   return { ...health, tolerates: Math.max(0, spare) };
+}
+
+/** Returns a condition during which writes fail. */
+export function rejecting(code: string, detail: string): Condition {
+  return { code, detail, rejectsWrites: true };
 }
 
 /** Returns a text such as "12.5 of 50.0 MiB (25 %)". */
@@ -113,7 +117,7 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   return { ...known, state: isBehind ? "behind" : "ok" };
 }
 
-function memberProblems(member: MemberHealth, status: NodeStatus): readonly Problem[] {
+function memberConditions(member: MemberHealth, status: NodeStatus): readonly Condition[] {
   const { id: peer, state, lastError, lastContactMs, matchIndex } = member;
   if (lastError?.current === true) {
     return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
@@ -124,7 +128,7 @@ function memberProblems(member: MemberHealth, status: NodeStatus): readonly Prob
     incoming === undefined
       ? `it has acknowledged index ${matchIndex}`
       : `it installs a snapshot, and has received ${describeProgress(incoming)}`;
-  const problems = {
+  const conditions = {
     silent: {
       code: "QUORATE_PEER_UNREACHABLE",
       detail: `${peer} has not responded for ${lastContactMs} ms`,
@@ -135,21 +139,19 @@ function memberProblems(member: MemberHealth, status: NodeStatus): readonly Prob
       detail: `${peer} has another disk and waits for its readmission`,
     },
   };
-  return [{ ...problems[state], peer }];
+  return [{ ...conditions[state], peer }];
 }
 
-function* nodeProblems(monitor: NodeMonitor, status: NodeStatus): Generator<Problem> {
+function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Condition> {
   const { id } = status;
-  const hasCause = status.warnings.some(({ code }) => code === "QUORATE_NO_LEADER");
+  const hasCause = status.conditions.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running") {
     const cause = status.state === "failed" ? "its log has the cause" : "it was closed";
     yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}` };
   } else if (status.leaderId === undefined && !hasCause) {
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   }
-  for (const { hint, detail, ...warning } of status.warnings) {
-    yield { ...warning, detail: `${detail}. To do: ${hint}` };
-  }
+  yield* status.conditions;
   if (status.isDiskLow) yield rejecting("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
     const detail = `no entry was committed for ${monitor.commitWaitMs} ms`;
@@ -164,8 +166,8 @@ function* nodeProblems(monitor: NodeMonitor, status: NodeStatus): Generator<Prob
   }
 }
 
-/** Yields the problems of the broker and of the certificates. */
-function* connectionProblems(monitor: NodeMonitor, id: NodeId): Generator<Problem> {
+/** Yields the conditions of the broker and of the certificates. */
+function* connectionConditions(monitor: NodeMonitor, id: NodeId): Generator<Condition> {
   const { name, lastError } = monitor.links.broker ?? {};
   if (lastError?.current === true) {
     yield { code: lastError.code, detail: `cannot reach the broker ${name}: ${lastError.detail}` };

@@ -7,7 +7,7 @@ import { addTo, type Histogram, newHistogram } from "./histogram.ts";
 
 /** Applications choose their own error codes. Codes beyond this number count as `other`. */
 const MAX_CODES = 32;
-/** This many stalls within the window count as a lasting problem. */
+/** This many stalls within the window count as a lasting condition. */
 const REPETITIONS = 3;
 const STALL_WINDOW_MS = 10_000;
 

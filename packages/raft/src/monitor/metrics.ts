@@ -169,11 +169,16 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     const lengths = { ...monitor.queues(), ...entries, disk: monitor.traffic.writes.length };
     return by("queue", Object.entries(lengths), (length) => length);
   };
-  const warnings = (): readonly Series[] => {
-    const codes = new Set(raft.currentStatus().warnings.map(({ code }) => code));
-    return Array.from(codes, (code) => [{ code }, 1]);
+  const conditions = (): readonly Series[] => {
+    // Several peers can have the same condition, but Prometheus rejects a duplicate series.
+    const series = new Map<string, Series>();
+    for (const { code, reason = "" } of healthOf(node).conditions) {
+      series.set(`${code} ${reason}`, [{ code, reason }, 1]);
+    }
+    return [...series.values()];
   };
-  const rejects = () => healthOf(node).problems.some(({ rejectsWrites }) => rejectsWrites === true);
+  const rejects = () =>
+    healthOf(node).conditions.some(({ rejectsWrites }) => rejectsWrites === true);
   return {
     quorate_tolerated_failures: [
       "Leader: voters that may still fail",
@@ -181,7 +186,7 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     ],
     quorate_writes_rejected: ["1 while this node would reject writes as the leader", rejects],
     quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
-    quorate_membership_warning: ["1 for the code of a lasting problem of the members", warnings],
+    quorate_condition: ["1 for the code and the reason of a current condition", conditions],
     quorate_broker_connected: [
       "1 while the broker is connected",
       () => monitor.links.broker?.connected,

@@ -8,8 +8,8 @@
 //   measurements.ts, traffic.ts          counters and histograms of operations, and of IO
 //   links.ts, commit-times.ts            the errors of connections, and the progress of commits
 //   metrics.ts                           all measurements in the form for Prometheus
-//   health.ts                            the current problems, and the state of each member
-//   slowness.ts, slowness-warnings.ts    slow disks, links and event loops
+//   health.ts                            the current conditions, and the state of each member
+//   slowness.ts, slowness-events.ts      slow disks, links and event loops
 //   elections.ts                         the summary of an election
 
 import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
@@ -21,7 +21,7 @@ import type { Input } from "../driver/loop.ts";
 import { CommitTimes } from "./commit-times.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
-import type { Notice } from "./event-kinds.ts";
+import type { ServerEvent } from "./event-kinds.ts";
 import { Links } from "./links.ts";
 import { Measurements } from "./measurements.ts";
 import { Traffic } from "./traffic.ts";
@@ -188,7 +188,7 @@ export class NodeMonitor {
    *
    * @internal
    */
-  record(event: Notice | ElectionCompleted): void {
+  record(event: ServerEvent | ElectionCompleted): void {
     const timeMs = this.wallClock();
     if (event.type !== "electionCompleted") {
       this.history.add(event, timeMs);

@@ -2,9 +2,8 @@
 
 import { schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import type { NodeStatus } from "../api.ts";
+import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
-import type { Problem } from "./problem.ts";
 
 /** A node of `start`, or a `RaftNode` with the monitor that it was started with. */
 export type MonitoredNode<More = unknown> = {
@@ -15,7 +14,7 @@ export type MonitoredNode<More = unknown> = {
 
 /** The additions of a state machine to the health and the metrics of its node. */
 export type MachineDiagnostics<More = unknown> = {
-  problems(id: NodeId): Iterable<Problem>;
+  conditions(id: NodeId): Iterable<Condition>;
   /** Returns further fields for the result of `healthOf`. */
   health(): More;
   metrics(): MetricTable;

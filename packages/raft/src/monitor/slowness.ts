@@ -1,20 +1,19 @@
 // Finds the part of a cluster that stays slow: a disk, a link or the event loop. Adaptive timeouts
 // keep such a cluster working, so an operator would otherwise see only slow calls.
 
-import type { NodeStatus } from "../api.ts";
+import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
-import type { Problem } from "./problem.ts";
 
-/** Yields the problems of speed that this node measures, or that its followers report. */
-export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Generator<Problem> {
+/** Yields the conditions of speed that this node measures, or that its followers report. */
+export function* slowConditions(status: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
   const { id, leaderId, electionBackoffMs } = status;
   const { heartbeatMs, electionTimeoutMs } = monitor.timing;
   const [minTimeoutMs] = electionTimeoutMs;
   for (const { id: member, slowWriteMs = 0 } of [status, ...status.peers]) {
     if (slowWriteMs < 2 * heartbeatMs) continue;
     const detail = `the disk of ${member} is slow: many writes take ${slowWriteMs} ms or more`;
-    const problem = { code: "QUORATE_DISK_SLOW", detail };
-    yield member === id ? problem : { ...problem, peer: member };
+    const condition = { code: "QUORATE_DISK_SLOW", detail };
+    yield member === id ? condition : { ...condition, peer: member };
   }
   for (const { id: peer } of status.peers) {
     const roundTripMs = Math.round(monitor.traffic.lastingRoundTripMs(peer));

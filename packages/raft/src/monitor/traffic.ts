@@ -7,7 +7,7 @@ const ENTRY_COUNTS = [1, 4, 16, 64, 256, 1024, 4096];
 const SIZES_BYTES = [256, 1024, 4096, 16_384, 65_536, 262_144, 1_048_576, 4_194_304];
 /** A heartbeat without a response for this long counts as lost. */
 const MAX_ROUND_TRIP_MS = 5000;
-/** This many slow round trips in a row count as a lasting problem. */
+/** This many slow round trips in a row count as a lasting condition. */
 const REPETITIONS = 3;
 
 /** The round trips to one peer. Only one heartbeat is timed at a time. */

@@ -6,7 +6,7 @@ import { printProblem } from "../../src/driver/events.ts";
 test.each(["call b", "call b."])("the hint %j is printed with one full stop", (hint) => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
-  printProblem({ type: "nodeWarning", code: "QUORATE_BUSY", detail: "a is busy", hint });
+  printProblem({ type: "condition", code: "QUORATE_BUSY", detail: "a is busy", hint });
   expect(warn).toHaveBeenCalledWith("QUORATE_BUSY: a is busy. To do: call b.");
 });
 
@@ -14,7 +14,7 @@ test("a rejected server and a warning of the transport are printed with their re
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
   printProblem({ ...rejected, code: "QUORATE_SECRET_MISMATCH" });
-  printProblem({ type: "transportWarning", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" });
+  printProblem({ type: "condition", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" });
   expect(warn.mock.calls.flat()).toEqual([
     expect.stringMatching(/^QUORATE_SECRET_MISMATCH: rejected b: no. To do: Give all nodes/),
     expect.stringMatching(/^QUORATE_CERTIFICATE_EXPIRING: soon. To do: Replace the/),

@@ -3,7 +3,7 @@
 
 import { systemClock as clock } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
-import type { MetricTable, Notice } from "@quorate/raft";
+import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { LastMinute } from "../node/last-minute.ts";
 import { NodeAnswers } from "../node/node-answers.ts";
@@ -28,7 +28,7 @@ export type HttpServiceOptions = Omit<HttpOptions, "nodeRoutes" | "onOriginRejec
   readonly version?: string | undefined;
   readonly describeRejection?: Service["describeRejection"] | undefined;
   readonly onDefect: (error: unknown) => void;
-  readonly onNotice?: ((notice: Notice) => void) | undefined;
+  readonly onEvent?: ((event: ServerEvent) => void) | undefined;
 };
 
 export type HttpService = HttpApp & {
@@ -43,12 +43,12 @@ export function startHttpService<S extends State>(
   options: HttpServiceOptions,
 ): HttpService {
   const { raft, machine, addresses } = node;
-  const { onDefect, onNotice: reportNotice = printRejectedOrigin } = options;
-  const onNotice = (notice: Notice): void => {
-    node.monitor.record(notice);
-    reportNotice(notice);
+  const { onDefect, onEvent: report = printRejectedOrigin } = options;
+  const onEvent = (event: ServerEvent): void => {
+    node.monitor.record(event);
+    report(event);
   };
-  const membership = new MembershipMonitor({ node: raft, addresses, clock, onNotice });
+  const membership = new MembershipMonitor({ node: raft, addresses, clock, onEvent });
   membership.follow(raft.events()).catch(onDefect);
   const minute = new LastMinute(node, clock);
 
@@ -86,7 +86,7 @@ export function startHttpService<S extends State>(
       usageRoutes(service),
       statusPartRoutes(node, minute),
     ],
-    onOriginRejected: originReporter(clock, onNotice),
+    onOriginRejected: originReporter(clock, onEvent),
   });
 
   const handOver = async (): Promise<void> => {
@@ -109,6 +109,6 @@ function withoutScheme(address = ""): string | undefined {
   return url === null ? undefined : url.host + url.pathname.replace(/\/+$/, "");
 }
 
-function printRejectedOrigin({ type, detail }: Notice): void {
+function printRejectedOrigin({ type, detail }: ServerEvent): void {
   if (type === "originRejected") console.warn(detail);
 }

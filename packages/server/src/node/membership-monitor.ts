@@ -1,4 +1,4 @@
-// Sends notices about the membership of this node: it waits to be added, it has joined, or it was
+// Sends events about the membership of this node: it waits to be added, it has joined, or it was
 // removed. It also reports why the node has no leader.
 
 import type { Clock } from "@quorate/contracts";
@@ -7,7 +7,7 @@ import type {
   MemberAddress,
   NodeEvent,
   NodeStatus,
-  Notice,
+  ServerEvent,
   RaftNode,
 } from "@quorate/raft";
 import { CommitHistory } from "./commit-history.ts";
@@ -16,7 +16,7 @@ export type MonitorParts = {
   readonly clock: Clock;
   readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain">;
   readonly addresses: AddressBook;
-  readonly onNotice: (notice: Notice) => void;
+  readonly onEvent: (event: ServerEvent) => void;
 };
 
 /** A missing leader is reported after this time. An election takes much less. */
@@ -26,11 +26,11 @@ const REVIEW_MS = 250;
 /** The most reasons that are reported during one period without a leader. */
 const MAX_REASONS = 16;
 
-/** Derives notices from the status of one node. */
+/** Derives events from the status of one node. */
 export class MembershipMonitor {
   readonly commits: CommitHistory = new CommitHistory();
   readonly #parts: MonitorParts;
-  /** The last notice about the membership; undefined for a node that started as a member. */
+  /** The last event about the membership; undefined for a node that started as a member. */
   #place: "joining" | "joined" | "removed" | undefined;
   #leaderlessSinceMs: number | undefined;
   readonly #reportedReasons = new Set<string>();
@@ -110,14 +110,14 @@ export class MembershipMonitor {
   #changePlace(type: "joining" | "joined" | "removed", detail: string): void {
     if (this.#place === type) return;
     this.#place = type;
-    this.#parts.onNotice({ type, detail });
+    this.#parts.onEvent({ type, detail });
   }
 
   #reviewLeader(status: NodeStatus): void {
     const { leaderId, isRemoved, isWaitingToBeAdded, desiredVoters } = status;
-    // With the option `voters`, the node warns by itself. A notice would repeat that warning.
-    if (desiredVoters !== undefined && status.warnings.some(isAboutLeader)) return;
-    const { node, clock, onNotice } = this.#parts;
+    // With the option `voters`, the node reports this as a condition by itself.
+    if (desiredVoters !== undefined && status.conditions.some(isAboutLeader)) return;
+    const { node, clock, onEvent } = this.#parts;
     if (leaderId !== undefined || isRemoved || isWaitingToBeAdded) {
       this.#leaderlessSinceMs = undefined;
       this.#reportedReasons.clear();
@@ -130,7 +130,7 @@ export class MembershipMonitor {
     const reason = detail.replaceAll(/\d+ ms|term \d+|"bootstrapUntil": "[^"]+"/g, "");
     if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= MAX_REASONS) return;
     this.#reportedReasons.add(reason);
-    onNotice({ type: "noLeader", detail });
+    onEvent({ type: "noLeader", detail });
   }
 
   #describeRemoval(): string {

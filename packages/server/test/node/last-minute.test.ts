@@ -17,7 +17,7 @@ function setUp() {
     term: 1,
     configuration: { voters: ["n1"], learners: [] },
     peers: [],
-    warnings: [],
+    conditions: [],
   };
   const raft = { currentStatus: () => status as unknown as NodeStatus }; // only these are read
   const minute = new LastMinute({ raft, monitor }, clock);

@@ -2,7 +2,7 @@
 
 import { memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import { startNode } from "@quorate/node";
-import type { Notice } from "@quorate/raft";
+import type { ServerEvent } from "@quorate/raft";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { MembershipMonitor } from "../../src/node/membership-monitor.ts";
 import { shop } from "../support/cluster.ts";
@@ -31,12 +31,12 @@ async function start(id: string, listed: readonly string[], options: Options = {
     clock,
     wallClock: () => Date.parse("2027-01-15T08:00Z") + 100 * clock.now(),
   });
-  const notices: Notice[] = [];
+  const notices: ServerEvent[] = [];
   const monitor = new MembershipMonitor({
     clock,
     node: node.raft,
     addresses: node.addresses,
-    onNotice: (notice) => notices.push(notice),
+    onEvent: (notice) => notices.push(notice),
   });
   void monitor.follow(node.raft.events());
   onTestFinished(async () => {

@@ -86,6 +86,6 @@ function emptyState(options: AnyApplication, state = options.releases[0]): Repli
     random: () => 0,
     timeLimit: (run) => run(),
     onCommandFailed: ignore,
-    onWarning: ignore,
+    onCondition: ignore,
   });
 }

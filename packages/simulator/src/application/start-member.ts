@@ -110,7 +110,7 @@ function slowDownCommands({ tables }: RaftSetup["machine"], parts: MemberParts):
 }
 
 function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {
-  if (event.type === "nodeWarning" && event.code === "QUORATE_STATE_DIVERGED") {
+  if (event.type === "condition" && event.code === "QUORATE_STATE_DIVERGED") {
     host.report("equal replicas", `${ports.nodeId} reports ${event.code}: ${event.detail}`);
   }
   ports.onEvent?.(event);

@@ -175,7 +175,7 @@ export class Instance {
       this.#end("exit", { isSilent: false });
     } else if (event.type === "failed") {
       this.#site.report("unexpected stop", `${this.options.name}: ${event.code}: ${event.detail}`);
-    } else if (event.type === "nodeWarning") {
+    } else if (event.type === "condition") {
       this.#note("warning", `${event.code}: ${event.detail}`);
     } else if (event.type === "roleChanged" && event.role === "leader") {
       this.#note("leader", `${this.node?.id} in term ${event.term}`);

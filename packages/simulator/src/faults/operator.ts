@@ -143,8 +143,8 @@ export class Operator {
    * tell that from a partition, so its hint asks for a restart.
    */
   #yieldsToRetired({ running }: Machine): boolean {
-    const warnings = running?.node?.currentStatus().warnings ?? [];
-    const { detail = "" } = warnings.find(({ rejectsWrites }) => rejectsWrites) ?? {};
+    const conditions = running?.node?.currentStatus().conditions ?? [];
+    const { detail = "" } = conditions.find(({ rejectsWrites }) => rejectsWrites) ?? {};
     const rivals = this.#cluster.machines.filter(({ id }) => detail.includes(`${id} has the data`));
     return rivals.length > 0 && rivals.every(({ isRetired }) => isRetired);
   }

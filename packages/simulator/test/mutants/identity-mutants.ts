@@ -8,7 +8,7 @@ export const identityMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "members/problems/other-clusters.ts",
+        file: "members/conditions/other-clusters.ts",
         find: 'return hello.stage === "member" && hello.clusterId !== clusterId;',
         replace: "return false;",
       },

@@ -11,7 +11,7 @@ export type ApplierSettings = {
   readonly clock: Clock;
   /** Called after each attempt to apply a change for which the disk had no space. */
   readonly onWaitingForSpace: () => void;
-  readonly onWarning: (warning: QuorateError) => void;
+  readonly onCondition: (condition: QuorateError) => void;
 };
 
 type Parts = ApplierSettings & {
@@ -54,9 +54,9 @@ export class Applier {
 
   /** Repeats `attempt` while it returns false, which means that the disk is full. */
   async untilSpace(attempt: () => boolean | Promise<boolean>): Promise<void> {
-    const { directory, onWarning, onWaitingForSpace } = this.#parts;
+    const { directory, onCondition, onWaitingForSpace } = this.#parts;
     while (!(await attempt())) {
-      if (!this.isWaitingForSpace) onWarning(diskFull(directory));
+      if (!this.isWaitingForSpace) onCondition(diskFull(directory));
       this.isWaitingForSpace = true;
       onWaitingForSpace();
       await this.#pause();

@@ -1,4 +1,4 @@
-// The warnings and errors of a repair.
+// The conditions and errors of a repair.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { exportStep, rebuildOrExport } from "../pages/remedies.ts";

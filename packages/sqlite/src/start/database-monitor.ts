@@ -1,9 +1,9 @@
-// Observes the database for its operators: the field `database` of the status, and the problems
+// Observes the database for its operators: the field `database` of the status, and the conditions
 // that `healthOf`, `quorate doctor` and the cluster page report. It never influences the engine.
 
 import { type Clock, codeOf, type QuorateError, type StoredSnapshot } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
-import type { Problem } from "@quorate/raft";
+import type { Condition } from "@quorate/raft";
 import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
@@ -54,7 +54,7 @@ export class DatabaseMonitor {
     };
   }
 
-  *problems(): Generator<Problem> {
+  *conditions(): Generator<Condition> {
     if (this.#engine.isSuspended) {
       const detail =
         "the database has corrupted pages, so this member runs no SQL until their repair";
@@ -72,7 +72,7 @@ export class DatabaseMonitor {
     }
     if (this.notCreated !== undefined && !this.#engine.summary.catalog.isCreated) {
       const { message, hint } = this.notCreated;
-      yield { code: this.notCreated.code, detail: `${message}. To do: ${hint}` };
+      yield { code: this.notCreated.code, detail: message, hint };
     }
   }
 }

@@ -1,5 +1,5 @@
 // Adds the engine for SQLite to a node, and does the work that the engine needs from that node:
-// checkpoints, repairs, warnings, and the end of the transactions of lost members.
+// checkpoints, repairs, conditions, and the end of the transactions of lost members.
 
 import {
   type Clock,
@@ -13,7 +13,7 @@ import {
 } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
 import { type Extension, HangNotices, type Inspection, LongWork } from "@quorate/node/internal";
-import type { Problem } from "@quorate/raft";
+import type { Condition } from "@quorate/raft";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
@@ -100,7 +100,7 @@ export class SqlExtension implements Extension {
       onCheckpointDue: () => void this.#checkpoint(),
       onUnblocked: () => this.#node?.machine.layer.wake(),
       onLocked: () => this.#holderWatch?.start(),
-      onWarning: (warning) => void this.#started.promise.then((node) => node.warn(warning)),
+      onCondition: (condition) => void this.#started.promise.then((node) => node.warn(condition)),
       onCorruption: (pageNumber) => {
         void this.#started.promise.then(() => this.repair.onCorruption(pageNumber));
       },
@@ -142,8 +142,8 @@ export class SqlExtension implements Extension {
     return repairedPages === 0 ? status : { ...status, repairedPages };
   }
 
-  problems(): Problem[] {
-    return [...this.monitor.problems()];
+  conditions(): Condition[] {
+    return [...this.monitor.conditions()];
   }
 
   async inspect(sql: string): Promise<Inspection> {
@@ -174,7 +174,7 @@ export class SqlExtension implements Extension {
         this.#space.refresh();
       }
       // The store has met a corrupted page while it read the database for a peer or a backup.
-      if (event.type === "nodeWarning") this.#repair?.suspect(event.code);
+      if (event.type === "condition") this.#repair?.suspect(event.code);
     });
     const close = (): void => {
       unsubscribe();

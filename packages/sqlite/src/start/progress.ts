@@ -12,7 +12,7 @@ const REPORT_EVERY_MS = 3000;
 const MANY_ENTRIES = 1000;
 const MANY_PAGES = (16 * 2 ** 20) / PAGE_BYTES;
 
-/** Emits the warning `QUORATE_MEMBER_BEHIND` at intervals, until the result is disposed of. */
+/** Emits the condition `QUORATE_MEMBER_BEHIND` at intervals, until the result is disposed of. */
 export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clock): Disposable {
   let previous = {
     lastApplied: node.raft.currentStatus().lastApplied,
@@ -25,7 +25,7 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
     const isFarBehind =
       lastApplied - previous.lastApplied >= MANY_ENTRIES ||
       pageCount - previous.pageCount >= MANY_PAGES;
-    // A member that waits for a leader makes no progress. It has warnings of its own.
+    // A member that waits for a leader makes no progress. It has conditions of its own.
     if (incomingSnapshot !== undefined) {
       node.warn(behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`));
     } else if (isFarBehind) {

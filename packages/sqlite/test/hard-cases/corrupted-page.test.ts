@@ -109,7 +109,7 @@ describe("Corrupted page", () => {
       { code: repaired[1], member: follower.node.id },
     ]);
     expect(follower.extension.status().repairedPages).toBe(1);
-    expect(follower.extension.problems()).toEqual([]);
+    expect(follower.extension.conditions()).toEqual([]);
   });
 
   test("a leader finds it before it proposes, and runs the write again", async () => {
@@ -294,7 +294,7 @@ describe("Corrupted page, in unusual places", () => {
     loseQuestionsOf(cluster, follower);
     await cluster.settle(count(leader));
     await cluster.clock.run(100);
-    expect(follower.extension.problems()).toMatchObject([{ code: repaired[0] }]);
+    expect(follower.extension.conditions()).toMatchObject([{ code: repaired[0] }]);
     const backup = () => follower.backup(join(temporaryDirectory(), "backup.db"));
     await expect(cluster.settle(follower.stale.sql`select 1`)).rejects.toMatchObject(corrupt);
     await expect(cluster.settle(follower.sql`select 1`)).rejects.toMatchObject(corrupt);

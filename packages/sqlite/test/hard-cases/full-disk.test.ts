@@ -47,7 +47,7 @@ it("waits for space to open a received database, and then continues", async () =
 
   const code = "QUORATE_STORAGE_FULL";
   expect(follower.extension.engine.isWaitingForSpace).toBe(true);
-  expect(cluster.problems.at(-1)).toMatchObject({ type: "nodeWarning", code });
+  expect(cluster.problems.at(-1)).toMatchObject({ type: "condition", code });
   write.mockRestore();
   const rows = await cluster.settle(follower.sql`select item from orders`);
   expect(rows).toEqual([{ item: "tea" }]);
@@ -150,6 +150,6 @@ it("lets an import wait until the leader has space for its pages", async () => {
   await cluster.settle(Promise.all(members.map((id) => cluster.start(id))));
 
   const detail = expect.stringContaining("disk is full");
-  expect(cluster.problems).toContainEqual(expect.objectContaining({ type: "nodeWarning", detail }));
+  expect(cluster.problems).toContainEqual(expect.objectContaining({ type: "condition", detail }));
   await expectEverywhere(cluster, "select item from orders", [{ item: "tea" }]);
 });

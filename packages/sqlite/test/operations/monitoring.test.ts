@@ -15,7 +15,7 @@ const steps = ["create table orders (item)"];
 const noSpace = Object.assign(new Error("no space"), { code: "ENOSPC" });
 
 function problemsOf({ node }: Database): string[] {
-  return healthOf(node).problems.map(({ code, detail }) => `${code}: ${detail}`);
+  return healthOf(node).conditions.map(({ code, detail }) => `${code}: ${detail}`);
 }
 
 function metricOf({ node }: Database, name: string): number[] | undefined {
@@ -98,7 +98,7 @@ describe("a full disk", () => {
       expect.stringMatching(/FULL: the disk of . is full/),
       expect.stringMatching(/FULL.*applies no further/),
     ]);
-    expect(metricOf(follower, "database_problem")).toEqual([1]);
+    expect(metricOf(follower, "condition")).toEqual([1]);
     full.mockRestore();
     await cluster.clock.run(2000);
     expect(problemsOf(follower)).toEqual([]);
@@ -133,7 +133,7 @@ describe("an empty member", () => {
     cluster.isLost = (message) => message.type === "snapshotRequest" && message.offsetBytes > 0;
     const reports = () =>
       cluster.problems.flatMap((event) =>
-        event.type === "nodeWarning" && event.code === "QUORATE_MEMBER_BEHIND" ? event.detail : [],
+        event.type === "condition" && event.code === "QUORATE_MEMBER_BEHIND" ? event.detail : [],
       );
 
     const opening = cluster.start(id);

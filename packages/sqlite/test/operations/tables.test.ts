@@ -110,7 +110,7 @@ describe("a member without openDatabase", () => {
     const [canary] = await cluster.settle(Promise.all([started.promise, plain]));
     await cluster.clock.run(6000);
 
-    expect(healthOf(canary).problems).toMatchObject([{ code: "QUORATE_NOT_BOOTSTRAPPED" }]);
+    expect(healthOf(canary).conditions).toMatchObject([{ code: "QUORATE_NOT_BOOTSTRAPPED" }]);
     await cluster.settle(canary.takeSnapshot());
     await cluster.settle(canary.close());
     expect(await cluster.settle(opening)).toBe("closed");

@@ -171,7 +171,7 @@ export class Member {
     const { world } = this.#parts;
     if (event.type === "leaderChanged") world.note(`${this.id} follows ${event.leaderId}`);
     if (event.type === "failed") this.#onFailed(`${event.code} ${JSON.stringify(event)}`);
-    if (event.type === "nodeWarning" && event.code === "QUORATE_STATE_DIVERGED") {
+    if (event.type === "condition" && event.code === "QUORATE_STATE_DIVERGED") {
       world.report(`diverged: ${this.id}: ${event.detail}`);
     }
   }

@@ -45,7 +45,7 @@ export class VirtualCluster {
   readonly network = memoryNetwork();
   /** The members whose start has resolved, and that were not stopped. */
   readonly running = new Map<string, Database>();
-  /** The events `failed` and `nodeWarning` of all members. */
+  /** The events `failed` and `condition` of all members. */
   readonly problems: (NodeEvent & { readonly member: string })[] = [];
   /** The latest node of each member, even if its start has not resolved. */
   readonly nodes = new Map<string, StateNode<State>>();
@@ -105,7 +105,7 @@ export class VirtualCluster {
           storage: memoryLogStorage(disk),
           transport: this.#transport(id),
           onEvent: (event) => {
-            const isProblem = event.type === "failed" || event.type === "nodeWarning";
+            const isProblem = event.type === "failed" || event.type === "condition";
             if (isProblem) this.problems.push({ ...event, member: id });
           },
           // Time stands still while a test awaits `close()`, which stands for a crash there.

@@ -27,7 +27,7 @@ export type LeaderDependencies = PipelineDependencies & {
   readonly log: Log;
   readonly clock: Clock;
   readonly callers: WaitingCallers;
-  readonly onWarning: (warning: QuorateError) => void;
+  readonly onCondition: (condition: QuorateError) => void;
 };
 
 /**
@@ -347,7 +347,7 @@ export class Leader {
       const error = new QuorateError({ code: "QUORATE_RESTORE_FAILED", message, cause });
       this.undo();
       this.#phase = { type: "rejecting", error };
-      this.#dependencies.onWarning(error);
+      this.#dependencies.onCondition(error);
     }
   }
 

@@ -20,8 +20,8 @@ import type { Permission } from "./bootstrap-until.ts";
 import {
   chooseInitialVoters,
   type Instances,
-  type InstancesObstacle,
-  obstacleOfInstances,
+  type InstancesWaitReason,
+  waitReasonOfInstances,
 } from "./initial-voters.ts";
 
 /** The input of the rules: the state of an empty node, and the hellos that it has received. */
@@ -47,8 +47,8 @@ export type EmptyNode = {
 };
 
 /** Why an empty node does not bootstrap a cluster. */
-export type Obstacle =
-  | InstancesObstacle
+export type WaitReason =
+  | InstancesWaitReason
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
   | { readonly type: "otherStorage"; readonly peer: NodeId }
   | { readonly type: "dataExists"; readonly holder: Contact }
@@ -108,7 +108,7 @@ export function isClusterGone(node: EmptyNode): boolean {
 }
 
 /** Returns why this node must not even vote in a first election. */
-export function ownObstacle(node: EmptyNode): Obstacle | undefined {
+export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   const leaders = leadersOf(node);
   const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
   if (hasTwoLeaders) return { type: "twoClusters", leaders };
@@ -120,9 +120,9 @@ export function ownObstacle(node: EmptyNode): Obstacle | undefined {
   if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
   const holder = holders[0] ?? node.metHolder;
   if (holder !== undefined) return { type: "dataExists", holder };
-  if (node.instances !== undefined) return obstacleWithPeers(node, node.instances);
+  if (node.instances !== undefined) return waitReasonWithPeers(node, node.instances);
   if (!node.initialVoters.includes(node.id)) return { type: "notAnInitialVoter" };
-  return obstacleOfPermission(node);
+  return waitReasonOfPermission(node);
 }
 
 /** Returns the initial voters that a node with `peers` should change to, if there are any. */
@@ -131,23 +131,23 @@ export function newInitialVoters(node: EmptyNode): readonly NodeId[] | undefined
   return chooseInitialVoters(node.instances);
 }
 
-function obstacleWithPeers(node: EmptyNode, instances: Instances): Obstacle | undefined {
+function waitReasonWithPeers(node: EmptyNode, instances: Instances): WaitReason | undefined {
   // Report a gap first. The missing instance may have data, and the advice to set `bootstrapUntil`
   // would then be dangerous.
   if (instances.gap !== undefined) return { type: "gap", gap: instances.gap };
-  const obstacle = obstacleOfPermission(node) ?? obstacleOfInstances(instances);
-  if (obstacle !== undefined) return obstacle;
+  const reason = waitReasonOfPermission(node) ?? waitReasonOfInstances(instances);
+  if (reason !== undefined) return reason;
   return isSameList(chooseInitialVoters(instances), node.initialVoters)
     ? undefined
     : { type: "hasVoted" };
 }
 
-function obstacleOfPermission(node: EmptyNode): Obstacle | undefined {
+function waitReasonOfPermission(node: EmptyNode): WaitReason | undefined {
   return node.permission === "granted" ? undefined : { type: "notPermitted" };
 }
 
 /** Returns why the other initial voters are not ready for a first election. */
-export function obstacleOfInitialVoters(node: EmptyNode): Obstacle | undefined {
+export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefined {
   for (const contact of node.contacts) {
     const { nodeId: peer, hello } = contact;
     // With `peers`, every instance counts. An instance that is not an initial voter in this node's

@@ -14,7 +14,7 @@ import type { DiscoveryResult, Gap } from "../peers/peer-discovery.ts";
 export type Instances = DiscoveryResult & { readonly voters: number };
 
 /** Why the instances are not ready to choose initial voters. */
-export type InstancesObstacle =
+export type InstancesWaitReason =
   | { readonly type: "gap"; readonly gap: Gap }
   | { readonly type: "tooFew"; readonly found: number; readonly voters: number }
   | { readonly type: "dnsChanges" }
@@ -38,7 +38,7 @@ export function chooseInitialVoters({
 }
 
 /** Returns why the instances that have replied must not bootstrap a cluster yet. */
-export function obstacleOfInstances(instances: Instances): InstancesObstacle | undefined {
+export function waitReasonOfInstances(instances: Instances): InstancesWaitReason | undefined {
   const { ids, voters, isDns, unchangedMs } = instances;
   if (ids.length < voters) return { type: "tooFew", found: ids.length, voters };
   return isDns && unchangedMs < STABLE_DNS_MS ? { type: "dnsChanges" } : undefined;

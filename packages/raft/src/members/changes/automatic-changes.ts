@@ -75,7 +75,7 @@ export class AutomaticChanges {
     this.#dueAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** Proposes the change that is due. Returns true if the hellos or the warnings are outdated. */
+  /** Proposes the change that is due. Returns true if the hellos or the conditions are outdated. */
   tick(nowMs: number): boolean {
     if (this.#node.voters === undefined || nowMs < this.#dueAtMs) {
       return false;

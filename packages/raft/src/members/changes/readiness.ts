@@ -28,7 +28,7 @@ type Wait = {
  * leaving.
  */
 export function isInPlace(status: NodeStatus): boolean {
-  const { id, incarnation, configuration, configurationIndex, commitIndex, warnings } = status;
+  const { id, incarnation, configuration, configurationIndex, commitIndex, conditions } = status;
   const record = configuration.records?.find((each) => each.id === id);
   const isOwnStore = (record?.incarnation ?? incarnation) === incarnation;
   if (status.clusterId === undefined || !isOwnStore) return false;
@@ -37,7 +37,7 @@ export function isInPlace(status: NodeStatus): boolean {
   if (status.isAwaitingVoters) return false;
   // A rejected promotion must not block a rolling update, because its remedy is the restart of
   // another member.
-  const isPromotionRejected = warnings.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
+  const isPromotionRejected = conditions.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
   return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRejected);
 }
 

@@ -7,7 +7,7 @@
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "../hellos/contacts.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
-import { isOfOtherCluster, type NodeWithData } from "../problems/other-clusters.ts";
+import { isOfOtherCluster, type NodeWithData } from "../conditions/other-clusters.ts";
 
 export type Contender = NodeWithData & {
   readonly hasSeveralVoters: boolean;

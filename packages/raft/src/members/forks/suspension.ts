@@ -5,11 +5,11 @@
 // the readiness probe fails. Its data does not change, and it continues when the danger has ended.
 
 import { votersOf } from "@quorate/core/internal";
-import type { MemberWarning } from "../../api.ts";
+import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../hellos/contacts.ts";
 import type { Notebook } from "../identity/metadata.ts";
-import { copies, forked } from "../problems/warnings.ts";
+import { copies, forked } from "../conditions/messages.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
 import { rivalsOf } from "./rivals.ts";
 
@@ -57,12 +57,13 @@ export class Suspension {
     return this.#isSuspended || this.#copies.isUnsettled;
   }
 
-  get warnings(): readonly MemberWarning[] {
+  get conditions(): readonly Condition[] {
     const { id } = this.#dependencies.loop.raft.options;
     const { addresses } = this.#copies;
-    const warnings = this.#rivals.length > 0 ? [forked(id, this.#rivals)] : [];
-    if (addresses.length > 0) warnings.push(copies({ id, isSuspended: this.#isMuted }, addresses));
-    return warnings;
+    const conditions = this.#rivals.length > 0 ? [forked(id, this.#rivals)] : [];
+    if (addresses.length > 0)
+      conditions.push(copies({ id, isSuspended: this.#isMuted }, addresses));
+    return conditions;
   }
 
   onListening(): void {

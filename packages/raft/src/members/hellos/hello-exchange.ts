@@ -14,9 +14,9 @@ import { findKnownStore, type Notebook, withKnownStore } from "../identity/metad
 import { continues, currentRun, versionOf } from "../identity/store-history.ts";
 import type { Succession } from "../identity/succession.ts";
 import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
-import type { Duplicates } from "../problems/duplicates.ts";
-import { isOfOtherCluster } from "../problems/other-clusters.ts";
-import { peerWasOlderCopy } from "../problems/warnings.ts";
+import type { Duplicates } from "../conditions/duplicates.ts";
+import { isOfOtherCluster } from "../conditions/other-clusters.ts";
+import { peerWasOlderCopy } from "../conditions/messages.ts";
 import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
 import {
   decodeHello,
@@ -145,7 +145,7 @@ export class HelloExchange {
   }
 
   /**
-   * Records a node of another cluster, so that it gets a reply and causes a warning. Its reports
+   * Records a node of another cluster, so that it gets a reply and causes a condition. Its reports
    * about stores and members are ignored.
    */
   #onForeignNode({ route }: Peer, received: ReceivedHello, nowMs: number): void {
@@ -185,7 +185,7 @@ export class HelloExchange {
     const { nodeId, hello } = received;
     if (hello.isOlderCopy) {
       succession.onCopyStopped(received);
-      loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+      loop.publish({ type: "condition", ...peerWasOlderCopy(nodeId) });
       return false;
     }
     duplicates.onHello(nodeId, currentRun(hello.history), nowMs);

@@ -4,7 +4,7 @@
 import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { incarnationOf, votersOf } from "@quorate/core/internal";
-import type { MemberWarning } from "../../api.ts";
+import type { Condition } from "../../api.ts";
 import type { Loop } from "../../driver/loop.ts";
 import { permissionAt } from "../bootstrap/bootstrap-until.ts";
 import {
@@ -13,9 +13,9 @@ import {
   isClusterGone,
   isLeftOut,
   newInitialVoters,
-  type Obstacle,
-  obstacleOfInitialVoters,
-  ownObstacle,
+  type WaitReason,
+  waitReasonOfInitialVoters,
+  ownWaitReason,
   waitEndMs,
 } from "../bootstrap/bootstrap.ts";
 import { FIRST_START_MS, LatestVote } from "../bootstrap/initial-voters.ts";
@@ -23,8 +23,8 @@ import type { Contact, Contacts } from "../hellos/contacts.ts";
 import { type Introduction, isSameList, type Stage } from "../hellos/hello.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import { notBootstrapped } from "../problems/not-ready.ts";
-import { ObstacleDebouncer } from "../problems/obstacle-debouncer.ts";
+import { notBootstrapped } from "../conditions/not-ready.ts";
+import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
 import type { Notebook } from "./metadata.ts";
 import { randomId } from "./random-id.ts";
@@ -61,7 +61,7 @@ export class Identity {
   readonly #startedAtMs: number;
   readonly #hasStartedWithData: boolean;
   readonly #latestVote = new LatestVote();
-  readonly #obstacles = new ObstacleDebouncer();
+  readonly #waits = new WaitDebouncer();
   #stage: Stage = "waiting";
   #hasData = false;
   /** True if the cluster id came from another node, and false if this node has drawn it. */
@@ -126,8 +126,8 @@ export class Identity {
   }
 
   /** Why this node bootstraps no cluster; undefined if it has a cluster or is about to have one. */
-  get obstacle(): MemberWarning | undefined {
-    return this.#obstacles.present;
+  get notBootstrapped(): Condition | undefined {
+    return this.#waits.present;
   }
 
   /**
@@ -143,8 +143,8 @@ export class Identity {
   }
 
   /** Returns why the store is still empty, once that has lasted longer than in a usual start. */
-  warnings(): readonly MemberWarning[] {
-    return this.#obstacles.warnings;
+  conditions(): readonly Condition[] {
+    return this.#waits.conditions;
   }
 
   introduction(): Introduction {
@@ -223,7 +223,7 @@ export class Identity {
       this.#reviewEmptyStore(nowMs);
       return;
     }
-    this.#obstacles.clear();
+    this.#waits.clear();
     // Other nodes adopt the id of a member, so the first entry must be durable first. Otherwise the
     // winner of the first election could announce its id, crash, restart empty, and help to
     // bootstrap a second cluster.
@@ -260,13 +260,13 @@ export class Identity {
     const isIdFixed = hasRecentChunk || this.#dependencies.isReceivingSnapshot();
     if (!isIdFixed) this.#chooseClusterId(node, adopted);
     this.#isLeftOut = isLeftOut(node);
-    const own = ownObstacle(node);
+    const own = ownWaitReason(node);
     const isBootstrapping = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
-    const obstacle = own ?? obstacleOfInitialVoters(node);
+    const waitReason = own ?? waitReasonOfInitialVoters(node);
     this.#stage = isBootstrapping ? "bootstrap" : "waiting";
-    this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
+    this.#noteWaitReason(node, adopted === undefined ? waitReason : undefined);
     if (isBootstrapping && node.instances !== undefined) this.#passInitialVotersToCore();
-    this.#allowBootstrap(isBootstrapping && obstacle === undefined, nowMs);
+    this.#allowBootstrap(isBootstrapping && waitReason === undefined, nowMs);
   }
 
   /**
@@ -334,15 +334,15 @@ export class Identity {
     notebook.change(choice === undefined ? metadata : { ...metadata, choice });
   }
 
-  #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
+  #noteWaitReason(node: EmptyNode, cause: WaitReason | undefined): void {
     const { wallClock, peers } = this.#dependencies;
-    const obstacle = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
-    if (obstacle === undefined) {
-      this.#obstacles.clear();
+    const waitReason = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
+    if (waitReason === undefined) {
+      this.#waits.clear();
       return;
     }
-    const warning = notBootstrapped(node, obstacle, { wallMs: wallClock(), peers });
-    this.#obstacles.note(obstacle, warning, node.nowMs);
+    const condition = notBootstrapped(node, waitReason, { wallMs: wallClock(), peers });
+    this.#waits.note(waitReason, condition, node.nowMs);
   }
 
   #allowBootstrap(isAllowed: boolean, nowMs: number): void {

@@ -95,7 +95,7 @@ export class PeerRegistry {
     peer.helloTimer.sendNow(nowMs);
   }
 
-  /** Records the cause of a failed connection, for the warnings. */
+  /** Records the cause of a failed connection, for the conditions. */
   noteFailure(event: TransportEvent): void {
     if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
     const peer = this.#peers.get(event.peer);

@@ -5,7 +5,7 @@
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
-import type { Notice } from "@quorate/raft";
+import type { ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import { earlyProblem } from "../responses/early-problems.ts";
 import type { Service } from "../service.ts";
@@ -47,10 +47,10 @@ export function clientCors(
   };
 }
 
-/** Returns the function that reports a rejected origin as a notice, once in each period. */
+/** Returns the function that reports a rejected origin as an event, once in each period. */
 export function originReporter(
   clock: Clock,
-  onNotice: (notice: Notice) => void,
+  onEvent: (event: ServerEvent) => void,
 ): (origin: string) => void {
   const reported = new Set<string>();
   let periodStartMs = clock.now();
@@ -65,7 +65,7 @@ export function originReporter(
     const detail =
       `QUORATE_ORIGIN_REJECTED: rejected a page of ${origin}; ` +
       "if the page is yours, add its host name to http.hosts";
-    onNotice({ type: "originRejected", detail });
+    onEvent({ type: "originRejected", detail });
   };
 }
 

@@ -72,7 +72,7 @@ export const members: v.GenericSchema = v.object({
       ...progress,
     }),
   ),
-  warnings: v.array(v.object({ code: text, detail: text, hint: text, peer: v.optional(text) })),
+  conditions: v.array(v.object({ code: text, detail: text, hint: text, peer: v.optional(text) })),
 });
 
 /** Further members depend on the type. */

@@ -79,7 +79,7 @@ function memberList(service: Service): object {
     configurationIndex,
     committed: configurationIndex <= commitIndex && status.configuration.outgoing === undefined,
     members: membersOf(service, status),
-    warnings: status.warnings,
+    conditions: status.conditions,
   };
 }
 

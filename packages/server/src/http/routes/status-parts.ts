@@ -8,7 +8,7 @@ import * as v from "valibot";
 import type { LastMinute } from "../../node/last-minute.ts";
 import { operation } from "../operation.ts";
 import { whole } from "../responses/schemas.ts";
-import { problemSchema } from "./status.ts";
+import { conditionSchema } from "./status.ts";
 
 const text = v.string();
 const optionalNumber = v.optional(v.number());
@@ -26,7 +26,7 @@ const leaderSchema = v.object({
           ...v.entriesFromList(["matchIndex", "lastContactMs", "roundTripMs"], optionalNumber),
         }),
       ),
-      problems: v.array(problemSchema),
+      conditions: v.array(conditionSchema),
     }),
   ),
 });

@@ -80,9 +80,11 @@ const election = v.object({
   rejections: v.array(v.object({ from: text, reason: text })),
 });
 
-export const problemSchema: v.GenericSchema = v.object({
+export const conditionSchema: v.GenericSchema = v.object({
   code: text,
+  reason: v.optional(text),
   detail: text,
+  hint: v.optional(text),
   peer: v.optional(text),
   rejectsWrites: v.optional(v.boolean()),
   lacksInitialVoters: v.optional(v.boolean()),
@@ -119,7 +121,7 @@ const statusSchema = v.object({
       ...progress,
     }),
   ),
-  problems: v.array(problemSchema),
+  conditions: v.array(conditionSchema),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),

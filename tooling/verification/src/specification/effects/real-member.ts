@@ -66,7 +66,7 @@ export class RealMember {
       wallClock: () => 0,
       random: seededRandom(1),
       timeLimit: (run) => run(),
-      onWarning: raise,
+      onCondition: raise,
     });
     this.layer.connect({
       propose: (entry) => this.#propose(entry, proposals),

@@ -1,24 +1,24 @@
 // Warns when a disk, a link or the event loop becomes slow. The health of a node shows only the
-// present. Without these warnings, the log could not explain why calls were slow last night.
+// present. Without these events, the log could not explain why calls were slow last night.
 
 import { errorCatalogue } from "@quorate/contracts";
-import type { NodeStatus, NodeWarning } from "../api.ts";
+import type { NodeStatus, ConditionEvent } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
-import { slownessProblems } from "./slowness.ts";
+import { slowConditions } from "./slowness.ts";
 
 const CHECK_EVERY_MS = 1000;
-/** A problem that comes and goes causes at most one warning in this time. */
+/** A condition that comes and goes causes at most one event in this time. */
 const REPEAT_AFTER_MS = 60_000;
 
 type Dependencies = {
   readonly monitor: NodeMonitor;
   readonly status: () => NodeStatus;
-  readonly publish: (warning: NodeWarning) => void;
+  readonly publish: (condition: ConditionEvent) => void;
 };
 
-export class SlownessWarnings {
+export class SlownessEvents {
   readonly #dependencies: Dependencies;
-  /** The problems that this node has warned of, by code and peer. */
+  /** The conditions that this node has warned of, by code and peer. */
   readonly #warned = new Map<string, { readonly atMs: number; hasEnded: boolean }>();
   #nextCheckMs = Number.NEGATIVE_INFINITY;
 
@@ -26,23 +26,27 @@ export class SlownessWarnings {
     this.#dependencies = dependencies;
   }
 
-  /** Warns of each problem that has begun since the last check. Call it once in each turn. */
+  /** Warns of each condition that has begun since the last check. Call it once in each turn. */
   check(nowMs: number): void {
     if (nowMs < this.#nextCheckMs) return;
     this.#nextCheckMs = nowMs + CHECK_EVERY_MS;
     const { monitor, status, publish } = this.#dependencies;
-    const problems = [...slownessProblems(status(), monitor)];
-    const current = new Map(problems.map((each) => [`${each.code} ${each.peer ?? ""}`, each]));
+    const conditions = [...slowConditions(status(), monitor)];
+    const current = new Map(conditions.map((each) => [`${each.code} ${each.peer ?? ""}`, each]));
     for (const [key, warned] of this.#warned) {
       warned.hasEnded ||= !current.has(key);
       if (warned.hasEnded && nowMs - warned.atMs >= REPEAT_AFTER_MS) {
         this.#warned.delete(key);
       }
     }
-    for (const [key, problem] of current) {
+    for (const [key, condition] of current) {
       if (this.#warned.has(key)) continue;
       this.#warned.set(key, { atMs: nowMs, hasEnded: false });
-      publish({ type: "nodeWarning", ...problem, hint: errorCatalogue[problem.code]?.hint ?? "" });
+      publish({
+        type: "condition",
+        ...condition,
+        hint: errorCatalogue[condition.code]?.hint ?? "",
+      });
     }
   }
 }

@@ -1,9 +1,9 @@
-// Finds the lasting problems of a node's membership, and reports each of them once. Their messages
-// are in warnings.ts and not-ready.ts.
+// Finds the conditions of a node's membership, and reports each of them once. Their messages
+// are in messages.ts and not-ready.ts.
 
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/internal";
-import type { MemberWarning } from "../../api.ts";
+import type { Condition } from "../../api.ts";
 import type { Loop } from "../../driver/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
 import type { Suspension } from "../forks/suspension.ts";
@@ -22,7 +22,7 @@ import {
   otherStorage,
   superseded,
   wrongDisk,
-} from "./warnings.ts";
+} from "./messages.ts";
 
 type Dependencies = {
   readonly loop: Loop;
@@ -49,11 +49,13 @@ const NO_LEADER_MS = 5000;
 const SHORT_LIST_MS = 3000;
 const MAX_REMEMBERED = 64;
 
-export class Problems {
+export class Conditions {
   readonly #dependencies: Dependencies;
-  #warnings: readonly MemberWarning[] = [];
-  /** The published warnings. Each is remembered for as long as any current warning has its code. */
-  #reported: readonly MemberWarning[] = [];
+  #conditions: readonly Condition[] = [];
+  /**
+   * The published conditions. Each is remembered for as long as any current condition has its code.
+   */
+  #reported: readonly Condition[] = [];
   #outvotedSinceMs: number | undefined;
   #shortListSinceMs: number | undefined;
 
@@ -61,35 +63,35 @@ export class Problems {
     this.#dependencies = dependencies;
   }
 
-  /** The current problems. */
-  get warnings(): readonly MemberWarning[] {
-    return this.#warnings;
+  /** The current conditions. */
+  get conditions(): readonly Condition[] {
+    return this.#conditions;
   }
 
   /**
-   * Updates the warnings. Returns true if they can change without any event, as time passes. Throws
-   * `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
+   * Updates the conditions. Returns true if they can change without any event, as time passes.
+   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates, suspension } = this.#dependencies;
-    const ofForks = suspension.warnings;
+    const ofForks = suspension.conditions;
     const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
     const ofLists = this.#watchLists(nowMs, leaderlessMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
     const lacksLeader = leaderlessMs >= NO_LEADER_MS && !suspension.isSuspended;
     const ofElections = lacksLeader ? this.#explainNoLeader(nowMs) : [];
-    const ofEmptyStore = identity.warnings();
+    const ofEmptyStore = identity.conditions();
     this.#report(
       [ofForks, ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat(),
     );
-    const isListWarningDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
-    return ofOtherClusters.length + ofDuplicates.length > 0 || isListWarningDue;
+    const isListConditionDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
+    return ofOtherClusters.length + ofDuplicates.length > 0 || isListConditionDue;
   }
 
-  #findOtherStorage(nowMs: number): readonly MemberWarning[] {
+  #findOtherStorage(nowMs: number): readonly Condition[] {
     const { loop, identity, contacts } = this.#dependencies;
     const { hasData, isEphemeral } = identity;
-    // An empty node reports this as its obstacle.
+    // An empty node reports this as its reason to wait.
     if (!hasData) {
       return [];
     }
@@ -101,10 +103,10 @@ export class Problems {
     return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
   }
 
-  #explainNoLeader(nowMs: number): readonly MemberWarning[] {
+  #explainNoLeader(nowMs: number): readonly Condition[] {
     const { loop, identity, peers, deployment } = this.#dependencies;
     const { id, configuration, isRemoved } = loop.raft.status();
-    // Other reports name these causes: the obstacle of an empty store, and the event `removed`.
+    // Other reports name these causes: `QUORATE_NOT_BOOTSTRAPPED`, and the event `removed`.
     if (!identity.hasData || isRemoved) return [];
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
@@ -129,7 +131,7 @@ export class Problems {
     return found.length > 0 && !hasOwnDisk;
   }
 
-  #watchLists(nowMs: number, leaderlessMs: number): readonly MemberWarning[] {
+  #watchLists(nowMs: number, leaderlessMs: number): readonly Condition[] {
     const { loop, identity, deployment, changes } = this.#dependencies;
     // If most voters have lost their disks, even a complete list of addresses leads to new ids.
     // The advice to restart the last member with data would not help.
@@ -141,7 +143,7 @@ export class Problems {
     return deployment.peerDiscovery === undefined || hasLasted ? ids.map(listsTooFew) : [];
   }
 
-  #watchOtherClusters(nowMs: number): readonly MemberWarning[] {
+  #watchOtherClusters(nowMs: number): readonly Condition[] {
     const { loop, identity, contacts, peers } = this.#dependencies;
     const { clusterId } = identity;
     if (!identity.hasData || clusterId === undefined) return [];
@@ -157,7 +159,7 @@ export class Problems {
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     for (const { nodeId } of foreignNodes) peers.get(nodeId)?.helloTimer.poll(nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
-      // An ephemeral node has no disk that an operator could correct. This warning makes
+      // An ephemeral node has no disk that an operator could correct. This condition makes
       // ephemeral/supervisor.ts replace it.
       if (identity.isEphemeral) {
         return [superseded(own, majority)];
@@ -182,18 +184,18 @@ export class Problems {
   }
 
   /**
-   * Publishes the new warnings. While messages get lost, the wording of one problem can change back
-   * and forth, so recent wordings are not published again.
+   * Publishes the new conditions. While messages get lost, the wording of one condition can change
+   * back and forth, so recent wordings are not published again.
    */
-  #report(warnings: readonly MemberWarning[]): void {
-    const codes = new Set(warnings.map(({ code }) => code));
+  #report(conditions: readonly Condition[]): void {
+    const codes = new Set(conditions.map(({ code }) => code));
     const remembered = this.#reported.filter(({ code }) => codes.has(code));
-    const known = new Set([...this.#warnings, ...remembered].map(({ detail }) => detail));
-    const news = warnings.filter(({ detail }) => !known.has(detail));
-    this.#warnings = warnings;
+    const known = new Set([...this.#conditions, ...remembered].map(({ detail }) => detail));
+    const news = conditions.filter(({ detail }) => !known.has(detail));
+    this.#conditions = conditions;
     this.#reported = [...remembered, ...news].slice(-MAX_REMEMBERED);
-    for (const warning of news) {
-      this.#dependencies.loop.publish({ type: "nodeWarning", ...warning });
+    for (const condition of news) {
+      this.#dependencies.loop.publish({ type: "condition", ...condition });
     }
   }
 }

@@ -1,18 +1,18 @@
-// The warnings that explain why a node has no cluster or no leader.
+// The conditions that explain why a node has no cluster or no leader.
 
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { MemberWarning } from "../../api.ts";
+import type { Condition } from "../../api.ts";
 import { suggestBootstrapUntil } from "../bootstrap/bootstrap-until.ts";
-import type { EmptyNode, Obstacle } from "../bootstrap/bootstrap.ts";
+import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
 import { FIRST_START_MS, STABLE_DNS_MS } from "../bootstrap/initial-voters.ts";
 import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import { clusterOf, list, otherStorage } from "./warnings.ts";
+import { clusterOf, list, otherStorage } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
 
-type ReasonAndHint = readonly [reason: string, hint: string];
+type ReasonAndHint = readonly [reason: string, hint: string | undefined];
 
 type Surroundings = {
   /** Milliseconds since 1970. */
@@ -23,13 +23,13 @@ type Surroundings = {
 /** Explains why an empty node bootstraps no cluster. */
 export function notBootstrapped(
   node: EmptyNode,
-  cause: Obstacle,
+  cause: WaitReason,
   around: Surroundings,
-): MemberWarning {
-  const [reason, hint] = describeObstacle(node, cause, around);
+): Condition {
+  const [reason, hint] = describeWaitReason(node, cause, around);
   const detail = `${node.id} has no data and bootstraps no cluster: ${reason}`;
-  const warning = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
-  return cause.type === "noAnswer" ? { ...warning, lacksInitialVoters: true } : warning;
+  const condition = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
+  return cause.type === "noAnswer" ? { ...condition, lacksInitialVoters: true } : condition;
 }
 
 export type Leaderless = {
@@ -46,14 +46,14 @@ export type Leaderless = {
 };
 
 /** Explains why a node with data has no leader. */
-export function noLeader(node: Leaderless): MemberWarning {
+export function noLeader(node: Leaderless): Condition {
   const { id, voters, replaced, gap, isAlone, peers } = node;
   const silent = node.silent.filter((voter) => !replaced.includes(voter));
   const answering = voters.length - silent.length - replaced.length;
   const hasMajority = 2 * answering > voters.length;
   const details = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
   const hints = hasMajority
-    ? ["see the warnings of the other voters, and check that they reach each other"]
+    ? ["see the conditions of the other voters, and check that they reach each other"]
     : hintsWithoutMajority({ ...node, silent });
   if (isAlone) {
     // The other members probably run, and a recovery would create a second cluster.
@@ -73,7 +73,11 @@ export function noLeader(node: Leaderless): MemberWarning {
   return { code: "QUORATE_NO_LEADER", detail: details.join(". "), hint: hints.join("; ") };
 }
 
-function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings): ReasonAndHint {
+function describeWaitReason(
+  node: EmptyNode,
+  cause: WaitReason,
+  around: Surroundings,
+): ReasonAndHint {
   switch (cause.type) {
     case "twoClusters":
       return [
@@ -93,7 +97,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
     case "notAdded":
       return [
         "a cluster exists, and has not added this node",
-        "add it with quorate members add. With the option voters, see the warnings of the leader",
+        "add it with quorate members add. With the option voters, see the conditions of the leader",
       ];
     case "notAnInitialVoter":
       return ["it does not list itself as a voter", "start the cluster that it is to join"];
@@ -102,7 +106,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
     case "otherInitialVoters":
       return describeOtherInitialVoters(node, cause);
     case "peerWaits":
-      return [`${cause.peer} waits for a leader`, `see the warning of ${cause.peer}`];
+      return [`${cause.peer} waits for a leader`, `see the condition of ${cause.peer}`];
     case "noAnswer":
       return [
         `bootstrapping a cluster requires all ${node.initialVoters.length} voters. ` +
@@ -142,7 +146,7 @@ function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAn
 
 function describeOtherInitialVoters(
   node: EmptyNode,
-  { peer, initialVoters }: Extract<Obstacle, { type: "otherInitialVoters" }>,
+  { peer, initialVoters }: Extract<WaitReason, { type: "otherInitialVoters" }>,
 ): ReasonAndHint {
   const own = list(node.initialVoters);
   const other = list(initialVoters);
@@ -158,7 +162,7 @@ function describeOtherInitialVoters(
   ];
 }
 
-function describeGap(gap: Gap): ReasonAndHint {
+function describeGap(gap: Gap): readonly [reason: string, hint: string] {
   switch (gap.type) {
     case "pending":
       return ["not all addresses of peers have answered yet", "wait, or check the network"];

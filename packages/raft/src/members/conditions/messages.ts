@@ -1,9 +1,9 @@
-// The warnings and errors with which a node reports problems of its membership.
+// The descriptions and remedies of the conditions of a node's membership.
 
 import { QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { MemberWarning } from "../../api.ts";
+import type { Condition } from "../../api.ts";
 import type { Contact } from "../hellos/contacts.ts";
 
 export function list(ids: readonly NodeId[]): string {
@@ -17,7 +17,7 @@ export function clusterOf({ nodeId, hello }: Contact): string {
 export function otherCluster(
   own: { readonly id: NodeId; readonly clusterId: string },
   foreignNode: Contact,
-): MemberWarning {
+): Condition {
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
     peer: foreignNode.nodeId,
@@ -48,11 +48,11 @@ export function wrongDisk(
   });
 }
 
-/** The warning of an ephemeral node in the situation of {@link wrongDisk}. */
+/** The condition of an ephemeral node in the situation of {@link wrongDisk}. */
 export function superseded(
   own: { readonly id: NodeId; readonly clusterId: string },
   majority: readonly Contact[],
-): MemberWarning {
+): Condition {
   const peers = list(majority.map(({ nodeId }) => nodeId));
   return {
     code: "QUORATE_CLUSTER_CHANGED",
@@ -64,7 +64,7 @@ export function superseded(
 export function otherStorage(
   own: { readonly id: NodeId; readonly isEphemeral: boolean },
   peer: NodeId,
-): MemberWarning {
+): Condition {
   const inMemory = own.isEphemeral ? own.id : peer;
   const onDisk = own.isEphemeral ? peer : own.id;
   return {
@@ -79,7 +79,7 @@ export function otherStorage(
   };
 }
 
-export function listsTooFew(peer: NodeId): MemberWarning {
+export function listsTooFew(peer: NodeId): Condition {
   return {
     code: "QUORATE_MEMBERS_OUTDATED",
     peer,
@@ -90,7 +90,7 @@ export function listsTooFew(peer: NodeId): MemberWarning {
   };
 }
 
-export function duplicate(peer: NodeId): MemberWarning {
+export function duplicate(peer: NodeId): Condition {
   return {
     code: "QUORATE_DUPLICATE_ID",
     peer,
@@ -102,7 +102,7 @@ export function duplicate(peer: NodeId): MemberWarning {
 export function copies(
   own: { readonly id: NodeId; readonly isSuspended: boolean },
   addresses: readonly string[],
-): MemberWarning {
+): Condition {
   const fact = `another process at ${list(addresses)} has the same data directory as ${own.id}`;
   return {
     code: "QUORATE_DUPLICATE_ID",
@@ -115,8 +115,8 @@ export function copies(
   };
 }
 
-/** The warning of a node that is suspended because of other clusters. */
-export function forked(id: NodeId, rivals: readonly Contact[]): MemberWarning {
+/** The condition of a node that is suspended because of other clusters. */
+export function forked(id: NodeId, rivals: readonly Contact[]): Condition {
   const others = rivals.map(clusterOf).toSorted().join("; ");
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
@@ -128,7 +128,7 @@ export function forked(id: NodeId, rivals: readonly Contact[]): MemberWarning {
   };
 }
 
-export function peerWasOlderCopy(peer: NodeId): MemberWarning {
+export function peerWasOlderCopy(peer: NodeId): Condition {
   return {
     code: "QUORATE_STORE_OUTDATED",
     peer,

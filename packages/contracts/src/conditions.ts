@@ -1,0 +1,22 @@
+// A node has two kinds of diagnostics: an event has happened, and a condition lasts.
+
+/** A state of a node that needs attention, such as a slow disk or a missing leader. */
+export type Condition = {
+  /** A `QUORATE_…` code. A condition that also makes calls fail has the code of their error. */
+  readonly code: string;
+  /** Distinguishes the causes of one code, for example `disk` for `QUORATE_SLOW`. */
+  readonly reason?: string | undefined;
+  /** Describes the condition, with names and numbers. */
+  readonly detail: string;
+  /** The remedy, if the node has a more specific one than the catalogue has for the code. */
+  readonly hint?: string | undefined;
+  /** The node that the condition concerns, if there is one. */
+  readonly peer?: string;
+  /** True if this node rejects some or all writes, or would do so as the leader. */
+  readonly rejectsWrites?: boolean;
+  /** True if the node would bootstrap a new cluster, but some initial voters do not respond. */
+  readonly lacksInitialVoters?: boolean;
+};
+
+/** A condition has begun. The node continues to run. */
+export type ConditionEvent = { readonly type: "condition" } & Condition;
