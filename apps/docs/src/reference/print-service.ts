@@ -1,4 +1,4 @@
-// A program that prints the commands and the routes of the service `quorate` as JSON. The service
+// A program that prints the commands and the routes of `quorate-counter` as JSON. The service
 // reads files beside its sources, so it cannot run inside the bundle that Astro makes of the site.
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";

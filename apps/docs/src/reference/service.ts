@@ -1,4 +1,4 @@
-// Asks the service `quorate` for its commands and its routes.
+// Asks `quorate-counter` for its commands and its routes.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { repositoryRoot } from "../site/repository.ts";

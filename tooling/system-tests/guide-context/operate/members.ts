@@ -1,2 +1,2 @@
-// The names that docs/operate/instances.md leaves to its reader.
+// The names that docs/operate/members.md leaves to its reader.
 export declare const outbox: { flush(options: { signal: AbortSignal }): Promise<void> };
