@@ -1,5 +1,6 @@
 // The state machine of embed.ts and simulate.ts: a number, and commands that add to it.
 
+import { buffer } from "node:stream/consumers";
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 
 /**
@@ -24,7 +25,8 @@ export class Counter implements StateMachine<"value", number, number> {
     return encode(this.#value);
   }
 
-  restore(snapshot: Uint8Array): void {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const snapshot = await buffer(chunks);
     this.#value = decode(snapshot);
   }
 }

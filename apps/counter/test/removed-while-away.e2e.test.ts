@@ -42,7 +42,7 @@ class Nodes implements AsyncDisposable {
         apply: (batch) => batch.map(() => undefined),
         query: () => undefined,
         snapshot: () => new Uint8Array(0),
-        restore: () => {},
+        restore: async () => {},
       },
       onEvent: () => {},
     });

@@ -16,12 +16,13 @@ type Mistake =
   | "changes in a snapshot"
   | "omits a key from its snapshot"
   | "keeps its old state in restore"
-  | "makes snapshot pieces of the current state"
+  | "restores only the last chunk"
+  | "makes snapshot chunks of the current state"
   | "blocks until a snapshot is read";
 
 const KEYS = 4;
 
-/** Counts per key; a snapshot is one piece for each key. */
+/** Counts per key; a snapshot is one chunk for each key. */
 class Counts implements StateMachine<number, number, number> {
   readonly #mistake: Mistake;
   #counts: readonly number[] = Array.from({ length: KEYS }, () => 0);
@@ -46,12 +47,17 @@ class Counts implements StateMachine<number, number, number> {
     if (this.#isBeingRead) return Uint8Array.of(0);
     if (this.#mistake === "changes in a snapshot") this.#add(0);
     const counts = this.#counts;
-    return this.#pieces(() =>
-      this.#mistake === "makes snapshot pieces of the current state" ? this.#counts : counts,
+    return this.#chunks(() =>
+      this.#mistake === "makes snapshot chunks of the current state" ? this.#counts : counts,
     );
   }
 
-  restore(snapshot: Uint8Array): void {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const snapshot: number[] = [];
+    for await (const chunk of chunks) {
+      if (this.#mistake === "restores only the last chunk") snapshot.length = 0;
+      snapshot.push(...chunk);
+    }
     const earlier = this.#mistake === "keeps its old state in restore" ? this.#counts : [];
     this.#counts = Array.from(
       { length: KEYS },
@@ -59,7 +65,7 @@ class Counts implements StateMachine<number, number, number> {
     );
   }
 
-  *#pieces(counts: () => readonly number[]): Generator<Uint8Array> {
+  *#chunks(counts: () => readonly number[]): Generator<Uint8Array> {
     this.#isBeingRead = this.#mistake === "blocks until a snapshot is read";
     const keys = this.#mistake === "omits a key from its snapshot" ? KEYS - 1 : KEYS;
     for (let key = 0; key < keys; key += 1) yield Uint8Array.of(counts()[key] ?? 0);
@@ -89,6 +95,7 @@ describe("the state machine suite", () => {
   });
 
   test.each<{ mistake: Mistake; law: string }>([
+    { mistake: "restores only the last chunk", law: "restore replaces the whole previous state" },
     { mistake: "uses randomness", law: "the same log gives the same results and the same bytes" },
     {
       mistake: "counts batches",
@@ -109,8 +116,8 @@ describe("the state machine suite", () => {
       law: "restore replaces the whole previous state",
     },
     {
-      mistake: "makes snapshot pieces of the current state",
-      law: "a snapshot describes the state when it was begun, however late its pieces are produced",
+      mistake: "makes snapshot chunks of the current state",
+      law: "a snapshot describes the state when it was begun, however late its chunks are produced",
     },
     {
       mistake: "blocks until a snapshot is read",

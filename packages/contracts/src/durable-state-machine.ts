@@ -1,5 +1,5 @@
-// The port through which a node drives every state machine. The machine may keep its state on disk
-// and apply commands asynchronously. The node wraps a plain `StateMachine` to fit this port.
+// The port through which a node drives every state machine. A machine that keeps its state on disk
+// implements it directly. The node fits a `StateMachine` to it by adding a snapshot store.
 
 import type { SnapshotPosition, SnapshotStore, StoredSnapshot } from "./snapshot-store.ts";
 import type { CommittedCommand } from "./state-machine.ts";

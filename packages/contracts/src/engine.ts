@@ -104,14 +104,14 @@ export type Engine<Query = never, Answer = unknown> = {
   /** Answers a query from the committed state. */
   read(query: Query, context: EngineContext): Answer;
   /**
-   * Returns the committed state at the time of this call. The pieces are produced on demand, while
-   * the state continues to change. Members with equal states return equal pieces.
+   * Returns the committed state at the time of this call. The chunks are produced on demand, while
+   * the state continues to change. Members with equal states return equal chunks.
    */
   snapshot(): Iterable<Uint8Array>;
   /**
-   * Replaces the state with a snapshot. The pieces have the boundaries that `snapshot` gave them.
+   * Replaces the state with a snapshot. The chunks have the boundaries that `snapshot` gave them.
    */
-  restore(pieces: AsyncIterable<Uint8Array>): Promise<void>;
+  restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
   /** 16 hexadecimal digits that are equal on members with equal committed states. */
   readonly hash: string;
 };

@@ -1,6 +1,8 @@
 // The port that users implement to replicate their own state. Thesis 2.1, and chapter 5 for
 // snapshots.
 
+import type { EntryId } from "@quorate/core";
+
 /** A committed command, as passed to the state machine. */
 export type CommittedCommand = {
   readonly index: number;
@@ -9,14 +11,14 @@ export type CommittedCommand = {
 };
 
 /**
- * A serialised state: one array of bytes, or pieces that are produced on demand. The boundaries
- * between pieces have no meaning, and pieces may be empty.
+ * A serialised state: one array of bytes, or chunks that are produced on demand. The boundaries
+ * between chunks have no meaning, and chunks may be empty.
  */
 export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
 
 /**
  * A deterministic state machine. Every server applies the same commands in the same order, and must
- * arrive at the same state. All methods are synchronous and are never called concurrently.
+ * arrive at the same state. No method is called while `apply` or `restore` is in progress.
  *
  * Return expected errors, such as "no such key", as results. If `apply` throws, the node stops, and
  * so does every other server that applies the command. Throw a `QuorateError` to give that failure
@@ -25,9 +27,10 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
 export type StateMachine<Query, Answer, Result> = {
   /**
    * Applies a batch in order and returns one result for each command. It may depend only on the
-   * state and the commands: not on a clock, random numbers or IO.
+   * state and the commands: not on a clock or random numbers. If it returns a promise, queries wait
+   * for that promise.
    */
-  apply(batch: readonly CommittedCommand[]): readonly Result[];
+  apply(batch: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
   /** Answers a query from the current state, without changing the state. */
   query(query: Query): Answer;
   /**
@@ -35,14 +38,20 @@ export type StateMachine<Query, Answer, Result> = {
    * equal bytes.
    *
    * Returning one array is simplest, but blocks the server until the array is complete. For a large
-   * state, return pieces, for example from a generator. The server then calls `apply` and `query`
-   * between two pieces. The pieces must still describe the state at the time of this call, so use
+   * state, return chunks, for example from a generator. The server then calls `apply` and `query`
+   * between two chunks. The chunks must still describe the state at the time of this call, so use
    * persistent or copy-on-write data structures.
    *
-   * A server reads one snapshot at a time, and never calls `next` while another method runs. If it
-   * stops early, it calls `return` on the iterator.
+   * A server reads one snapshot at a time, even while an asynchronous `apply` is in progress. If it
+   * stops early, it calls `return` on the iterator, at the latest before `restore`.
    */
   snapshot(): SnapshotContent;
-  /** Replaces the whole state with a snapshot. Throws if the bytes are not a valid snapshot. */
-  restore(snapshot: Uint8Array): void;
+  /**
+   * Replaces the whole state with a snapshot, whose last entry is `last`. Rejects if the bytes are
+   * not a valid snapshot.
+   *
+   * The chunks may have other boundaries than the chunks of `snapshot`. To read a small state at
+   * once, pass them to `json`, `text` or `buffer` of `node:stream/consumers`.
+   */
+  restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void>;
 };

@@ -280,8 +280,8 @@ function startRaft({ machine, snapshots, ...options }: RaftSetup) {
   // The options may be inherited, so they are not spread.
   const { store, everyEntries, retainEntries, retainBytes, pinnedBytes } = snapshots ?? {};
   const tuning = { everyEntries, retainEntries, retainBytes, pinnedBytes };
-  const durableStateMachine = machine.makeDurable({ store, clock: options.clock ?? systemClock });
-  return RaftNode.start({ ...options, durableStateMachine, snapshots: tuning });
+  const stateMachine = machine.makeDurable({ store, clock: options.clock ?? systemClock });
+  return RaftNode.start({ ...options, stateMachine, snapshots: tuning });
 }
 
 /** Returns the options of `RaftNode.start` that follow directly from those of `startNode`. */

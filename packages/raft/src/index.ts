@@ -4,12 +4,7 @@
 export { RaftNode } from "./driver/raft-node.ts";
 export type { RaftNodeOptions } from "./driver/options.ts";
 export type { NodeLimits, RaftTuning } from "./driver/core-options.ts";
-export {
-  asStreaming,
-  type SnapshotParts,
-  type StreamingStateMachine,
-  withSnapshots,
-} from "./snapshots/streaming-machine.ts";
+export type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
 
 // Options and results of calls, events and the status
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";

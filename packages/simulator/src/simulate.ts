@@ -1,7 +1,6 @@
 // `simulate`: runs a cluster from one seed and checks all properties.
 
-import { check, schema } from "@quorate/contracts/internal";
-import { asStreaming } from "@quorate/raft";
+import { check, checkArgument, schema } from "@quorate/contracts/internal";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
 import { Nemesis } from "./faults/nemesis.ts";
@@ -56,11 +55,18 @@ async function runOnce(
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
   const random = new SeededRandom(seed);
-  const streaming = () => asStreaming(stateMachine());
+  const newMachine = () => checkedMachine(stateMachine());
   const settings = expandOptions(options, random);
-  const cluster = new Cluster(settings, { stateMachine: streaming, builds }, random);
+  const cluster = new Cluster(settings, { stateMachine: newMachine, builds }, random);
   const nemesis = new Nemesis(cluster, random.fork());
   const clients = new Clients(cluster, workload, random);
   if (onStep !== undefined) watch(cluster.world, cluster.machines, onStep);
   return execute({ cluster, nemesis, clients });
+}
+
+/** The node sees only the simulator's wrapper, so it would not report a missing method. */
+function checkedMachine<Machine>(machine: Machine): Machine {
+  const methods = schema.port("a state machine", "apply", "query", "snapshot", "restore");
+  checkArgument(methods, "machine", machine);
+  return machine;
 }

@@ -39,7 +39,7 @@ describe("a command that is repeated takes effect once", () => {
         query: (query) => machine.query(query),
         // The snapshot has neither sessions nor a value.
         snapshot: () => empty,
-        restore: () => machine.restore(snapshotBytes(empty)),
+        restore: (chunks, last) => machine.restore(chunks, last),
       };
     };
     const broken = async (): Promise<void> => {

@@ -39,7 +39,7 @@ class ThrowingOnRestore extends Registers {
 }
 
 class Shallow extends Registers {
-  override restore(): void {
+  override async restore(): Promise<void> {
     // Ignores the snapshot.
   }
 }

@@ -13,7 +13,7 @@ import { parseScenario, scenarioText } from "../src/run/scenario.ts";
 
 /** Ignores snapshots, so its state is wrong after a restore. */
 class Forgetful extends Registers {
-  override restore(): void {
+  override async restore(): Promise<void> {
     // Ignores the snapshot.
   }
 }

@@ -86,8 +86,8 @@ it("writes slow down during a slow checkpoint, instead of stopping until its end
   const { engine } = leader.extension;
   const begin = engine.beginCheckpoint.bind(engine);
   vi.spyOn(engine, "beginCheckpoint").mockImplementationOnce(() => {
-    const { pieces, end } = begin();
-    return { pieces, end: (isStored) => clock.schedule(clock.now() + 1000, () => end(isStored)) };
+    const { chunks, end } = begin();
+    return { chunks, end: (isStored) => clock.schedule(clock.now() + 1000, () => end(isStored)) };
   });
   const endedAtMs = [clock.now()];
   const write = async (): Promise<void> => {

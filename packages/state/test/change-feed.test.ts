@@ -121,9 +121,9 @@ test("a snapshot keeps its items while the feed drops them and reuses their memo
   };
   write("x");
   const expected = after(leader, 250);
-  const pieces = leader.engine.snapshot();
+  const chunks = leader.engine.snapshot();
   write("y");
-  const member = await new Member({ notes }).restore(pieces);
+  const member = await new Member({ notes }).restore(chunks);
   expect(after(member, 250)).toEqual(expected);
 });
 
@@ -137,8 +137,8 @@ test("large items reuse the memory of dropped items, unless a snapshot holds tho
   };
   expect(new Set("abcdefgh".split("").map(write)).size).toBe(3);
   const expected = after(leader, 6);
-  const pieces = leader.engine.snapshot();
+  const chunks = leader.engine.snapshot();
   "ijklmnop".split("").forEach(write);
-  const member = await new Member({ notes }).restore(pieces);
+  const member = await new Member({ notes }).restore(chunks);
   expect(after(member, 6)).toEqual(expected);
 });

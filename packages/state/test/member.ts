@@ -67,8 +67,8 @@ export class Member {
     return this.engine.read({ path, input }, { ...this.context, revision: this.revision });
   }
 
-  async restore(pieces: Iterable<Uint8Array>): Promise<this> {
-    await this.engine.restore(ReadableStream.from(pieces));
+  async restore(chunks: Iterable<Uint8Array>): Promise<this> {
+    await this.engine.restore(ReadableStream.from(chunks));
     return this;
   }
 }

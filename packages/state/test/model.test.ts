@@ -62,7 +62,7 @@ class Cluster {
   #committed: Model = { left: new Map(), right: new Map() };
   #pending = this.#committed;
   #sealed: { readonly effects: Uint8Array; readonly model: Model }[] = [];
-  #begun: { readonly pieces: Iterable<Uint8Array>; readonly model: Model } | undefined;
+  #begun: { readonly chunks: Iterable<Uint8Array>; readonly model: Model } | undefined;
 
   async perform(event: Event): Promise<void> {
     const { engine } = this.#leader;
@@ -72,7 +72,7 @@ class Cluster {
     if (event === "undo" || event === "elect") this.#undo();
     if (event === "elect") this.#elect();
     if (event === "tick") this.#tick();
-    if (event === "snapshot") this.#begun ??= { pieces: engine.snapshot(), model: this.#committed };
+    if (event === "snapshot") this.#begun ??= { chunks: engine.snapshot(), model: this.#committed };
     if (event === "restore") await this.#follower.restore(engine.snapshot());
   }
 
@@ -90,7 +90,7 @@ class Cluster {
   async checkSnapshots(): Promise<void> {
     assertSame([...this.#follower.engine.snapshot()], [...this.#leader.engine.snapshot()]);
     if (this.#begun === undefined) return;
-    const restored = await newMember().restore(this.#begun.pieces);
+    const restored = await newMember().restore(this.#begun.chunks);
     assertSame(restored.read("scripted.all"), entriesOf(this.#begun.model));
   }
 

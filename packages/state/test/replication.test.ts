@@ -60,23 +60,23 @@ test("snapshots stay equal on members with another feedBytes, or that were resto
   }
 });
 
-test.each<[string, (pieces: Uint8Array[]) => Uint8Array[], string]>([
-  ["no pieces", () => [], "QUORATE_SNAPSHOT_CORRUPT"],
-  ["a lost piece of records", (pieces) => pieces.slice(1), "QUORATE_SNAPSHOT_CORRUPT"],
-  ["a lost piece of the feed", (pieces) => pieces.toSpliced(-2, 1), "QUORATE_SNAPSHOT_CORRUPT"],
-  ["a lost end", (pieces) => pieces.slice(0, -1), "QUORATE_SNAPSHOT_CORRUPT"],
-  ["two ends", (pieces) => [...pieces, ...pieces.slice(-1)], "QUORATE_SNAPSHOT_CORRUPT"],
-  ["an empty piece", (pieces) => [new Uint8Array(), ...pieces], "QUORATE_SNAPSHOT_CORRUPT"],
-  ["a new kind of piece", (pieces) => [Uint8Array.of(99), ...pieces], "QUORATE_VERSION_UNKNOWN"],
+test.each<[string, (chunks: Uint8Array[]) => Uint8Array[], string]>([
+  ["no chunks", () => [], "QUORATE_SNAPSHOT_CORRUPT"],
+  ["a lost chunk of records", (chunks) => chunks.slice(1), "QUORATE_SNAPSHOT_CORRUPT"],
+  ["a lost chunk of the feed", (chunks) => chunks.toSpliced(-2, 1), "QUORATE_SNAPSHOT_CORRUPT"],
+  ["a lost end", (chunks) => chunks.slice(0, -1), "QUORATE_SNAPSHOT_CORRUPT"],
+  ["two ends", (chunks) => [...chunks, ...chunks.slice(-1)], "QUORATE_SNAPSHOT_CORRUPT"],
+  ["an empty chunk", (chunks) => [new Uint8Array(), ...chunks], "QUORATE_SNAPSHOT_CORRUPT"],
+  ["a new kind of chunk", (chunks) => [Uint8Array.of(99), ...chunks], "QUORATE_VERSION_UNKNOWN"],
 ])("a snapshot with %s is rejected", async (_what, corruption, code) => {
   const leader = new Member({ notes });
   leader.call("notes.edit", { set: manyKeys(200), value: "x".repeat(1000) });
-  const pieces = corruption([...leader.engine.snapshot()]);
-  await expect(new Member({ notes }).restore(pieces)).rejects.toMatchObject({ code });
+  const chunks = corruption([...leader.engine.snapshot()]);
+  await expect(new Member({ notes }).restore(chunks)).rejects.toMatchObject({ code });
 });
 
 function hexOf({ engine }: Member): string[] {
-  return Array.from(engine.snapshot(), (piece) => Buffer.from(piece).toString("hex"));
+  return Array.from(engine.snapshot(), (chunk) => Buffer.from(chunk).toString("hex"));
 }
 
 test("a divergence lasts until the records are equal again, and the next one is a new alarm", () => {

@@ -2,7 +2,7 @@
 // compares the results, the answers to queries, and the snapshots.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { snapshotBytes, snapshotPieces } from "@quorate/contracts/internal";
+import { snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
 import {
   assertEqual,
   type Check,
@@ -68,10 +68,18 @@ type Sample = { readonly log: Log; readonly random: SeededRandom };
 
 function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   const { queries = [] } = options;
-  const machineAfter = (log: Log): Machine => {
+  const machineAfter = async (log: Log): Promise<Machine> => {
     const machine = options.newMachine();
-    applyEach(machine, log);
+    await applyEach(machine, log);
     return machine;
+  };
+  const restoreFrom = async (machine: Machine, log: Log, random: SeededRandom): Promise<void> => {
+    const source = await machineAfter(log);
+    const { index = 0, term = 0 } = log.at(-1) ?? {};
+    await machine.restore(inRandomChunks(snapshotBytes(source.snapshot()), random), {
+      index,
+      term,
+    });
   };
   const assertSameState = (actual: Machine, expected: Machine): void => {
     for (const [at, query] of queries.entries()) {
@@ -83,40 +91,51 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     assertEqual(bytes, expectedBytes, "the snapshot");
   };
 
-  law("the same log gives the same results and the same bytes", ({ log }) => {
+  law("the same log gives the same results and the same bytes", async ({ log }) => {
     const one = options.newMachine();
     const other = options.newMachine();
-    assertEqual(applyEach(other, log), applyEach(one, log), "the results of a second machine");
+    assertEqual(
+      await applyEach(other, log),
+      await applyEach(one, log),
+      "the results of a second machine",
+    );
     assertSameState(other, one);
   });
 
-  law("results and state do not depend on how the log is cut into batches", ({ log, random }) => {
-    const one = options.newMachine();
-    const other = options.newMachine();
-    const rest = [...log];
-    const results: unknown[] = [];
-    while (rest.length > 0) results.push(...other.apply(rest.splice(0, random.integer(1, 9))));
-    assertEqual(results, applyEach(one, log), "the results in batches");
-    assertSameState(other, one);
-  });
+  law(
+    "results and state do not depend on how the log is cut into batches",
+    async ({ log, random }) => {
+      const one = options.newMachine();
+      const other = options.newMachine();
+      const rest = [...log];
+      const results: unknown[] = [];
+      while (rest.length > 0) {
+        const batch = rest.splice(0, random.integer(1, 9));
+        results.push(...(await other.apply(batch)));
+      }
+      assertEqual(results, await applyEach(one, log), "the results in batches");
+      assertSameState(other, one);
+    },
+  );
 
-  law("returns one result for each command, and none for an empty batch", ({ log }) => {
+  law("returns one result for each command, and none for an empty batch", async ({ log }) => {
     const machine = options.newMachine();
-    assertEqual(machine.apply(log).length, log.length, "the number of results");
-    assertEqual(machine.apply([]).length, 0, "the number of results of an empty batch");
+    assertEqual((await machine.apply(log)).length, log.length, "the number of results");
+    assertEqual((await machine.apply([])).length, 0, "the number of results of an empty batch");
   });
 
-  law("queries and snapshots change nothing", ({ log }) => {
+  law("queries and snapshots change nothing", async ({ log }) => {
     const asked = options.newMachine();
     const other = options.newMachine();
-    const results = log.map((command) => {
+    const results: unknown[] = [];
+    for (const command of log) {
       for (const query of queries) asked.query(query);
       snapshotBytes(asked.snapshot());
-      return asked.apply([command])[0];
-    });
+      results.push(...(await asked.apply([command])));
+    }
     assertEqual(
       results,
-      applyEach(other, log),
+      await applyEach(other, log),
       "the results of a machine that is queried between commands",
     );
     assertSameState(asked, other);
@@ -124,53 +143,57 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
 
   law(
     "a snapshot and the rest of the log give the same state as the whole log",
-    ({ log, random }) => {
+    async ({ log, random }) => {
       const cut = random.integer(0, log.length);
       const whole = options.newMachine();
       const restored = options.newMachine();
-      const expected = applyEach(whole, log).slice(cut);
-      restored.restore(snapshotBytes(machineAfter(log.slice(0, cut)).snapshot()));
-      assertEqual(applyEach(restored, log.slice(cut)), expected, "the results after the snapshot");
+      const expected = (await applyEach(whole, log)).slice(cut);
+      await restoreFrom(restored, log.slice(0, cut), random);
+      assertEqual(
+        await applyEach(restored, log.slice(cut)),
+        expected,
+        "the results after the snapshot",
+      );
       assertSameState(restored, whole);
     },
   );
 
-  law("restore replaces the whole previous state", ({ log, random }) => {
-    const machine = machineAfter(log);
-    const other = machineAfter(randomLog(options, random));
-    machine.restore(snapshotBytes(other.snapshot()));
-    assertSameState(machine, other);
+  law("restore replaces the whole previous state", async ({ log, random }) => {
+    const machine = await machineAfter(log);
+    const otherLog = randomLog(options, random);
+    await restoreFrom(machine, otherLog, random);
+    assertSameState(machine, await machineAfter(otherLog));
   });
 
   law(
-    "a snapshot describes the state when it was begun, however late its pieces are produced",
-    ({ log, random }) => {
+    "a snapshot describes the state when it was begun, however late its chunks are produced",
+    async ({ log, random }) => {
       const rest = [...log];
-      const machine = machineAfter(rest.splice(0, random.integer(0, log.length)));
+      const machine = await machineAfter(rest.splice(0, random.integer(0, log.length)));
       const atOnce = snapshotBytes(machine.snapshot());
       const made: Uint8Array[] = [];
-      for (const piece of snapshotPieces(machine.snapshot())) {
-        made.push(piece.slice());
-        machine.apply(rest.splice(0, random.integer(0, 3)));
+      for (const chunk of snapshotChunks(machine.snapshot())) {
+        made.push(chunk.slice());
+        await machine.apply(rest.splice(0, random.integer(0, 3)));
       }
       assertEqual(
         snapshotBytes(made),
         atOnce,
         "the snapshot that was produced while commands were applied",
       );
-      machine.apply(rest);
-      assertSameState(machine, machineAfter(log));
+      await machine.apply(rest);
+      assertSameState(machine, await machineAfter(log));
     },
   );
 
   law(
     "a snapshot that is not read to its end affects neither the state nor the next one",
-    ({ log }) => {
-      const machine = machineAfter(log);
-      const pieces = snapshotPieces(machine.snapshot())[Symbol.iterator]();
-      pieces.next();
-      pieces.return?.();
-      assertSameState(machine, machineAfter(log));
+    async ({ log }) => {
+      const machine = await machineAfter(log);
+      const chunks = snapshotChunks(machine.snapshot())[Symbol.iterator]();
+      chunks.next();
+      chunks.return?.();
+      assertSameState(machine, await machineAfter(log));
     },
   );
 }
@@ -184,6 +207,18 @@ function randomLog(options: Setup, random: SeededRandom): Log {
   });
 }
 
-function applyEach(machine: Machine, log: Log): readonly unknown[] {
-  return log.flatMap((command) => machine.apply([command]));
+async function applyEach(machine: Machine, log: Log): Promise<readonly unknown[]> {
+  const results: unknown[] = [];
+  for (const command of log) results.push(...(await machine.apply([command])));
+  return results;
+}
+
+/** A node cuts only large snapshots, so a machine that needs whole records would fail late. */
+async function* inRandomChunks(bytes: Uint8Array, random: SeededRandom): AsyncIterable<Uint8Array> {
+  let rest = bytes;
+  while (rest.length > 0) {
+    const sizeBytes = random.integer(1, rest.length);
+    yield rest.subarray(0, sizeBytes);
+    rest = rest.subarray(sizeBytes);
+  }
 }

@@ -1,7 +1,6 @@
 // Passes a batch of committed commands to a user's state machine, and checks what the machine
 // returns. If the machine breaks its contract, the error names the commands.
 
-import type { DurableStateMachine } from "../durable-state-machine.ts";
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
 import { hex } from "./bytes.ts";
@@ -18,34 +17,15 @@ const HINT =
   "for this command, for example an error value";
 
 /**
- * Applies the batch and returns one result for each command.
+ * Applies the batch and returns one result for each command. Returns a promise only if the machine
+ * does, and that promise rejects with the same errors.
  *
- * @throws QuorateError `QUORATE_APPLY_FAILED` if the machine throws, returns a promise, or returns
- *   the wrong number of results. `details` has the `firstIndex` and `lastIndex` of the batch. A
- *   `QuorateError` of the machine is rethrown unchanged.
+ * @throws QuorateError `QUORATE_APPLY_FAILED` if the machine throws, or returns the wrong number of
+ *   results. `details` has the `firstIndex` and `lastIndex` of the batch. A `QuorateError` of the
+ *   machine is rethrown unchanged.
  */
 export function applyBatch<Result>(
   machine: Pick<StateMachine<never, unknown, Result>, "apply">,
-  batch: readonly CommittedCommand[],
-): readonly Result[] {
-  const results = callApply(machine, batch);
-  if (results instanceof Promise) {
-    // An unhandled rejection would end the process before the error below is reported.
-    results.catch(() => undefined);
-    const hint =
-      "apply must be synchronous: return the results themselves, " +
-      "and do IO outside of the state machine";
-    throw applyFailed(batch, { problem: "returned a promise", hint });
-  }
-  return checkResults(results, batch);
-}
-
-/**
- * Like {@link applyBatch}, for a machine that may apply asynchronously. Returns a promise only if
- * the machine does, and that promise rejects with the same errors.
- */
-export function startBatch<Result>(
-  machine: Pick<DurableStateMachine<never, unknown, Result>, "apply">,
   batch: readonly CommittedCommand[],
 ): readonly Result[] | Promise<readonly Result[]> {
   const results = callApply(machine, batch);

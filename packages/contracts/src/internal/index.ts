@@ -10,9 +10,9 @@ export { isRemoteAddress } from "./remote-address.ts";
 export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine
-export { applyBatch, startBatch } from "./apply-batch.ts";
+export { applyBatch } from "./apply-batch.ts";
 export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
-export { snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
+export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 
 // Driving the core
 export { isRaftMessage } from "./raft-message.ts";

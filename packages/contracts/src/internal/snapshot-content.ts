@@ -1,4 +1,4 @@
-// Converts the result of `StateMachine.snapshot` to pieces, or to one array of bytes. That result
+// Converts the result of `StateMachine.snapshot` to chunks, or to one array of bytes. That result
 // comes from a user's code, so its type is checked.
 
 import type { SnapshotContent } from "../state-machine.ts";
@@ -9,18 +9,18 @@ const contentSchema = is(
   "a Uint8Array or an iterable of them",
   (value) => typeof value === "object" && value !== null && Symbol.iterator in value,
 );
-const piecesSchema = listOf(bytes);
+const chunksSchema = listOf(bytes);
 
-/** Returns the content in pieces. A `Uint8Array` is a single piece. */
-export function snapshotPieces(content: SnapshotContent): Iterable<Uint8Array> {
+/** Returns the content in chunks. A `Uint8Array` is a single chunk. */
+export function snapshotChunks(content: SnapshotContent): Iterable<Uint8Array> {
   checkArgument(contentSchema, "content", content);
   return content instanceof Uint8Array ? [content] : content;
 }
 
 /** Returns the whole content as one array, for tests and small states. */
 export function snapshotBytes(content: SnapshotContent): Uint8Array {
-  const pieces = [...snapshotPieces(content)];
-  checkArgument(piecesSchema, "content", pieces);
-  const [first] = pieces;
-  return first !== undefined && pieces.length === 1 ? first : concatBytes(pieces);
+  const chunks = [...snapshotChunks(content)];
+  checkArgument(chunksSchema, "content", chunks);
+  const [first] = chunks;
+  return first !== undefined && chunks.length === 1 ? first : concatBytes(chunks);
 }

@@ -43,12 +43,18 @@ test("a machine that throws is reported with the command, its index and the erro
 });
 
 test.each<[string, () => unknown]>([
-  ["returned a promise", async () => Promise.reject(new Error("not awaited"))],
   ["returned 1 results for 2 commands", () => [1]],
   ["returned 3 results for 2 commands", () => [1, 2, 3]],
   ["returned undefined for 2 commands", () => undefined],
 ])("a machine that %s is rejected with that reason", (reason, apply) => {
   expect(() => applyBatch(machine(apply), batchOf("a", "b"))).toThrow(reason);
+});
+
+test.each<[string, () => unknown]>([
+  ["threw: no disk", async () => Promise.reject(new Error("no disk"))],
+  ["returned 1 results for 2 commands", async () => [1]],
+])("an asynchronous machine that %s is rejected with that reason", async (reason, apply) => {
+  await expect(applyBatch(machine(apply), batchOf("a", "b"))).rejects.toThrow(reason);
 });
 
 test.each<[string, string | Uint8Array]>([

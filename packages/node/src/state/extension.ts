@@ -1,8 +1,9 @@
 // A second engine beside the tables, such as that of `@quorate/sqlite`. It shares the log, the
 // sessions and the snapshots of the tables.
 
-import type { DurableStateMachine, Engine } from "@quorate/contracts";
-import type { Condition, SnapshotParts, StreamingStateMachine } from "@quorate/raft";
+import type { DurableStateMachine, Engine, StateMachine } from "@quorate/contracts";
+import type { Condition } from "@quorate/raft";
+import type { SnapshotParts } from "@quorate/raft/internal";
 import type { Call } from "@quorate/state/internal";
 import type { DatabaseStatus } from "./database-status.ts";
 import type { HangNotices } from "../worker/hang-notices.ts";
@@ -24,7 +25,7 @@ export type Extension = {
   readonly hangNotices?: HangNotices;
   /** Replaces `withSnapshots`, so that the engine can keep its data in files of its own. */
   makeDurable(
-    machine: StreamingStateMachine<Call, unknown, undefined>,
+    machine: StateMachine<Call, unknown, undefined>,
     parts: SnapshotParts,
   ): DurableStateMachine<Call, unknown, undefined>;
   /** Describes the data of the engine, for the status and the metrics. */

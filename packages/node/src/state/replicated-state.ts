@@ -5,11 +5,12 @@ import {
   type Clock,
   type CommittedCommand,
   type DurableStateMachine,
+  type EntryId,
   QuorateError,
   type Random,
-  type StoredSnapshot,
+  type StateMachine,
 } from "@quorate/contracts";
-import { type SnapshotParts, type StreamingStateMachine, withSnapshots } from "@quorate/raft";
+import { type SnapshotParts, withSnapshots } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import {
   type Call,
@@ -58,7 +59,7 @@ export type CommandEffects = { runs: number; sizeBytes: number };
 type Hashes = { readonly tables: string; readonly extension: string | undefined };
 
 /** One member's copy of the state: its records, sessions, limits and watches. */
-export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
+export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;
   readonly diagnostics: StateDiagnostics = diagnosticsOf(this);
@@ -206,9 +207,9 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return this.layer.snapshot();
   }
 
-  async restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void> {
+  async restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void> {
     this.#isRestoring = true;
-    await this.layer.restore(chunks, snapshot);
+    await this.layer.restore(chunks, last);
     this.#isRestoring = false;
     this.#watches.replaced();
   }

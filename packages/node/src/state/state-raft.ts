@@ -16,10 +16,9 @@ export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls"> & 
 };
 
 /** The options of the Raft node under a state, with a machine that has no snapshot store yet. */
-export type RaftSetup = Omit<
-  RaftNodeOptions<Call, unknown, undefined>,
-  "stateMachine" | "durableStateMachine"
-> & { readonly machine: ReplicatedState };
+export type RaftSetup = Omit<RaftNodeOptions<Call, unknown, undefined>, "stateMachine"> & {
+  readonly machine: ReplicatedState;
+};
 
 /** The part of a `RaftSetup` that does not depend on the thread in which Raft runs. */
 export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport"> &

@@ -11,7 +11,7 @@ import type {
   SnapshotPosition,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { startBatch } from "@quorate/contracts/internal";
+import { applyBatch } from "@quorate/contracts/internal";
 import type { LogPosition } from "@quorate/raft";
 import type { Call } from "@quorate/state/internal";
 
@@ -112,7 +112,7 @@ export class LocalReplica {
   async #apply(batch: readonly CommittedCommand[]): Promise<void> {
     this.#isBusy = true;
     try {
-      const results = startBatch(this.#parts.machine, batch);
+      const results = applyBatch(this.#parts.machine, batch);
       // An unconditional `await` would let the callers of this batch continue first, and they would
       // find the replica still busy.
       const isSlow = results instanceof Promise;

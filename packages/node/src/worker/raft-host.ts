@@ -111,7 +111,7 @@ export class RaftHost {
       ...(random !== undefined && { random }),
       storage,
       transport: rejectingTransfers(transport, () => this.#running?.watchdog.isHanging === true),
-      durableStateMachine: this.#machine,
+      stateMachine: this.#machine,
       monitor: reporter,
       forwardsChanges: true,
       clock,

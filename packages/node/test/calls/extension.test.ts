@@ -1,5 +1,5 @@
 // The calls of members to a second engine, on the leader and through forwarding.
-import { withSnapshots } from "@quorate/raft";
+import { withSnapshots } from "@quorate/raft/internal";
 import { encodeRequest } from "@quorate/state/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NodeCalls } from "../../src/calls/node-calls.ts";

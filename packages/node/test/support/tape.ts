@@ -95,9 +95,9 @@ export class Tape implements Engine {
     return this.committed.map((byte) => Uint8Array.of(byte));
   }
 
-  async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.committed = [];
-    for await (const piece of pieces) this.committed.push(...piece);
+    for await (const chunk of chunks) this.committed.push(...chunk);
   }
 }
 

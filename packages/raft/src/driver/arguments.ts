@@ -36,13 +36,20 @@ export const transportSchema: schema.Schema = port(
 
 export const clockSchema: schema.Schema = port("a clock", "now", "wallTime", "schedule", "defer");
 
-export const stateMachineSchema: schema.Schema = port(
-  "a state machine",
-  "apply",
-  "query",
-  "snapshot",
-  "restore",
-);
+const machineMethods = port("a state machine", "apply", "query", "snapshot", "restore");
+const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
+const durableStore = object({ snapshots: optional(snapshotStoreSchema) });
+
+export const stateMachineSchema: schema.Schema = (value, path) => {
+  if (!isDurable(value)) return machineMethods(value, path);
+  return durableMethods(value, path) ?? durableStore(value, path);
+};
+
+/** Returns true for a state machine that stores its snapshots itself. */
+export function isDurable(machine: unknown): machine is { persist: unknown; install: unknown } {
+  if (typeof machine !== "object" || machine === null) return false;
+  return "persist" in machine && "install" in machine;
+}
 
 export const configurationSchema: schema.Schema = object<Configuration>({
   voters: listOf(idSchema),

@@ -18,6 +18,7 @@ import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
   clockSchema,
   configurationSchema,
+  isDurable,
   snapshotStoreSchema,
   stateMachineSchema,
   storageSchema,
@@ -67,16 +68,16 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly voters?: number | undefined;
   readonly storage: LogStorage;
   readonly transport: Transport;
-  /** A state machine that applies synchronously and restores from one array of bytes. */
-  readonly stateMachine?: StateMachine<Query, Answer, Result> | undefined;
   /**
-   * A state machine that may keep its own state and apply asynchronously. Pass either this option
-   * or `stateMachine`. The node loads and closes the machine's snapshot store.
+   * The state that the cluster replicates. A machine with `persist` and `install` is durable: it
+   * has its own snapshot store, which the node loads and closes.
    */
-  readonly durableStateMachine?: DurableStateMachine<Query, Answer, Result> | undefined;
+  readonly stateMachine:
+    | StateMachine<Query, Answer, Result>
+    | DurableStateMachine<Query, Answer, Result>;
   /**
-   * When snapshots are taken, and for a `stateMachine` where they are stored. Without this option,
-   * the log of a `stateMachine` is never compacted. A `durableStateMachine` has its own store.
+   * When snapshots are taken, and where they are stored. Without a store, the log is never
+   * compacted. Omit `store` for a `DurableStateMachine`.
    */
   readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
   /**
@@ -153,19 +154,13 @@ export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
   random: optional(callback),
 };
 
-const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
-const durableStore = object({ snapshots: optional(snapshotStoreSchema) });
-
 const nodeFields = {
   clusterName: idSchema,
   nodeId: optional(idSchema),
   configuration: optional(configurationSchema),
   ...sharedFields,
   transport: transportSchema,
-  stateMachine: optional(stateMachineSchema),
-  durableStateMachine: optional(
-    (value, path) => durableMethods(value, path) ?? durableStore(value, path),
-  ),
+  stateMachine: stateMachineSchema,
   peerAddress: optional(callback),
   onCall: optional(callback),
   measuresProposals: optional(flag),
@@ -173,7 +168,7 @@ const nodeFields = {
 };
 
 const noStore = is(
-  "absent, because a durableStateMachine has its own",
+  "absent, because a durable state machine has its own",
   (store) => store === undefined,
 );
 const durableNodeFields = {
@@ -185,20 +180,9 @@ const durableNodeFields = {
 export function checkNodeOptions(options: AnyNodeOptions): void {
   const checked = { name: "", value: options, hint: "correct this option" };
   checkOptionNames("RaftNode.start", options, Object.keys(nodeFields));
-  const hasDurableMachine = options.durableStateMachine !== undefined;
-  const hasPlainMachine = options.stateMachine !== undefined;
-  check(object(hasDurableMachine ? durableNodeFields : nodeFields), checked);
+  check(object(isDurable(options.stateMachine) ? durableNodeFields : nodeFields), checked);
   checkCoreOptions(options);
   checkPeerOptions(options, { nodeId: options.nodeId, configuration: options.configuration });
-  if (hasDurableMachine === hasPlainMachine) {
-    const found = hasDurableMachine ? "both stateMachine and" : "neither stateMachine nor";
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `the options have ${found} durableStateMachine`,
-      hint: "pass exactly one of them to RaftNode.start",
-      details: { option: "stateMachine" },
-    });
-  }
 }
 
 /**

@@ -74,7 +74,7 @@ import { PendingReads } from "./reads.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { SnapshotWork } from "../snapshots/snapshots.ts";
-import { durableMachineOf } from "../snapshots/streaming-machine.ts";
+import { durableMachineOf } from "../snapshots/with-snapshots.ts";
 import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
 import { Turns } from "./turns.ts";
 import { Waiting } from "./waiting.ts";

@@ -7,7 +7,7 @@
 // leader's batches of calls.
 
 import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
-import { inEmptyContext, startBatch } from "@quorate/contracts/internal";
+import { inEmptyContext, applyBatch } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";
@@ -63,7 +63,7 @@ export class Replica<Query, Answer, Result> {
     if (entries.length === 0 || this.isBusy) return;
     this.#committed = [];
     const commands = entries.filter(({ kind }) => kind === "command");
-    const results = commands.length === 0 ? [] : startBatch(this.machine, commands);
+    const results = commands.length === 0 ? [] : applyBatch(this.machine, commands);
     if (results instanceof Promise) {
       this.#applying = this.#stayBusy(results, (settled) => this.#finishBatch(entries, settled));
       return;

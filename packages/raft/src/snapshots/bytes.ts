@@ -1,7 +1,7 @@
 // Reads the bytes of a snapshot from a state machine or from a store.
 //
-// A state machine yields pieces of any size. They are cut or joined to slices of a fixed size, so
-// that each slice takes a short time. A store returns its bytes in chunks.
+// A state machine yields chunks of any size. They are cut or joined to a fixed size, so that each
+// chunk takes a short time.
 
 import {
   isQuorateError,
@@ -10,49 +10,49 @@ import {
   type SnapshotContent,
   type SnapshotReader,
 } from "@quorate/contracts";
-import { snapshotBytes, snapshotPieces } from "@quorate/contracts/internal";
+import { snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
 
 /** Bytes of the state that are produced in one turn of the event loop. */
-export const SLICE_BYTES: number = 64 * 1024;
+export const CHUNK_BYTES: number = 64 * 1024;
 /** Bytes that are read from the store at once. */
 const READ_BYTES = 256 * 1024;
 
-/** The state of one moment in slices, which are made on demand. Only the last slice is shorter. */
-export class SnapshotSlices {
-  /** Undefined after the last piece. */
-  #pieces: Iterator<Uint8Array> | undefined;
-  /** Bytes that the machine has produced, and that no slice contains yet. */
+/** The state of one moment in chunks, which are made on demand. Only the last chunk is shorter. */
+export class SnapshotChunks {
+  /** The machine's own chunks. Undefined after the last of them. */
+  #source: Iterator<Uint8Array> | undefined;
+  /** Bytes that the machine has produced, and that no chunk contains yet. */
   #rest: Uint8Array = new Uint8Array(0);
   #isReleased = false;
 
   /** Calls `snapshot` at once. */
   constructor(snapshot: () => SnapshotContent) {
-    this.#pieces = inMachine(() => snapshotPieces(snapshot())[Symbol.iterator]());
+    this.#source = inMachine(() => snapshotChunks(snapshot())[Symbol.iterator]());
   }
 
-  /** Returns undefined after the last slice. Throws `QUORATE_SNAPSHOT_STALE` after `release`. */
+  /** Returns undefined after the last chunk. Throws `QUORATE_SNAPSHOT_STALE` after `release`. */
   next(): Uint8Array | undefined {
     if (this.#isReleased) {
       const message = "a later snapshot has replaced the state while it was being written";
       throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
     }
-    const slice = inMachine(() => this.#fillSlice());
-    return slice.byteLength > 0 ? slice : undefined;
+    const chunk = inMachine(() => this.#fillChunk());
+    return chunk.byteLength > 0 ? chunk : undefined;
   }
 
-  /** Lets the machine free the state, even if no piece was requested yet. Idempotent. */
+  /** Lets the machine free the state, even if no chunk was requested yet. Idempotent. */
   release(): void {
-    const pieces = this.#pieces;
+    const source = this.#source;
     this.#isReleased = true;
-    this.#pieces = undefined;
+    this.#source = undefined;
     this.#rest = new Uint8Array(0);
-    inMachine(() => pieces?.return?.());
+    inMachine(() => source?.return?.());
   }
 
-  /** Every slice is filled, so that a store can write it as one block without a further copy. */
-  #fillSlice(): Uint8Array {
+  /** Every chunk is filled, so that a store can write it as one block without a further copy. */
+  #fillChunk(): Uint8Array {
     const parts: Uint8Array[] = [];
-    let missingBytes = SLICE_BYTES;
+    let missingBytes = CHUNK_BYTES;
     while (missingBytes > 0 && this.#hasMore()) {
       const part = this.#rest.subarray(0, missingBytes);
       this.#rest = this.#rest.subarray(part.byteLength);
@@ -63,9 +63,9 @@ export class SnapshotSlices {
   }
 
   #hasMore(): boolean {
-    while (this.#rest.byteLength === 0 && this.#pieces !== undefined) {
-      const step = this.#pieces.next();
-      if (step.done === true) this.#pieces = undefined;
+    while (this.#rest.byteLength === 0 && this.#source !== undefined) {
+      const step = this.#source.next();
+      if (step.done === true) this.#source = undefined;
       else this.#rest = step.value;
     }
     return this.#rest.byteLength > 0;

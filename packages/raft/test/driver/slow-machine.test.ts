@@ -1,10 +1,10 @@
 // A node continues to work while its state machine applies or installs asynchronously, and never
 // shows a state that is changed only in part.
 
-import type { CommittedCommand, StoredSnapshot } from "@quorate/contracts";
+import type { CommittedCommand } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, describe, expect, test } from "vitest";
-import { asStreaming, withSnapshots } from "../../src/index.ts";
+import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
 import { rejectionOf, TestCluster, type TestOptions, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
@@ -27,7 +27,6 @@ class SlowWords {
   /** The next call ends when this promise resolves. */
   wait = (): Promise<void> => Promise.resolve();
   resume = (): void => {};
-  readonly #inner = asStreaming(this.list);
 
   hold(): void {
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -36,11 +35,11 @@ class SlowWords {
   }
 
   apply(batch: readonly CommittedCommand[]): Promise<readonly number[]> {
-    return this.#slowly("apply", async () => this.#inner.apply(batch));
+    return this.#slowly("apply", async () => this.list.apply(batch));
   }
 
-  restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void> {
-    return this.#slowly("restore", () => this.#inner.restore(chunks, snapshot));
+  restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    return this.#slowly("restore", () => this.list.restore(chunks));
   }
 
   query(): readonly string[] {
@@ -72,8 +71,7 @@ async function start(id: string, options: TestOptions = {}) {
   machines.set(id, machine);
   const store = memorySnapshotStore(cluster.disks.get(id));
   const node = await cluster.start(id, {
-    stateMachine: undefined,
-    durableStateMachine: withSnapshots(machine, { store, clock: cluster.clock }),
+    stateMachine: withSnapshots(machine, { store, clock: cluster.clock }),
     snapshots: { retainEntries: 0 },
     onEvent: () => {},
     ...options,
@@ -331,20 +329,27 @@ test("a durable log keeps more entries behind a large snapshot", async () => {
   expect(lastIndex - firstIndex + 1).toBe(10_100);
 });
 
-test.each<[string, (durable: TestOptions) => TestOptions]>([
-  ["neither stateMachine nor durableStateMachine", () => ({ stateMachine: undefined })],
-  ["both stateMachine and durableStateMachine", (durable) => durable],
-  [
-    "snapshots.store must be absent",
-    (durable) => ({
-      ...durable,
-      stateMachine: undefined,
-      snapshots: { store: memorySnapshotStore() },
-    }),
-  ],
-])("a start is rejected: %s", async (message, optionsOf) => {
+test("a start without a state machine is rejected", async () => {
   cluster = new TestCluster(1);
-  const parts = { store: undefined, clock: cluster.clock };
-  const options = optionsOf({ durableStateMachine: withSnapshots(new SlowWords(), parts) });
-  await expect(cluster.start("n1", options)).rejects.toThrow(message);
+  const starting = cluster.start("n1", { stateMachine: undefined as never });
+  await expect(starting).rejects.toThrow("stateMachine must be a state machine with the methods");
+});
+
+test("a second snapshot store beside that of a durable machine is rejected", async () => {
+  cluster = new TestCluster(1);
+  const stateMachine = withSnapshots(new SlowWords(), { store: undefined, clock: cluster.clock });
+  const starting = cluster.start("n1", {
+    stateMachine,
+    snapshots: { store: memorySnapshotStore() },
+  });
+  await expect(starting).rejects.toThrow("snapshots.store must be absent");
+});
+
+test("a machine that applies asynchronously needs no wrapper", async () => {
+  cluster = new TestCluster(1);
+  const node = await cluster.start("n1", { stateMachine: new SlowWords() });
+  await cluster.clock.run(1000);
+  const proposed = node.propose(word("a"));
+  await cluster.clock.run(100);
+  expect(await proposed).toMatchObject({ result: 1 });
 });

@@ -32,7 +32,7 @@ class SizedState implements StateMachine<"all", readonly string[], number> {
     return Array.from({ length: this.sizeMiB }, () => command);
   }
 
-  restore(): void {}
+  async restore(): Promise<void> {}
 }
 
 async function start(stateMachine: SizedState, tuning: SnapshotTuning = {}): Promise<TestNode> {

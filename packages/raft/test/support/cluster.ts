@@ -1,5 +1,6 @@
 // A few nodes in one process, in virtual time, that replicate a list of words.
 
+import { text } from "node:stream/consumers";
 import type { CommittedCommand, LogStorage, StateMachine } from "@quorate/contracts";
 import {
   type MemoryDisk,
@@ -26,8 +27,8 @@ export class WordList implements StateMachine<"all", readonly string[], number> 
     return word(this.words.join("\n"));
   }
 
-  restore(snapshot: Uint8Array): void {
-    this.words.splice(0, this.words.length, ...new TextDecoder().decode(snapshot).split("\n"));
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    this.words.splice(0, this.words.length, ...(await text(chunks)).split("\n"));
   }
 }
 

@@ -3,7 +3,7 @@
 import type { Clock } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
 import type { RaftSetup } from "@quorate/node/internal";
-import { type NodeEvent, RaftNode, type RaftNodeOptions, withSnapshots } from "@quorate/raft";
+import { type NodeEvent, RaftNode, type RaftNodeOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { type Call, resolveLimits } from "@quorate/state/internal";
 import type { Host } from "../builds/build.ts";
@@ -32,7 +32,7 @@ export type MemberParts = {
 export function startMember(state: State, parts: MemberParts): Promise<StateNode<State>> {
   const { options, ports, host, random, faults } = parts;
   const { process, clock, report } = host;
-  const store = ports.durableStateMachine?.snapshots;
+  const store = ports.snapshots?.store;
   const wallClock = () => clock.wallTime();
   return startNode({
     cluster: ports.clusterName,
@@ -73,22 +73,20 @@ export function startMember(state: State, parts: MemberParts): Promise<StateNode
 
 async function startRaft({ machine: state, ...setup }: RaftSetup, parts: MemberParts) {
   const { options, machine, ports, host, batches } = parts;
-  const { process, clock } = host;
-  const { snapshots, ...withoutStore } = setup;
+  const { process } = host;
   const checked = host.watch<Call, unknown, undefined>({
     apply: (entries) =>
       process.isAlive ? batches.apply({ machine, state }, entries) : state.apply(entries),
     query: state.query.bind(state),
     snapshot: () => state.snapshot(),
-    restore: (chunks, snapshot) => state.restore(chunks, snapshot),
+    restore: (chunks, last) => state.restore(chunks, last),
   });
   const raft = await RaftNode.start<Call, unknown, undefined>({
-    ...withoutStore,
+    ...setup,
     ...ports,
     limits: { ...ports.limits, ...options.limits },
     clock: coarseClock(parts),
-    stateMachine: undefined,
-    durableStateMachine: withSnapshots(checked, { store: snapshots?.store, clock }),
+    stateMachine: checked,
     onEvent: (event) => setup.onEvent?.(event),
   });
   slowDownCommands(state, parts);

@@ -1,8 +1,8 @@
 // A build is a version of the code that nodes can run. The fault `upgrade` moves nodes between
 // builds during a run.
 
-import type { Codec, Random } from "@quorate/contracts";
-import { RaftNode, type RaftNodeOptions, type StreamingStateMachine } from "@quorate/raft";
+import type { Codec, Random, StateMachine } from "@quorate/contracts";
+import { RaftNode, type RaftNodeOptions } from "@quorate/raft";
 import { invalidOption } from "../options/invalid-option.ts";
 import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
@@ -19,13 +19,11 @@ export type Host = {
   /** @internal */
   readonly random: Random;
   /**
-   * Replaces the state machine that the checkers observe. Pass the result to `withSnapshots`.
+   * Replaces the state machine that the checkers observe. Pass the result to the node.
    *
    * @internal
    */
-  readonly watch: <Q, A, R>(
-    machine: StreamingStateMachine<Q, A, R>,
-  ) => StreamingStateMachine<Q, A, R>;
+  readonly watch: <Q, A, R>(machine: StateMachine<Q, A, R>) => StateMachine<Q, A, R>;
   /** @internal */
   readonly report: (property: string, message: string) => void;
 };

@@ -1,8 +1,7 @@
 // A simulated cluster: its machines, their network and their checkers. The clients and the nemesis
 // act on a cluster from outside.
 
-import type { Configuration } from "@quorate/contracts";
-import type { StreamingStateMachine } from "@quorate/raft";
+import type { Configuration, StateMachine } from "@quorate/contracts";
 import type { Build } from "../builds/build.ts";
 import { Rollout } from "../builds/rollout.ts";
 import {
@@ -22,7 +21,7 @@ import { MemberLists } from "./member-lists.ts";
 
 /** The code that the nodes run. */
 export type Code = {
-  readonly stateMachine: () => StreamingStateMachine<unknown, unknown, unknown>;
+  readonly stateMachine: () => StateMachine<unknown, unknown, unknown>;
   readonly builds: readonly Build[];
 };
 

@@ -1,14 +1,14 @@
 // One machine of the cluster: a disk, and the successive processes that run a `RaftNode` on it. The
 // machine connects each process to simulated ports, and reports its effects to the checkers.
 
-import { codeOf, type Configuration, type NodeId, rootCauseOf } from "@quorate/contracts";
 import {
-  type NodeEvent,
-  type NodeStatus,
-  type RaftNodeOptions,
-  type StreamingStateMachine,
-  withSnapshots,
-} from "@quorate/raft";
+  codeOf,
+  type Configuration,
+  type NodeId,
+  rootCauseOf,
+  type StateMachine,
+} from "@quorate/contracts";
+import type { NodeEvent, NodeStatus, RaftNodeOptions } from "@quorate/raft";
 import type { SimulatedNode } from "../builds/build.ts";
 import type { Rollout } from "../builds/rollout.ts";
 import type { ObservedNode } from "../checkers/checker.ts";
@@ -39,7 +39,7 @@ const pauses = {
 /** The parts of a cluster that its machines share. */
 export type MachineContext = {
   readonly settings: Settings;
-  readonly stateMachine: () => StreamingStateMachine<unknown, unknown, unknown>;
+  readonly stateMachine: () => StateMachine<unknown, unknown, unknown>;
   readonly world: World;
   readonly network: Network;
   readonly rollout: Rollout;
@@ -362,7 +362,6 @@ export class Machine implements ObservedNode {
       inspector.notify("onSnapshot", this, { stored, ...stateMachine.unwrap(content) });
     };
     const handle = { process, disk: this.disk, onSubmit };
-    const store = snapshots === false ? undefined : simulatedSnapshots(handle);
     const isOlderCopy = this.disk.isOutdated;
     return {
       clusterName,
@@ -387,8 +386,10 @@ export class Machine implements ObservedNode {
         },
       }),
       clock,
-      durableStateMachine: withSnapshots(stateMachine, { store, clock }),
-      ...(snapshots !== false && { snapshots }),
+      stateMachine,
+      ...(snapshots !== false && {
+        snapshots: { ...snapshots, store: simulatedSnapshots(handle) },
+      }),
       random: this.#random.next,
       ...this.settings,
       onEvent: (event) => this.#onEvent(boot, event),

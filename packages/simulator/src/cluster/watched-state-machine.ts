@@ -5,15 +5,14 @@
 // reveals a snapshot that is stored under a wrong index. It also has padding, so that a small state
 // needs many chunks.
 
-import type { CommittedCommand, SnapshotContent, StoredSnapshot } from "@quorate/contracts";
-import { snapshotBytes, snapshotPieces, startBatch } from "@quorate/contracts/internal";
-import type { StreamingStateMachine } from "@quorate/raft";
+import type { CommittedCommand, EntryId, SnapshotContent, StateMachine } from "@quorate/contracts";
+import { snapshotBytes, snapshotChunks, applyBatch } from "@quorate/contracts/internal";
 
 /** The size of the applied index at the start of a snapshot's header. */
 const INDEX_BYTES = 8;
 
 /** The simulator passes queries and results on without reading them. */
-type Machine = StreamingStateMachine<unknown, unknown, unknown>;
+type Machine = StateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
 type Results = readonly unknown[];
 
@@ -53,9 +52,7 @@ export class WatchedStateMachine implements Machine {
   }
 
   /** Replaces the wrapped state machine. Must be called before the node starts. */
-  readonly watch = <Q, A, R>(
-    machine: StreamingStateMachine<Q, A, R>,
-  ): StreamingStateMachine<Q, A, R> => {
+  readonly watch = <Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> => {
     this.#machine = machine;
     // The wrapper passes all calls on, so it has the types of `machine`.
     return this as never;
@@ -94,12 +91,12 @@ export class WatchedStateMachine implements Machine {
     return behind(header, this.#machine.snapshot());
   }
 
-  restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void> {
+  restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void> {
     this.#checkIdle("restore");
     const header = new Uint8Array(this.#headerBytes);
-    const sizeBytes = snapshot.sizeBytes - header.byteLength;
     return this.#during("restore", async () => {
-      await this.#machine.restore(afterHeader(chunks, header), { ...snapshot, sizeBytes });
+      const content = await afterHeader(chunks, header);
+      await this.#machine.restore(content, last);
       await this.#watcher.pause("restore");
       this.appliedIndex = this.unwrap(header).appliedIndex;
       if (this.#watcher.process.isAlive) this.#watcher.onRestore(this.appliedIndex);
@@ -127,7 +124,7 @@ export class WatchedStateMachine implements Machine {
       throw error;
     };
     try {
-      const results = commands.length === 0 ? [] : startBatch(this.#machine, commands);
+      const results = commands.length === 0 ? [] : applyBatch(this.#machine, commands);
       return results instanceof Promise ? results.catch(noteFailure) : results;
     } catch (error) {
       return noteFailure(error);
@@ -165,28 +162,37 @@ export class WatchedStateMachine implements Machine {
  * content's iterator even before the first `next`.
  */
 function behind(header: Uint8Array, content: SnapshotContent): Iterable<Uint8Array> {
-  const pieces = snapshotPieces(content)[Symbol.iterator]();
+  const chunks = snapshotChunks(content)[Symbol.iterator]();
   const unread = [header];
   const iterator: Iterator<Uint8Array> = {
     next() {
       const value = unread.pop();
-      return value === undefined ? pieces.next() : { value };
+      return value === undefined ? chunks.next() : { value };
     },
-    return: () => pieces.return?.() ?? { done: true, value: undefined },
+    return: () => chunks.return?.() ?? { done: true, value: undefined },
   };
   return { [Symbol.iterator]: () => iterator };
 }
 
-/** Fills `header` with the first bytes of the chunks, and yields the rest. */
-async function* afterHeader(
+/** Fills `header` with the first bytes at once, because a faulty machine may read no chunk. */
+async function afterHeader(
   chunks: AsyncIterable<Uint8Array>,
   header: Uint8Array,
-): AsyncGenerator<Uint8Array> {
+): Promise<AsyncIterable<Uint8Array>> {
+  const iterator = chunks[Symbol.asyncIterator]();
+  let surplus: Uint8Array = new Uint8Array(0);
   let filledBytes = 0;
-  for await (const chunk of chunks) {
-    const part = chunk.subarray(0, header.byteLength - filledBytes);
-    header.set(part, filledBytes);
-    filledBytes += part.byteLength;
-    if (part.byteLength < chunk.byteLength) yield chunk.subarray(part.byteLength);
+  while (filledBytes < header.byteLength) {
+    const next = await iterator.next();
+    if (next.done === true) break;
+    const taken = next.value.subarray(0, header.byteLength - filledBytes);
+    header.set(taken, filledBytes);
+    filledBytes += taken.byteLength;
+    surplus = next.value.subarray(taken.byteLength);
   }
+  async function* content(): AsyncGenerator<Uint8Array> {
+    if (surplus.byteLength > 0) yield surplus;
+    yield* { [Symbol.asyncIterator]: () => iterator };
+  }
+  return content();
 }

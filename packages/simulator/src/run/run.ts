@@ -271,8 +271,7 @@ async function compareReplicas(cluster: Cluster): Promise<void> {
     );
   }
   const restored = cluster.stateMachine();
-  const position = { clusterId: "none", index: 0, term: 0, configuration: cluster.initialVoters };
-  await restored.restore(inOneChunk(first.state), { ...position, sizeBytes: first.state.length });
+  await restored.restore(inOneChunk(first.state), { index: 0, term: 0 });
   if (isSameBytes(first.state, snapshotBytes(restored.snapshot()))) return;
   cluster.report("snapshots", "a restored state machine writes a different snapshot than it read");
 }

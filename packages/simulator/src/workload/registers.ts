@@ -1,7 +1,7 @@
 // A small key-value state machine and its clients, for simulations of Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
 import type { Json, Recorded, Workload } from "./operation.ts";
 
 type RegisterCommand =
@@ -30,7 +30,10 @@ export class Registers implements StateMachine<string, Json, RegisterResult> {
     return encode([...this.#values].toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }
 
-  restore(snapshot: Uint8Array): void {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const received: Uint8Array[] = [];
+    for await (const chunk of chunks) received.push(chunk);
+    const snapshot = concatBytes(received);
     this.#values = new Map(parse(snapshot) as [string, Json][]);
   }
 

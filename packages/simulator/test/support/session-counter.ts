@@ -1,5 +1,6 @@
 // A replicated counter with sessions (thesis 6.3), and clients that repeat each addition until it
 // is answered. The workload keeps its state for one run, which begins with operation 1.
+import { buffer } from "node:stream/consumers";
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import type { CommandOperation, Recorded, Workload } from "../../src/index.ts";
 
@@ -37,7 +38,8 @@ class SessionCounter implements StateMachine<undefined, number, Result> {
     return encode(this.#state);
   }
 
-  restore(snapshot: Uint8Array): void {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const snapshot = await buffer(chunks);
     this.#state = decode(snapshot) as CounterState;
   }
 

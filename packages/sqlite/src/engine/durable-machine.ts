@@ -1,17 +1,22 @@
 // Joins the engine to the snapshots of its node. A snapshot begins with pages, which only the store
 // of src/store reads and writes. The call layer and the tables get the bytes after those pages.
 
-import type { DurableStateMachine, SnapshotReader, SnapshotStore } from "@quorate/contracts";
-import { snapshotPieces } from "@quorate/contracts/internal";
-import { type SnapshotParts, type StreamingStateMachine, withSnapshots } from "@quorate/raft";
+import type {
+  DurableStateMachine,
+  SnapshotReader,
+  SnapshotStore,
+  StateMachine,
+} from "@quorate/contracts";
+import { snapshotChunks } from "@quorate/contracts/internal";
+import { type SnapshotParts, withSnapshots } from "@quorate/raft/internal";
 import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
-import { concatenated } from "../replication/pieces.ts";
+import { concatenated } from "../replication/chunks.ts";
 import type { SqlEngine } from "./sql-engine.ts";
 
 /** Like `withSnapshots`, for a machine that contains `engine`. Each snapshot is a checkpoint. */
 export function withDatabase<Query, Answer, Result>(
-  machine: StreamingStateMachine<Query, Answer, Result>,
+  machine: StateMachine<Query, Answer, Result>,
   engine: SqlEngine,
   { store, clock }: SnapshotParts,
 ): DurableStateMachine<Query, Answer, Result> {
@@ -23,9 +28,9 @@ export function withDatabase<Query, Answer, Result>(
     snapshot() {
       if (engine.isUnused) return machine.snapshot();
       checkpoint = engine.beginCheckpoint();
-      return concatenated([checkpoint.pieces, snapshotPieces(machine.snapshot())]);
+      return concatenated([checkpoint.chunks, snapshotChunks(machine.snapshot())]);
     },
-    restore: (chunks, snapshot) => machine.restore(chunks, snapshot),
+    restore: (chunks, last) => machine.restore(chunks, last),
   };
   const durable = withSnapshots(withPages, { store: skippingPages(store, engine), clock });
   return {

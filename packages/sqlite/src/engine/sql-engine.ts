@@ -291,7 +291,7 @@ export class SqlEngine implements Engine {
     this.#open.views.closeAll();
     this.#trimWal();
     const { pages, corruption } = this.#open;
-    const { pieces, end } = pages.checkpoints.begin((pageNumber) => corruption.report(pageNumber));
+    const { chunks, end } = pages.checkpoints.begin((pageNumber) => corruption.report(pageNumber));
     corruption.outsideWrites.beginOwnWrite();
     const endAndTrim = (isStored: boolean): void => {
       end(isStored);
@@ -302,7 +302,7 @@ export class SqlEngine implements Engine {
       this.#trimWal();
       this.wake();
     };
-    return { pieces, end: endAndTrim };
+    return { chunks, end: endAndTrim };
   }
 
   snapshot(): Iterable<Uint8Array> {
@@ -310,11 +310,11 @@ export class SqlEngine implements Engine {
   }
 
   /** Switches to the files of `generation`, which the store has made equal to this snapshot. */
-  async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     let hasSummary = false;
-    for await (const piece of pieces) {
-      if (hasSummary) this.#open.pages.keepPart(piece);
-      else await this.#switchFiles(summaryOfSnapshot(piece));
+    for await (const chunk of chunks) {
+      if (hasSummary) this.#open.pages.keepPart(chunk);
+      else await this.#switchFiles(summaryOfSnapshot(chunk));
       hasSummary = true;
     }
     // The cluster had only tables when this snapshot was taken.

@@ -8,7 +8,7 @@ import type { Versions } from "./versions.ts";
 
 export type Checkpoint = {
   /** The header and the records of a snapshot. The pages are read on demand. */
-  readonly pieces: Iterable<Uint8Array>;
+  readonly chunks: Iterable<Uint8Array>;
   /** Call it once, when the store has committed the snapshot or has failed. */
   readonly end: (isStored: boolean) => void;
 };
@@ -98,7 +98,7 @@ export class Checkpoints {
     const changed = [...committed.pages.values()]
       .filter(({ frame }) => frame > this.#storedFrames)
       .toSorted((one, other) => one.pageNumber - other.pageNumber);
-    function* pieces(): Generator<Uint8Array> {
+    function* chunks(): Generator<Uint8Array> {
       const { generation } = files.name;
       yield encodeHeader({ kind: "changes", pageCount, recordCount: changed.length, generation });
       const page = new Uint8Array(PAGE_BYTES);
@@ -117,7 +117,7 @@ export class Checkpoints {
       this.#storedFrames = frameCount;
       this.#storedPages = pageCount;
     };
-    return { pieces: pieces(), end };
+    return { chunks: chunks(), end };
   }
 
   /**

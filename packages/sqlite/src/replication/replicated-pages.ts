@@ -11,7 +11,7 @@ import { Decoder, Encoder } from "@quorate/state/internal";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { checkFormat, decodePart, type Part, writeFormat } from "./effects.ts";
-import { concatenated } from "./pieces.ts";
+import { concatenated } from "./chunks.ts";
 import { Patch } from "./patch.ts";
 import { type BatchLimits, PendingWrites } from "./pending-writes.ts";
 import { Spool } from "./spool.ts";
@@ -131,9 +131,9 @@ export class ReplicatedPages {
   }
 }
 
-/** Reads the first piece of `ReplicatedPages.snapshot`. */
-export function summaryOfSnapshot(piece: Uint8Array): Summary {
-  const reader = new Decoder(piece);
+/** Reads the first chunk of `ReplicatedPages.snapshot`. */
+export function summaryOfSnapshot(chunk: Uint8Array): Summary {
+  const reader = new Decoder(chunk);
   checkFormat(reader);
   return readSummary(reader, emptySummary());
 }

@@ -48,12 +48,12 @@ it("an import waits for the slow checkpoints of its leader", async () => {
   const slow = vi.spyOn(SqlEngine.prototype, "beginCheckpoint");
   onTestFinished(() => slow.mockRestore());
   slow.mockImplementation(function (this: SqlEngine) {
-    const { pieces, end } = begin.call(this);
+    const { chunks, end } = begin.call(this);
     const node = [...cluster.nodes.values()].find(
       ({ machine }) => machine.extension?.engine === this,
     );
-    if (node?.raft.currentStatus().role !== "leader") return { pieces, end };
-    return { pieces, end: (isStored) => clock.schedule(clock.now() + 6000, () => end(isStored)) };
+    if (node?.raft.currentStatus().role !== "leader") return { chunks, end };
+    return { chunks, end: (isStored) => clock.schedule(clock.now() + 6000, () => end(isStored)) };
   });
   let peakBytes = 0;
   cluster.isLost = ({ from }) => {

@@ -155,10 +155,10 @@ export class TableEngine implements Engine<Call> {
    * Drops the old state first, so that the memory never holds two states. After an error, the
    * engine is unusable until another `restore` succeeds.
    */
-  async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.undo();
     this.#committed = new CommittedTables();
-    await loadSnapshot(this.#committed, pieces);
+    await loadSnapshot(this.#committed, chunks);
     this.undo();
     this.#migrations = undefined;
     this.#divergence = undefined;

@@ -3,7 +3,7 @@ import { Registers, registers } from "@quorate/simulator";
 import { serveRuns } from "../../../src/replay/run/serve-runs.ts";
 
 class Shallow extends Registers {
-  override restore(): void {
+  override async restore(): Promise<void> {
     // This is the mistake.
   }
 }

@@ -4,12 +4,13 @@ import { durableStateMachineConformance } from "@quorate/conformance";
 import {
   QuorateError,
   type SnapshotStore,
+  type StateMachine,
   type StoredSnapshot,
   systemClock,
 } from "@quorate/contracts";
 import { type MemoryDisk, memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { describe, expect, test } from "vitest";
-import { asStreaming, type StreamingStateMachine, withSnapshots } from "../../src/index.ts";
+import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
 import { rejectionOf, WordList, word } from "../support/cluster.ts";
 
 /** A store that can crash before and after it replaces its snapshot. */
@@ -30,7 +31,7 @@ durableStateMachineConformance(
     newDisk() {
       const disk = memoryDisk();
       const open = (step: () => void) =>
-        withSnapshots(asStreaming(new WordList()), {
+        withSnapshots(new WordList(), {
           store: crashingStore(disk, step),
           clock: systemClock,
         });
@@ -41,8 +42,8 @@ durableStateMachineConformance(
   },
 );
 
-const PIECE_BYTES = 64 * 1024;
-const PIECES = 16;
+const CHUNK_BYTES = 64 * 1024;
+const CHUNKS = 16;
 
 const positionAt = (index: number) => ({
   clusterId: "cluster",
@@ -52,7 +53,7 @@ const positionAt = (index: number) => ({
 });
 
 /** A large state that records the calls of its methods. `changes` replaces methods. */
-async function largeState(changes: Partial<StreamingStateMachine<never, never, never>> = {}) {
+async function largeState(changes: Partial<StateMachine<never, never, never>> = {}) {
   const done: string[] = [];
   const store = memorySnapshotStore();
   await store.load();
@@ -60,7 +61,7 @@ async function largeState(changes: Partial<StreamingStateMachine<never, never, n
     let made = 0;
     const iterator: Iterator<Uint8Array> = {
       next: () =>
-        made++ < PIECES ? { value: new Uint8Array(PIECE_BYTES) } : { done: true, value: undefined },
+        made++ < CHUNKS ? { value: new Uint8Array(CHUNK_BYTES) } : { done: true, value: undefined },
       return: () => ({ done: true, value: done.push("release") }),
     };
     return { [Symbol.iterator]: () => iterator };
@@ -99,7 +100,7 @@ test("install ends a running persist before it restores", async () => {
   expect(await persisted).toMatchObject({ code: "QUORATE_SNAPSHOT_STALE" });
 });
 
-test("a persist that the store rejects releases the state, although it read no piece", async () => {
+test("a persist that the store rejects releases the state, although it read no chunk", async () => {
   const { machine, store, done } = await largeState();
   await receive(store, 5);
   await rejectionOf(machine.persist(positionAt(1)));

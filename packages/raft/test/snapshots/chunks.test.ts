@@ -1,5 +1,6 @@
 // A node continues to work during the snapshot of a large state. Its log is compacted by entries
 // and by bytes.
+import { buffer } from "node:stream/consumers";
 import type { Clock, CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -9,18 +10,18 @@ import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../supp
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 /**
- * A state of many pieces that counts its commands, and records the calls of its methods in order.
+ * A state of many chunks that counts its commands, and records the calls of its methods in order.
  */
 class LargeState implements StateMachine<"all", readonly string[], number> {
-  readonly #pieces: number;
+  readonly #chunks: number;
   readonly done: string[] = [];
   #count = 0;
 
-  constructor(pieces: number) {
-    this.#pieces = pieces;
+  constructor(chunks: number) {
+    this.#chunks = chunks;
   }
 
   apply(batch: readonly CommittedCommand[]): readonly number[] {
@@ -33,18 +34,19 @@ class LargeState implements StateMachine<"all", readonly string[], number> {
   }
 
   snapshot(): SnapshotContent {
-    return this.#piecesAsOf(this.#count);
+    return this.#chunksAsOf(this.#count);
   }
 
-  restore(snapshot: Uint8Array): void {
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const snapshot = await buffer(chunks);
     this.#count = snapshot[0] ?? 0;
   }
 
-  *#piecesAsOf(count: number): Generator<Uint8Array> {
+  *#chunksAsOf(count: number): Generator<Uint8Array> {
     try {
-      for (let made = 0; made < this.#pieces; made += 1) {
-        this.done.push("piece");
-        yield new Uint8Array(PIECE_BYTES).fill(count);
+      for (let made = 0; made < this.#chunks; made += 1) {
+        this.done.push("chunk");
+        yield new Uint8Array(CHUNK_BYTES).fill(count);
       }
     } finally {
       this.done.push("end");
@@ -80,18 +82,18 @@ async function keepWriting(leader: TestNode, isEnough: () => boolean): Promise<v
 }
 
 test("writes continue while a snapshot of a large state is taken, and no turn makes more than a slice of it", async () => {
-  const pieces = 50;
-  const machine = new LargeState(pieces);
+  const chunks = 50;
+  const machine = new LargeState(chunks);
   const turns = new Macrotasks();
   const leader = await startWith({ everyEntries: 10_000 }, machine, turns);
   turns.areReal = true;
   const taken = leader.takeSnapshot();
   const written = keepWriting(leader, () => machine.done.includes("end"));
-  const longest = await mostPiecesInOneTurn(machine);
+  const longest = await mostChunksInOneTurn(machine);
   await Promise.all([taken, written]);
-  const during = machine.done.slice(machine.done.indexOf("piece"), machine.done.indexOf("end"));
-  expect(during.filter(isPiece)).toHaveLength(pieces);
-  expect(during.length - pieces, "writes in the meantime").toBeGreaterThan(pieces / 10);
+  const during = machine.done.slice(machine.done.indexOf("chunk"), machine.done.indexOf("end"));
+  expect(during.filter(isChunk)).toHaveLength(chunks);
+  expect(during.length - chunks, "writes in the meantime").toBeGreaterThan(chunks / 10);
   expect(longest).toBe(1);
 });
 
@@ -111,19 +113,19 @@ class Macrotasks implements Clock {
   };
 }
 
-async function mostPiecesInOneTurn(machine: LargeState): Promise<number> {
+async function mostChunksInOneTurn(machine: LargeState): Promise<number> {
   let most = 0;
   for (let before = 0; !machine.done.includes("end"); ) {
     await new Promise((resolve) => setImmediate(resolve));
-    const now = machine.done.filter(isPiece).length;
+    const now = machine.done.filter(isChunk).length;
     most = Math.max(most, now - before);
     before = now;
   }
   return most;
 }
 
-function isPiece(what: string): boolean {
-  return what === "piece";
+function isChunk(what: string): boolean {
+  return what === "chunk";
 }
 
 test("a snapshot is the state of the moment when it was begun, whatever is applied meanwhile", async () => {
@@ -135,7 +137,7 @@ test("a snapshot is the state of the moment when it was begun, whatever is appli
   await written;
   const position = await taken;
   const stored = cluster.disks.get("n1")?.snapshot;
-  expect(stored?.stored).toMatchObject({ ...position, sizeBytes: 20 * PIECE_BYTES });
+  expect(stored?.stored).toMatchObject({ ...position, sizeBytes: 20 * CHUNK_BYTES });
   expect(new Set(stored?.content)).toEqual(new Set([0]));
 });
 
@@ -150,8 +152,8 @@ test("a snapshot that is requested during another snapshot is taken afterwards",
   expect((await first)?.index).toBe(1);
   expect((await second)?.index).toBe(2);
   const between = machine.done.slice(machine.done.indexOf("end") + 1);
-  expect(machine.done.slice(0, machine.done.indexOf("end")).filter(isPiece)).toHaveLength(5);
-  expect(between.filter(isPiece)).toHaveLength(5);
+  expect(machine.done.slice(0, machine.done.indexOf("end")).filter(isChunk)).toHaveLength(5);
+  expect(between.filter(isChunk)).toHaveLength(5);
 });
 
 test("a state machine that throws while it is asked for its state stops the node with QUORATE_SNAPSHOT_FAILED", async () => {
@@ -197,7 +199,7 @@ test("a snapshot that the disk rejects releases the state and deletes the writte
   const taken = rejectionOf(leader.takeSnapshot());
   await cluster.clock.run(5);
   expect(await taken).toMatchObject({ message: "disk full" });
-  expect(machine.done).toEqual(["piece", "end", "aborted"]);
+  expect(machine.done).toEqual(["chunk", "end", "aborted"]);
 });
 
 test("the log keeps at most retainBytes after a snapshot", async () => {

@@ -1,7 +1,7 @@
-// Joins the pieces of several sources of a snapshot.
+// Joins the chunks of several sources of a snapshot.
 
 /**
- * Yields the pieces of all sources in order. When the iteration ends, it ends all sources and calls
+ * Yields the chunks of all sources in order. When the iteration ends, it ends all sources and calls
  * `onEnd` once. A generator could not do that, because it runs no `finally` unless it has started.
  */
 export function concatenated(
@@ -23,6 +23,6 @@ export function concatenated(
     remaining.shift();
     return next();
   };
-  const pieces = { next, return: end, [Symbol.iterator]: () => pieces };
-  return pieces;
+  const chunks = { next, return: end, [Symbol.iterator]: () => chunks };
+  return chunks;
 }

@@ -1,0 +1,156 @@
+// Makes a state machine durable by writing its whole state to a snapshot store. The state is
+// written and read in chunks, and the node continues to work between them. Thesis 5.1.
+
+import {
+  type Clock,
+  type CommittedCommand,
+  type DurableStateMachine,
+  QuorateError,
+  type SnapshotPosition,
+  type SnapshotReader,
+  type SnapshotStore,
+  type StateMachine,
+  type StoredSnapshot,
+  systemClock,
+} from "@quorate/contracts";
+import { isDurable } from "../driver/arguments.ts";
+import type { RaftNodeOptions } from "../driver/options.ts";
+import { chunksOf, restoreFailed, CHUNK_BYTES, SnapshotChunks } from "./bytes.ts";
+
+/** The second argument of `withSnapshots`. */
+export type SnapshotParts = {
+  /** Undefined to keep no snapshots. The node loads and closes the store. */
+  readonly store: SnapshotStore | undefined;
+  /** Its `defer` lets other work run between two chunks. */
+  readonly clock: Clock;
+};
+
+/**
+ * Returns a durable machine that keeps its snapshots in `parts.store`.
+ *
+ * `persist` and `install` reject with `QUORATE_SNAPSHOT_FAILED` if `snapshot` or `restore` throws
+ * an error that is not a `QuorateError`.
+ */
+export function withSnapshots<Query, Answer, Result>(
+  machine: StateMachine<Query, Answer, Result>,
+  parts: SnapshotParts,
+): DurableStateMachine<Query, Answer, Result> {
+  return new SnapshottingMachine(machine, parts);
+}
+
+/** Returns the machine that a node with these options drives. */
+export function durableMachineOf<Query, Answer, Result>(
+  options: RaftNodeOptions<Query, Answer, Result>,
+): DurableStateMachine<Query, Answer, Result> {
+  const { stateMachine, snapshots, clock = systemClock } = options;
+  if (isDurable(stateMachine)) return stateMachine;
+  return withSnapshots(stateMachine, { store: snapshots?.store, clock });
+}
+
+class SnapshottingMachine<Query, Answer, Result>
+  implements DurableStateMachine<Query, Answer, Result>
+{
+  readonly snapshots: SnapshotStore | undefined;
+  readonly #machine: StateMachine<Query, Answer, Result>;
+  readonly #clock: Clock;
+  /** The chunks of the `persist` in progress. */
+  #persisting: SnapshotChunks | undefined;
+
+  constructor(machine: StateMachine<Query, Answer, Result>, { store, clock }: SnapshotParts) {
+    this.snapshots = store;
+    this.#machine = machine;
+    this.#clock = clock;
+  }
+
+  apply(batch: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]> {
+    return this.#machine.apply(batch);
+  }
+
+  query(query: Query): Answer {
+    return this.#machine.query(query);
+  }
+
+  async persist(position: SnapshotPosition): Promise<StoredSnapshot> {
+    const store = this.#requireStore();
+    const chunks = new SnapshotChunks(() => this.#machine.snapshot());
+    this.#persisting = chunks;
+    try {
+      return await this.#write(store, position, chunks);
+    } finally {
+      this.#persisting = undefined;
+      chunks.release();
+    }
+  }
+
+  async install(snapshot: StoredSnapshot): Promise<void> {
+    // End a `persist` in progress. Otherwise the old state stays in memory beside the new state.
+    this.#persisting?.release();
+    const reader = await this.#requireStore().openLatest();
+    try {
+      if (reader?.snapshot.index !== snapshot.index) throw notLatest(snapshot);
+      await this.#restore(reader);
+    } finally {
+      await reader?.close();
+    }
+  }
+
+  async #write(store: SnapshotStore, position: SnapshotPosition, chunks: SnapshotChunks) {
+    const writer = await store.create(position);
+    try {
+      for (let chunk = chunks.next(); chunk !== undefined; chunk = chunks.next()) {
+        await writer.write(chunk);
+        // A shorter chunk is the last chunk.
+        if (chunk.byteLength === CHUNK_BYTES) await this.#nextTurn();
+      }
+      return await writer.commit();
+    } catch (error) {
+      chunks.release();
+      await writer.abort();
+      throw error;
+    }
+  }
+
+  async #restore(reader: SnapshotReader): Promise<void> {
+    const readErrors: unknown[] = [];
+    const chunks = this.#pacedChunks(reader, (error) => readErrors.push(error));
+    try {
+      await this.#machine.restore(chunks, reader.snapshot);
+    } catch (cause) {
+      if (readErrors.length === 0) throw restoreFailed(cause);
+    }
+    // A read error counts even if the machine has caught it, because the state is then incomplete.
+    if (readErrors.length > 0) throw readErrors[0];
+  }
+
+  async *#pacedChunks(reader: SnapshotReader, onError: (error: unknown) => void) {
+    let remainingBytes = reader.snapshot.sizeBytes;
+    try {
+      for await (const chunk of chunksOf(reader)) {
+        yield chunk;
+        remainingBytes -= chunk.byteLength;
+        if (remainingBytes > 0) await this.#nextTurn();
+      }
+    } catch (error) {
+      onError(error);
+      throw error;
+    }
+  }
+
+  #nextTurn(): Promise<void> {
+    return new Promise((resolve) => this.#clock.defer(resolve));
+  }
+
+  #requireStore(): SnapshotStore {
+    if (this.snapshots !== undefined) return this.snapshots;
+    throw new QuorateError({
+      code: "QUORATE_SNAPSHOT_FAILED",
+      message: "this state machine has no snapshot store",
+      hint: "pass a store as the option snapshots.store",
+    });
+  }
+}
+
+function notLatest({ index }: StoredSnapshot): QuorateError {
+  const message = `the snapshot at index ${index} is not the latest one in its store`;
+  return new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message, details: { index } });
+}
