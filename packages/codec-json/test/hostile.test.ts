@@ -38,7 +38,7 @@ function looseEnvelope(
 ): { message: Record<string, unknown> } & Record<string, unknown> {
   const message = messages[name];
   if (message === undefined) throw new Error(`no message ${name}`);
-  const envelope = { clusterName: "c", groupId: 0, incarnation: "i", message };
+  const envelope = { clusterName: "c", incarnation: "i", message };
   return JSON.parse(new TextDecoder().decode(codec.encode(envelope)));
 }
 
@@ -68,7 +68,7 @@ test.each([
   ["heartbeat", { clusterName: 7 }, "clusterName", /is not text/],
   ["heartbeat", { clusterName: "x".repeat(257) }, "clusterName", /1 to 256/],
   ["heartbeat", { incarnation: "\ud800" }, "incarnation", /is not text/],
-  ["heartbeat", { groupId: -1 }, "groupId", /whole number/],
+  ["heartbeat", { incarnation: -1 }, "incarnation", /incarnation/],
   ["heartbeat", { message: [] }, "type", /not a known type/],
   ["heartbeat", { message: null }, "message", /not an object/],
   ["heartbeat", { "message.type": "gossip" }, "type", /not/],
@@ -152,7 +152,6 @@ test("carries an entry as large as its limit allows", () => {
   } as const;
   const envelope = {
     clusterName: "c",
-    groupId: 0,
     incarnation: "i",
     message: { ...message, entries: [large], leaderCommit: 0 },
   };
@@ -162,7 +161,6 @@ test("carries an entry as large as its limit allows", () => {
 test.each([["\ud800"], ["x".repeat(257)]])("does not write the name %j", (from) => {
   const envelope = {
     clusterName: "c",
-    groupId: 0,
     incarnation: "i",
     message: { type: "timeoutNow", to: "n2", term: 1 },
   };

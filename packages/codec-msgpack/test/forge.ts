@@ -28,10 +28,9 @@ type AppendEnvelope = Envelope & {
 const data = Uint8Array.of(1, 2, 3);
 
 const heartbeat: { readonly fields: readonly unknown[]; readonly envelope: Envelope } = {
-  fields: ["c", 0, "i", 6, "n1", "n2", 7, null, 40, 12, null, null],
+  fields: ["c", "i", 6, "n1", "n2", 7, null, 40, 12, null, null],
   envelope: {
     clusterName: "c",
-    groupId: 0,
     incarnation: "i",
     message: {
       type: "heartbeatRequest",
@@ -52,7 +51,7 @@ const append: {
   readonly envelope: AppendEnvelope;
 } = {
   fields: {
-    before: ["c", 0, "i", 4, "n1", "n2", 7, null, 41, 6, 40],
+    before: ["c", "i", 4, "n1", "n2", 7, null, 41, 6, 40],
     entries: [
       [42, 6, 1, data],
       [43, 7, 1, data],
@@ -60,7 +59,6 @@ const append: {
   },
   envelope: {
     clusterName: "c",
-    groupId: 0,
     incarnation: "i",
     message: {
       type: "appendRequest",

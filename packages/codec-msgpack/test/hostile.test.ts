@@ -99,15 +99,15 @@ describe("version", () => {
 describe("shape", () => {
   const { fields } = fieldsOf.heartbeat;
   test.each([
-    ["a negative term", 6, -1, "term"],
-    ["a fractional term", 6, 1.5, "term"],
-    ["a term of 2^53", 6, 2 ** 53, "term"],
-    ["a term that is not a number", 6, Number.NaN, "term"],
-    ["a term as text", 6, "7", "term"],
-    ["a message type nobody knows", 3, 99, "type"],
-    ["a missing sender", 4, null, "from"],
-    ["a sender as bytes", 4, Buffer.from("n1"), "from"],
-    ["a group id as a list", 1, [0], "groupId"],
+    ["a negative term", 5, -1, "term"],
+    ["a fractional term", 5, 1.5, "term"],
+    ["a term of 2^53", 5, 2 ** 53, "term"],
+    ["a term that is not a number", 5, Number.NaN, "term"],
+    ["a term as text", 5, "7", "term"],
+    ["a message type nobody knows", 2, 99, "type"],
+    ["a missing sender", 3, null, "from"],
+    ["a sender as bytes", 3, Buffer.from("n1"), "from"],
+    ["an incarnation as a list", 1, [0], "incarnation"],
     ["a cluster name as a number", 0, 5, "clusterName"],
   ])("rejects %s and names the field", (_what, position, value, field) => {
     const error = catchDecodeError(codec, envelopeBytes(fields.with(position, value)));
@@ -116,9 +116,9 @@ describe("shape", () => {
 
   test("rejects minus zero", () => {
     // MessagePack libraries write it as 0: change the float64 of 1.5.
-    const bytes = envelopeBytes(fields.with(1, 1.5));
-    bytes.set([0x80, 0], 6);
-    expect(catchDecodeError(codec, bytes).details["field"]).toBe("groupId");
+    const bytes = envelopeBytes(fields.with(5, 1.5));
+    bytes.set([0x80, 0], bytes.indexOf(0xcb) + 1);
+    expect(catchDecodeError(codec, bytes).details["field"]).toBe("term");
   });
 
   test("rejects a message without its last required field", () => {
@@ -130,7 +130,7 @@ describe("shape", () => {
   test("rejects a granted vote that carries a reason for rejection", () => {
     const error = catchDecodeError(
       codec,
-      envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, true, 1]),
+      envelopeBytes(["c", "i", 3, "n1", "n2", 7, null, true, 1]),
     );
     expect(error.message).toMatch(/the vote is granted/);
   });
@@ -138,7 +138,7 @@ describe("shape", () => {
   test("rejects an unknown reason", () => {
     const error = catchDecodeError(
       codec,
-      envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, false, 9]),
+      envelopeBytes(["c", "i", 3, "n1", "n2", 7, null, false, 9]),
     );
     expect(error.details["field"]).toBe("reason");
   });

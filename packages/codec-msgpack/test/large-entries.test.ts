@@ -28,7 +28,6 @@ test.each([
   const envelopes = ["n2", "n3"].map((to) => {
     return {
       clusterName: "orders",
-      groupId: 0,
       incarnation: "5f1c",
       message: { ...fields, to, entries },
     };

@@ -52,11 +52,6 @@ export type MessageType = Message["type"];
 /** A message with the identity of its sender. Every message on the wire is inside an envelope. */
 export type Envelope = {
   readonly clusterName: string;
-  /**
-   * The Raft group within the cluster. It is always 0, and reserves room in the format for several
-   * groups.
-   */
-  readonly groupId: number;
   /** The incarnation of the sender's store. */
   readonly incarnation: string;
   readonly message: Message;

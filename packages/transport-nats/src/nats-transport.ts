@@ -149,7 +149,7 @@ class RunningTransport implements NatsTransport {
     const lane = laneOf[message.type];
     let bytes: Uint8Array;
     try {
-      bytes = this.#settings.codec.encode({ clusterName, groupId: 0, incarnation, message });
+      bytes = this.#settings.codec.encode({ clusterName, incarnation, message });
     } catch (error) {
       const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
       this.#reportDrop(to, lane, reason);

@@ -10,7 +10,7 @@ import { beat, eventsOf, type Message, plainRoundsOf, Stage } from "./stage.ts";
 beforeEach(skipWithoutNatsServer);
 
 function bytesOf(message: Message, clusterName = "c-1"): Uint8Array {
-  return plainCodec().encode({ clusterName, groupId: 0, incarnation: "x", message });
+  return plainCodec().encode({ clusterName, incarnation: "x", message });
 }
 
 async function strangerAt(stage: Stage): Promise<NatsConnection & AsyncDisposable> {

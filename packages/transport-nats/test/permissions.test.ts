@@ -46,7 +46,7 @@ test("the broker discards a message that is published as another server, and the
   const message = beat("n1", "n2", 1);
   pretender.publish(
     "raft.c-1.n2.n1",
-    plainCodec().encode({ clusterName: "c-1", groupId: 0, incarnation: "x", message }),
+    plainCodec().encode({ clusterName: "c-1", incarnation: "x", message }),
   );
   await pretender.flush();
   await stage.untilDelivered(n1, n2);

@@ -140,7 +140,7 @@ export class AcceptedConnection {
    * Returns the problem if a message does not match the hello of this connection, or is not
    * addressed to this server.
    */
-  #findForgery({ message, clusterName, incarnation, groupId }: Envelope): string | undefined {
+  #findForgery({ message, clusterName, incarnation }: Envelope): string | undefined {
     const { identity } = this.#context;
     const hello = this.#hello;
     if (message.from !== hello?.nodeId) {
@@ -151,7 +151,7 @@ export class AcceptedConnection {
     }
     if (clusterName !== identity.clusterName) return `a message of cluster ${clusterName}`;
     if (incarnation !== hello.incarnation) return `a message of incarnation ${incarnation}`;
-    return groupId === 0 ? undefined : `a message of group ${groupId}`;
+    return undefined;
   }
 
   /**

@@ -48,7 +48,7 @@ export class PeerLink {
     this.dialIfIdle();
     let payload: Uint8Array;
     try {
-      payload = settings.codec.encode({ clusterName, groupId: 0, incarnation, message });
+      payload = settings.codec.encode({ clusterName, incarnation, message });
     } catch (error) {
       const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
       this.#drop(lane, reason);

@@ -56,8 +56,7 @@ const sizes = {
   hello: (lane: Lane) => handshakeFrame("hello", helloOn(lane)).length,
   message: (lane: Lane) =>
     headerBytes +
-    codec.encode({ clusterName: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] })
-      .length,
+    codec.encode({ clusterName: "c-1", incarnation: "n1-i", message: messages[lane] }).length,
   welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
   rejection: rejectionFrame({
     code: "QUORATE_CLUSTER_MISMATCH",

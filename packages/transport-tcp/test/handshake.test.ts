@@ -169,7 +169,6 @@ test.each([
   ["for another server", messageBytes(beat("n2", "n3"))],
   ["of another cluster", messageBytes(beat("n2", "n1"), { clusterName: "other" })],
   ["of another incarnation", messageBytes(beat("n2", "n1"), { incarnation: "other" })],
-  ["of another group", messageBytes(beat("n2", "n1"), { groupId: 1 })],
   ["over the limit of its lane", messageBytes(append("n2", "n1", 70_000))],
 ])("a message %s ends the connection and is not delivered", async (_what, bytes) => {
   await using stage = new Stage();

@@ -83,7 +83,7 @@ export function messageBytes(
   message: Message,
   changes: Readonly<Record<string, unknown>> = {},
 ): Uint8Array {
-  const envelope = { clusterName: "c-1", groupId: 0, incarnation: "n2-i", message, ...changes };
+  const envelope = { clusterName: "c-1", incarnation: "n2-i", message, ...changes };
   return encodeFrame("message", plainCodec().encode(envelope));
 }
 

@@ -212,5 +212,5 @@ function assertRejected(codec: Codec, bytes: Uint8Array, what: string): void {
 }
 
 function withData(dataBytes: number): Envelope {
-  return { clusterName: "c-1", groupId: 0, incarnation: "i-1", message: appendRequest(dataBytes) };
+  return { clusterName: "c-1", incarnation: "i-1", message: appendRequest(dataBytes) };
 }

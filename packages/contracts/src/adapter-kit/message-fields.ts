@@ -29,7 +29,6 @@ export const messageFields: FieldsByType<UnstampedMessage> = {
 /** The fields of an envelope, except `message`. */
 export const envelopeFields: FieldsOf<Envelope, "message"> = {
   clusterName: "name",
-  groupId: "count",
   incarnation: "name",
 };
 

@@ -23,7 +23,7 @@ export function received(
 ): Pick<Sent, "message" | "incarnation"> | undefined {
   const { message, incarnation, clusterName, codec: writer } = sent;
   if (writer === undefined || reader === undefined) return sent;
-  const bytes = writer.encode({ clusterName, groupId: 0, incarnation, message });
+  const bytes = writer.encode({ clusterName, incarnation, message });
   try {
     const read = reader.decode(bytes);
     return { message: withSameData(read.message, message), incarnation: read.incarnation };

@@ -53,7 +53,6 @@ function run(nodes: number, roundTripMs: number): Sample {
     for (const message of messages) {
       const { length } = codec.encode({
         clusterName: "bench",
-        groupId: 0,
         incarnation: "1",
         message,
       });

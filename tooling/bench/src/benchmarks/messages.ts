@@ -28,7 +28,7 @@ const entries = Array.from({ length: 64 }, (_, at) => {
 });
 const position = { term: 7, prevLogIndex: 1_000_000, prevLogTerm: 7, leaderCommit: 999_990 };
 const append: AppendRequest = { type: "appendRequest", from: "n1", to: "n2", ...position, entries };
-const envelope = { clusterName: "bench", groupId: 0, incarnation: "0a1b2c3d", message: append };
+const envelope = { clusterName: "bench", incarnation: "0a1b2c3d", message: append };
 const payload = msgpackCodec().encode(envelope);
 
 type Format<Encoded> = {

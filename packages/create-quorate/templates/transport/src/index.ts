@@ -76,7 +76,7 @@ class PacketTransport implements UdpTransport {
     const port = this.#isPeer(message.to) ? this.#portOf(message.to) : undefined;
     if (this.#receiver === undefined || this.#closing !== undefined || port === undefined) return;
     const { clusterName, incarnation } = this.#receiver.identity;
-    const bytes = this.#codec.encode({ clusterName, groupId: 0, incarnation, message });
+    const bytes = this.#codec.encode({ clusterName, incarnation, message });
     const reason = this.#reasonToDrop(bytes.length);
     if (reason !== undefined) {
       const peer = message.to;
