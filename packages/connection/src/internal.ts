@@ -15,8 +15,7 @@ export {
   rejectionFrame,
 } from "./handshake.ts";
 export type { Rejection } from "./handshake.ts";
-export { describeAddress, listenError } from "./listen-error.ts";
-export type { Address } from "./listen-error.ts";
+export { listenError } from "./listen-error.ts";
 export { Liveness } from "./liveness.ts";
 export type { LivenessTimeouts, Overdue } from "./liveness.ts";
 export { certificatesIn, privateKeyIn } from "./pem.ts";

@@ -1,21 +1,14 @@
 // Describes why a server cannot listen on an address, with a remedy.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-
-/** A host name or IP address, and a port. */
-export type Address = { readonly host: string; readonly port: number };
-
-/** Returns `HOST:PORT`, with brackets around an IPv6 address. */
-export function describeAddress({ host, port }: Address): string {
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
+import { formatHostPort, type HostPort } from "@quorate/contracts/internal";
 
 /**
  * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`.
  * `option` names the setting that contains the address.
  */
-export function listenError(cause: unknown, address: Address, option: string): QuorateError {
-  const at = `Cannot listen on ${describeAddress(address)} (${option})`;
+export function listenError(cause: unknown, address: HostPort, option: string): QuorateError {
+  const at = `Cannot listen on ${formatHostPort(address)} (${option})`;
   const code = codeOf(cause);
   if (code === "EADDRINUSE") {
     const message = `${at}: another process does.`;

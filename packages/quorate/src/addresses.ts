@@ -35,7 +35,3 @@ export function addressesOf(options: OwnOptions): readonly string[] {
   const all = [splitList(peers ?? []), named, listenOf(options)].flat();
   return all.filter((each) => typeof each === "string");
 }
-
-export function isLoopback(address: string): boolean {
-  return /^(localhost|127(\.\d+){3}|\[::1\])(:\d+)?$/.test(address);
-}

@@ -1,10 +1,10 @@
 // Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, isLoopback, schema } from "@quorate/contracts/internal";
 import { optionNames } from "@quorate/node/internal";
 import type { OwnOptions } from "./options.ts";
-import { addressesOf, isLoopback } from "./addresses.ts";
+import { addressesOf } from "./addresses.ts";
 
 const { anyObject, flag, is, listOf, optional, text, wholeNumber } = schema;
 

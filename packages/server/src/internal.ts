@@ -14,12 +14,9 @@ export { checkName } from "./http/requests/names.ts";
 export { describeProblem } from "./http/responses/problem-catalogue.ts";
 
 export {
-  formatHostPort,
-  isLoopback,
   isWildcard,
   normalAddress,
-  parseHostPort,
   parseHttpAddress,
   urlOf,
 } from "./sockets/addresses.ts";
-export type { HostPort, HttpAddress } from "./sockets/addresses.ts";
+export type { HttpAddress } from "./sockets/addresses.ts";

@@ -1,7 +1,7 @@
 // The options of `serve`, and their checks.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, type HostPort, schema } from "@quorate/contracts/internal";
 import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import type { AccessOptions } from "./access/access-control.ts";
@@ -10,7 +10,6 @@ import { clientLimits } from "./client-port/limits.ts";
 import type { ClientPortOptions } from "./client-port/listener.ts";
 import { type HttpLimits, httpLimits } from "./http/listener/limits.ts";
 import type { Routes } from "./http/route-list.ts";
-import type { HostPort } from "./sockets/addresses.ts";
 import { tlsSchema } from "./sockets/port-tls.ts";
 
 /** The HTTP port. With port 0, the system chooses a free port. */

@@ -2,7 +2,13 @@
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
-import { afterPredecessor, check, schema } from "@quorate/contracts/internal";
+import {
+  afterPredecessor,
+  check,
+  formatHostPort,
+  isLoopback,
+  schema,
+} from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl } from "./access/access-control.ts";
@@ -13,7 +19,7 @@ import { type HttpService, startHttpService } from "./http/http-service.ts";
 import { type HttpListener, listenHttp } from "./http/listener/listener.ts";
 import type { HostRules } from "./http/middleware/other-sites.ts";
 import { checkServeOptions, portsOf, type ServeOptions } from "./options.ts";
-import { formatHostPort, isLoopback, urlOf } from "./sockets/addresses.ts";
+import { urlOf } from "./sockets/addresses.ts";
 import { credentialsOf } from "./sockets/port-tls.ts";
 
 /** A node that is served. */

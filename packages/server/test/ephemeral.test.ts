@@ -1,11 +1,11 @@
 // A served node without a disk, whose cluster is lost and bootstraps again.
 
 import { connect, type ConnectOptions } from "@quorate/client";
+import { formatHostPort } from "@quorate/contracts/internal";
 import { memoryNetwork, VirtualClock } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { expect, onTestFinished, test } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
-import { formatHostPort } from "../src/sockets/addresses.ts";
 import { Hono } from "hono";
 import { answer } from "../src/http/index.ts";
 import { call, read } from "./support/callers.ts";

@@ -4,7 +4,6 @@
 import type { Socket } from "node:net";
 import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
-  describeAddress,
   handshakeFrame,
   Liveness,
   maxHandshakeBytes,
@@ -14,6 +13,7 @@ import {
 } from "@quorate/connection/internal";
 import type { Envelope } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import { formatHostPort } from "@quorate/contracts/internal";
 import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
 import { maxBytesOn } from "./options.ts";
@@ -220,7 +220,7 @@ export class AcceptedConnection {
 
 /** Returns the address and port of the other end of a socket. */
 export function remoteOf(socket: Socket): string {
-  return describeAddress({
+  return formatHostPort({
     host: socket.remoteAddress ?? "an unknown address",
     port: socket.remotePort ?? 0,
   });

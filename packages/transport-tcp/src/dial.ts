@@ -4,7 +4,6 @@
 import { connect, type Socket } from "node:net";
 import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
-  describeAddress,
   handshakeFrame,
   Liveness,
   maxHandshakeBytes,
@@ -15,6 +14,7 @@ import {
 } from "@quorate/connection/internal";
 import { codeOf, type Lane } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import { formatHostPort } from "@quorate/contracts/internal";
 import { checkPlainText, type TcpAddress } from "./address.ts";
 import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";
@@ -81,7 +81,7 @@ export class DialledConnection {
     this.#context = context;
     this.#route = route;
     this.#events = events;
-    const address = describeAddress(route.address);
+    const address = formatHostPort(route.address);
     this.#name = `${route.peer ?? "the server"} at ${address}`;
     this.#attempt = `dialled ${address} expecting ${route.peer ?? "a server"}`;
     this.#reader = new FrameReader(

@@ -1,9 +1,9 @@
 // The addresses of the peers. They come from the options at first, and later from `setPeers`.
 
-import { describeAddress } from "@quorate/connection/internal";
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import { parseAddress, type TcpAddress } from "./address.ts";
+import { formatHostPort, parseHostPort } from "@quorate/contracts/internal";
+import { type TcpAddress } from "./address.ts";
 import { codes } from "./handshake.ts";
 import type { TcpPeers } from "./options.ts";
 
@@ -37,7 +37,7 @@ export class Directory {
   addressOf(nodeId: string): string | undefined {
     try {
       const address = this.lookUp(nodeId);
-      return address === undefined ? undefined : describeAddress(address);
+      return address === undefined ? undefined : formatHostPort(address);
     } catch {
       return this.#peers?.get(nodeId);
     }
@@ -56,7 +56,7 @@ export class Directory {
   lookUp(nodeId: string): TcpAddress | undefined {
     const given = this.isAllowed(nodeId) ? this.#find(nodeId) : undefined;
     if (typeof given !== "string") return given;
-    const address = parseAddress(given);
+    const address = parseHostPort(given);
     if (address !== undefined) return address;
     throw new QuorateError({
       code: codes.unreachable,

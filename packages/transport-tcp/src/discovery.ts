@@ -2,10 +2,10 @@
 // address for its id.
 
 import { isIP } from "node:net";
-import { describeAddress } from "@quorate/connection/internal";
 import { type Discovery, type FoundServer, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import { parseAddress, type TcpAddress } from "./address.ts";
+import { formatHostPort, parseHostPort } from "@quorate/contracts/internal";
+import { type TcpAddress } from "./address.ts";
 import type { Context } from "./context.ts";
 import { DialledConnection } from "./dial.ts";
 import { codes } from "./handshake.ts";
@@ -35,7 +35,7 @@ export class TcpDiscovery implements Discovery {
   async identify(text: string): Promise<FoundServer> {
     if (this.#running === undefined) throw notRunning();
     const { context, bound } = this.#running;
-    const address = parseAddress(text);
+    const address = parseHostPort(text);
     if (address === undefined) {
       const message = `"${printable(text)}" is not an address`;
       throw new QuorateError({ code: codes.unreachable, message });
@@ -70,7 +70,7 @@ function ownAddressOf(bound: TcpAddress, localHost: string | undefined): string 
   const isEverywhere = bound.host === "::" || bound.host === "0.0.0.0";
   const host = isEverywhere && localHost !== undefined ? localHost : bound.host;
   const unmapped = host.replace(/^::ffff:/i, "");
-  return describeAddress({ host: isIP(unmapped) === 4 ? unmapped : host, port: bound.port });
+  return formatHostPort({ host: isIP(unmapped) === 4 ? unmapped : host, port: bound.port });
 }
 
 function notRunning(): QuorateError {

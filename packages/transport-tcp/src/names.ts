@@ -4,10 +4,10 @@
 import dns, { type LookupAddress } from "node:dns";
 import { isIP, type LookupFunction } from "node:net";
 import { callbackify } from "node:util";
-import { describeAddress } from "@quorate/connection/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import { type DialTarget, parseAddress, type TcpAddress } from "./address.ts";
+import { formatHostPort, parseHostPort } from "@quorate/contracts/internal";
+import { type DialTarget, type TcpAddress } from "./address.ts";
 import { codes } from "./handshake.ts";
 import type { Settings } from "./options.ts";
 import { addressesInHosts, candidatesOf, readSystemNames } from "./system-names.ts";
@@ -42,13 +42,13 @@ export class Names {
 
   /** Implements `Discovery.resolve`. The addresses are sorted, because DNS servers shuffle them. */
   async resolve(name: string): Promise<readonly string[]> {
-    const address = parseAddress(name);
+    const address = parseHostPort(name);
     if (address === undefined && !/^_[^\s:]+$/.test(name)) throw notAName(name);
-    if (address !== undefined && isIP(address.host) !== 0) return [describeAddress(address)];
+    if (address !== undefined && isIP(address.host) !== 0) return [formatHostPort(address)];
     const found = await this.#run(name, (lookup) =>
       address === undefined ? findService(name, lookup) : findHost(address, lookup),
     );
-    return [...new Set(found.map(describeAddress))].toSorted();
+    return [...new Set(found.map(formatHostPort))].toSorted();
   }
 
   /** Returns the options with which a socket connects to an address. */

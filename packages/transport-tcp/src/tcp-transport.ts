@@ -18,9 +18,10 @@ import {
   afterPredecessor,
   checkArgument,
   isRemoteAddress,
+  parseHostPort,
   schema,
 } from "@quorate/contracts/internal";
-import { parseAddress, type TcpAddress } from "./address.ts";
+import { type TcpAddress } from "./address.ts";
 import { Certificates } from "./certificates.ts";
 import type { Context } from "./context.ts";
 import { Directory } from "./directory.ts";
@@ -86,7 +87,7 @@ export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
 export function tcp(options: TcpOptions): (address: string) => TcpTransport {
   checkArgument(schema.object({ codec: schema.anyObject }), "options", options);
   return (address) => {
-    const listen = options.listen ?? parseAddress(address);
+    const listen = options.listen ?? parseHostPort(address);
     if (listen === undefined) {
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",

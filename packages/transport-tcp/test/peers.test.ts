@@ -1,8 +1,7 @@
 // `setPeers` changes the peers while servers run. Peers are dialled, and any server may connect.
 
+import { formatHostPort } from "@quorate/contracts/internal";
 import { describe, expect, test } from "vitest";
-import { describeAddress } from "@quorate/connection/internal";
-import { parseAddress } from "../src/address.ts";
 import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";
 import { type Actor, addressOf, beat, eventOf, Stage } from "./stage.ts";
@@ -16,7 +15,7 @@ const nowhere = { host: "127.0.0.1", port: 1 } as const;
 
 /** Returns the argument of `setPeers` for these servers. */
 function peersOf(...actors: readonly Actor[]): ReadonlyMap<string, string> {
-  return new Map(actors.map((actor) => [actor.nodeId, describeAddress(addressOf(actor))]));
+  return new Map(actors.map((actor) => [actor.nodeId, formatHostPort(addressOf(actor))]));
 }
 
 describe("a server that becomes a peer", () => {
@@ -126,20 +125,5 @@ describe("a peer", () => {
       "peerConnected",
       "peerConnected",
     ]);
-  });
-});
-
-describe("an address", () => {
-  test.each([
-    ["10.0.0.2:7102", { host: "10.0.0.2", port: 7102 }],
-    ["[::1]:7102", { host: "::1", port: 7102 }],
-    ["db.example:1", { host: "db.example", port: 1 }],
-    ["db.example", undefined],
-    ["db.example:0", undefined],
-    ["db.example:65536", undefined],
-    ["::1:7102", undefined],
-    ["", undefined],
-  ])("as in %j is read", (text, address) => {
-    expect(parseAddress(text)).toEqual(address);
   });
 });

@@ -2,8 +2,9 @@
 // recover starts from one stopped node after the loss of a majority.
 
 import { randomBytes } from "node:crypto";
+import { parseHostPort } from "@quorate/contracts/internal";
 import type { InitialVoter } from "@quorate/raft";
-import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/internal";
+import { parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { storageTypes } from "../config/schema.ts";
 import { exitCodes } from "../program/exit-codes.ts";
@@ -106,7 +107,7 @@ async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "nodeId" | 
   for (const purpose of ["peer", "client"] as const) {
     const address = flags[purpose];
     if (address === undefined) continue;
-    if (parseHostPort(address, 1) === undefined) {
+    if (parseHostPort(address) === undefined) {
       throw new UsageError(`--${purpose} "${address}" is not an address`, "Write it as HOST:PORT.");
     }
     otherAddresses[purpose] = address;

@@ -1,6 +1,7 @@
 // Checks `access`, so that no node is exposed to other machines by accident.
 
-import { type Access, accessMistake, formatHostPort, isLoopback } from "@quorate/server/internal";
+import { formatHostPort, isLoopback } from "@quorate/contracts/internal";
+import { type Access, accessMistake } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 

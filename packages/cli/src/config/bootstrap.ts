@@ -1,8 +1,7 @@
 // Checks `bootstrapUntil`, and describes whether it lets empty nodes bootstrap a cluster now.
 
-import { isRemoteAddress } from "@quorate/contracts/internal";
+import { isLoopback, isRemoteAddress } from "@quorate/contracts/internal";
 import { bootstrapPermission, type Permission } from "@quorate/raft/internal";
-import { isLoopback } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 

@@ -1,14 +1,8 @@
 // Checks and parses the addresses in `members` and `listen`.
 
 import { networkInterfaces } from "node:os";
-import {
-  formatHostPort,
-  type HostPort,
-  type HttpAddress,
-  isWildcard,
-  parseHostPort,
-  parseHttpAddress,
-} from "@quorate/server/internal";
+import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
+import { type HttpAddress, isWildcard, parseHttpAddress } from "@quorate/server/internal";
 import { defaultPeerListen } from "./peers.ts";
 import { didYouMean, type Problem, type Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
@@ -28,9 +22,7 @@ export function checkMembers(
   const checkAddress = (path: string, text: string | undefined): HttpAddress | undefined => {
     if (text === undefined) return undefined;
     const isHttp = path.endsWith(".http");
-    const address: HttpAddress | undefined = isHttp
-      ? parseHttpAddress(text)
-      : parseHostPort(text, 1);
+    const address: HttpAddress | undefined = isHttp ? parseHttpAddress(text) : parseHostPort(text);
     if (address === undefined) {
       const hint = isHttp ? `${addressHint} For HTTPS, write https://HOST:PORT.` : addressHint;
       problems.add({ path, message: `"${text}" is not an address`, hint });

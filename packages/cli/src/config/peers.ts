@@ -1,13 +1,8 @@
 // Checks `peers` and `advertise`. They replace `id` and `members` for instances without stable
 // names, which get random ids and find each other through DNS or a list of addresses.
 
-import {
-  formatHostPort,
-  type HostPort,
-  isWildcard,
-  normalAddress,
-  parseHostPort,
-} from "@quorate/server/internal";
+import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
+import { isWildcard, normalAddress } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Config, Member } from "./types.ts";
@@ -65,7 +60,7 @@ export function checkPeers(
 export function defaultPeerListen(settings: Settings, problems: Problems): HostPort | undefined {
   const { advertise, peers = [], secret, secretFile, transport } = settings;
   const names = [advertise.peer ?? peers].flat();
-  const [port, ...otherPorts] = names.map((name) => parseHostPort(name, 1)?.port);
+  const [port, ...otherPorts] = names.map((name) => parseHostPort(name)?.port);
   if (port === undefined || otherPorts.some((other) => other !== port)) {
     problems.add({
       path: "listen.peer",
@@ -87,7 +82,7 @@ function checkNames(names: readonly string[], problems: Problems): void {
     problems.add({ path: "peers", message, hint });
   }
   for (const name of names) {
-    const address = parseHostPort(name, 1);
+    const address = parseHostPort(name);
     const isValid = address === undefined ? srvNamePattern.test(name) : !isWildcard(address.host);
     if (!isValid) {
       problems.add({ path: "peers", message: `"${name}" is not the address of an instance`, hint });

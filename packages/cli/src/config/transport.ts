@@ -1,6 +1,6 @@
 // Checks `transport`. Plain TCP may leave this machine only if the operator has set `insecure`.
 
-import { formatHostPort, isLoopback, parseHostPort } from "@quorate/server/internal";
+import { formatHostPort, isLoopback, parseHostPort } from "@quorate/contracts/internal";
 import { type Problems, seeExample } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import { checkSecret } from "./secret.ts";
@@ -73,7 +73,7 @@ function checkTcp(
 /** Reports the addresses through which unprotected TCP would leave or enter this machine. */
 function requireLoopback(settings: Settings, members: Config["members"], problems: Problems): void {
   const peerNames = [settings.peers ?? []].flat();
-  const remoteName = peerNames.find((name) => !isLoopback(parseHostPort(name, 1)?.host ?? name));
+  const remoteName = peerNames.find((name) => !isLoopback(name));
   if (remoteName !== undefined) {
     problems.add({
       path: "secret",
@@ -119,5 +119,5 @@ function checkNats(transport: Settings["transport"], problems: Problems): Config
 
 function isRemoteWithoutTls(server: string): boolean {
   const { scheme, host = "" } = brokerPattern.exec(server)?.groups ?? {};
-  return scheme === "nats" && !isLoopback(host.replaceAll(/[[\]]/g, ""));
+  return scheme === "nats" && !isLoopback(host);
 }

@@ -1,8 +1,9 @@
 // The configuration of a node after all checks. It differs from the `Settings` of schema.ts only in
 // the keys that the checks parse or combine. All other keys pass through unchanged.
 
+import type { HostPort } from "@quorate/contracts/internal";
 import type { Advertised } from "@quorate/raft";
-import type { Access, HostPort, HttpAddress } from "@quorate/server/internal";
+import type { Access, HttpAddress } from "@quorate/server/internal";
 import type { Settings } from "./schema.ts";
 
 /** A checked configuration, and the risks in it that do not prevent the start. */

@@ -2,9 +2,9 @@
 // `run-node.ts` adds what belongs to the process, such as signals.
 
 import type { Transport } from "@quorate/contracts";
-import { isInUse } from "@quorate/contracts/internal";
+import { formatHostPort, isInUse } from "@quorate/contracts/internal";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/raft";
-import { formatHostPort, urlOf } from "@quorate/server/internal";
+import { urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";

@@ -2,6 +2,7 @@
 // unencrypted only to loopback addresses.
 
 import { QuorateError } from "@quorate/contracts";
+import { isLoopback } from "@quorate/contracts/internal";
 import { type FetchFunction, isClientPort } from "./link.ts";
 import { platform, readCertificates, type TlsOptions } from "./sockets.ts";
 
@@ -28,8 +29,7 @@ export type Credentials = {
 export function tokenFor(url: string, { token, insecure }: Credentials): string | undefined {
   if (token === undefined) return undefined;
   const { protocol, host, hostname } = new URL(url);
-  const isLoopback = /^(?:localhost|\[::1\]|127(?:\.\d{1,3}){3})$/.test(hostname);
-  if (protocol !== "https:" && protocol !== "tls:" && !isLoopback && insecure !== true) {
+  if (protocol !== "https:" && protocol !== "tls:" && !isLoopback(hostname) && insecure !== true) {
     const target = `${protocol}//${host}`;
     const message = `the token was not sent to ${target}, because it would travel unencrypted`;
     const hint =

@@ -6,7 +6,14 @@ export * as schema from "./schema.ts";
 export { idSchema } from "./id-schema.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { findMalformed } from "../adapter-kit/message-fields.ts";
-export { isRemoteAddress } from "./remote-address.ts";
+export {
+  formatHost,
+  formatHostPort,
+  type HostPort,
+  isLoopback,
+  isRemoteAddress,
+  parseHostPort,
+} from "./host-port.ts";
 export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine

@@ -2,8 +2,7 @@
 
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
-import { isLoopback } from "../sockets/addresses.ts";
+import { checkArgument, isLoopback, schema } from "@quorate/contracts/internal";
 
 /** All roles, the weakest first. */
 export const roles = ["read", "write", "admin"] as const;

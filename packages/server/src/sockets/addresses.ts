@@ -1,11 +1,6 @@
 // Parses, checks and formats addresses, without network access.
 
-import { describeAddress as formatHostPort } from "@quorate/connection/internal";
-
-export { formatHostPort };
-
-/** A host name or IP address, and a port. */
-export type HostPort = { readonly host: string; readonly port: number };
+import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
 
 /** The address of an HTTP interface. */
 export type HttpAddress = HostPort & {
@@ -17,18 +12,6 @@ export type HttpAddress = HostPort & {
 
 const httpAddressParts =
   /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)(?<path>(?:\/(?!\.+(?:\/|$))[\w.~%@:+-]+)*)\/?$/;
-const hostPort = /^(?:\[([0-9a-fA-F:.%]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/;
-
-/**
- * Parses `HOST:PORT` or `[IPV6]:PORT`, and returns undefined for any other string. `minPort` is 0
- * where the system may choose the port.
- */
-export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefined {
-  const match = hostPort.exec(text);
-  const host = match?.[1] ?? match?.[2];
-  const port = Number(match?.[3]);
-  return host === undefined || port < minPort || port > 65_535 ? undefined : { host, port };
-}
 
 /**
  * Parses an HTTP address: `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`, each with an
@@ -37,8 +20,8 @@ export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefine
 export function parseHttpAddress(text: string): HttpAddress | undefined {
   const { scheme, rest = "", path = "" } = httpAddressParts.exec(text)?.groups ?? {};
   const defaultPort = scheme === "https" ? 443 : 80;
-  let address: HttpAddress | undefined = parseHostPort(rest, 1);
-  if (scheme !== undefined) address ??= parseHostPort(`${rest}:${defaultPort}`, 1);
+  let address: HttpAddress | undefined = parseHostPort(rest);
+  if (scheme !== undefined) address ??= parseHostPort(`${rest}:${defaultPort}`);
   if (address === undefined) return undefined;
   if (scheme === "https") address = { ...address, isTls: true };
   return path === "" ? address : { ...address, path };
@@ -61,15 +44,10 @@ export function normalAddress(
   purpose: "peer" | "http" | "client",
   text: string,
 ): { readonly host: string; readonly text: string } | undefined {
-  const address = purpose === "http" ? parseHttpAddress(text) : parseHostPort(text, 1);
+  const address = purpose === "http" ? parseHttpAddress(text) : parseHostPort(text);
   if (address === undefined) return undefined;
   const format = purpose === "http" ? urlOf : formatHostPort;
   return { host: address.host, text: format(address) };
-}
-
-/** Returns true for hosts that only the same machine can reach. */
-export function isLoopback(host: string): boolean {
-  return host === "localhost" || host === "::1" || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
 /**

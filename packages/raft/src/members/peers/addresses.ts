@@ -1,7 +1,7 @@
 // The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
 // string for each member.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { check, formatHost, parseHostPort, schema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
@@ -24,7 +24,12 @@ const matching = (expected: string, form: RegExp): schema.Schema =>
 const addressFields = {
   peer: schema.optional(schema.text),
   http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
-  client: matching("HOST:PORT", /^[^\s/]+:\d+$/),
+  client: schema.optional(
+    schema.is(
+      "HOST:PORT",
+      (value) => typeof value === "string" && parseHostPort(value, 0) !== undefined,
+    ),
+  ),
 };
 export const addressSchema: schema.Schema = schema.object<MemberAddress>(addressFields);
 /** For addresses that a user writes. It rejects unknown keys, which are probably misspelled. */
@@ -53,13 +58,6 @@ export function decodeAddress(text: string): MemberAddress | undefined {
   }
 }
 
-/** Splits `host:port`, or returns undefined for another form. An IPv6 host keeps its brackets. */
-export function splitAddress(address: string): { host: string; port: number } | undefined {
-  const [, host, digits] = /^(\[[^\]\s]+\]|[^\s:/,[\]]+):(\d{1,5})$/.exec(address) ?? [];
-  const port = Number(digits);
-  return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
-}
-
 /** Returns the advertised addresses with `host` in place of `{host}`. */
 export function advertisedAt(host: string, { http, client }: Advertised = {}): Advertised {
   const addresses: { http?: string; client?: string } = {};
@@ -70,8 +68,8 @@ export function advertisedAt(host: string, { http, client }: Advertised = {}): A
 
 /** Returns this node's addresses for the log. `peer` is undefined for a member that runs alone. */
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
-  const host = splitAddress(peer ?? "")?.host ?? "127.0.0.1";
-  const advertised = advertisedAt(host, advertise);
+  const host = parseHostPort(peer ?? "")?.host ?? "127.0.0.1";
+  const advertised = advertisedAt(formatHost(host), advertise);
   return encodeAddress(peer === undefined ? advertised : { peer, ...advertised });
 }
 

@@ -9,9 +9,9 @@ import {
   type FoundServer,
   messageOf,
 } from "@quorate/contracts";
+import { parseHostPort } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { RETRY_MS } from "../hellos/hello-timer.ts";
-import { splitAddress } from "./addresses.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
 
 /** The reason why an instance may exist that this node has not found. */
@@ -283,7 +283,7 @@ export class PeerDiscovery {
 
 /** True for `host:port` with at most one IPv4 address and one IPv6 address. */
 function isOneHost({ name, addresses }: Lookup): boolean {
-  return splitAddress(name) !== undefined && fitOneHost(addresses);
+  return parseHostPort(name) !== undefined && fitOneHost(addresses);
 }
 
 /** True if there is at most one IPv4 address and at most one IPv6 address. */

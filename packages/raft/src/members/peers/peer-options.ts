@@ -2,8 +2,8 @@
 // forms: named `members`, `peers` with random ids, and one member alone.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/internal";
-import { type Advertised, advertisedAt, addressSchema, splitAddress } from "./addresses.ts";
+import { parseHostPort, schema } from "@quorate/contracts/internal";
+import { type Advertised, advertisedAt, addressSchema } from "./addresses.ts";
 
 /** The options of a node with a random id. They cannot be combined with named members. */
 export type PeersOptions = {
@@ -44,7 +44,7 @@ const MAX_PEERS = 64;
 const { is, listOf, optional } = schema;
 
 const isAddress = (value: unknown) =>
-  typeof value === "string" && splitAddress(value) !== undefined;
+  typeof value === "string" && parseHostPort(value) !== undefined;
 const isSrvName = (value: unknown) => typeof value === "string" && /^_[\w-]+\.[\w.-]+$/.test(value);
 const peerName = is(
   'host:port or the name of an SRV record, such as "app.internal:7100" or "_app._tcp.internal"',
@@ -113,7 +113,7 @@ export function checkPeerOptions(
 /** Returns the `host:port` for the transport. `[::]` stands for all interfaces. */
 export function listenAddress({ listen, peers = [], address }: LocationOptions): string {
   if (typeof listen === "string") return listen;
-  const portOf = (name: string) => splitAddress(name)?.port;
+  const portOf = (name: string) => parseHostPort(name)?.port;
   const [first, ...others] = [peers].flat().map(portOf);
   const shared = others.every((port) => port === first) ? first : undefined;
   const port = listen ?? shared ?? portOf(address ?? "");

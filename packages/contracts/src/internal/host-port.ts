@@ -1,0 +1,44 @@
+// Parses and formats `host:port`, and tells the addresses of this machine from all others.
+
+/** A host name or IP address, and a port. An IPv6 address has no brackets. */
+export type HostPort = { readonly host: string; readonly port: number };
+
+const HOST_PORT =
+  /^(?:\[(?<ipv6>[\da-f:.]+(?:%[\w.-]+)?)\]|(?<name>[^\s:/,@[\]]+)):(?<digits>\d{1,5})$/i;
+const LOOPBACK = /^(?:localhost|::1|\[::1\]|127(?:\.(?:25[0-5]|2[0-4]\d|1?\d?\d)){3})$/i;
+
+/**
+ * Parses `HOST:PORT` or `[IPV6]:PORT`, and returns undefined for any other string. `minPort` is 0
+ * where the system may choose the port.
+ */
+export function parseHostPort(text: string, minPort: 0 | 1 = 1): HostPort | undefined {
+  const { ipv6, name, digits } = HOST_PORT.exec(text)?.groups ?? {};
+  const host = ipv6 ?? name;
+  const port = Number(digits);
+  return host !== undefined && port >= minPort && port <= 65_535 ? { host, port } : undefined;
+}
+
+/** Returns `HOST:PORT`, with brackets around an IPv6 address. */
+export function formatHostPort({ host, port }: HostPort): string {
+  return `${formatHost(host)}:${port}`;
+}
+
+/** Returns a host as a URL contains it, with brackets around an IPv6 address. */
+export function formatHost(host: string): string {
+  return host.includes(":") ? `[${host}]` : host;
+}
+
+/** True if only this machine can reach a host, a `host:port` or a URL. */
+export function isLoopback(address: string): boolean {
+  const isUrl = address.includes("://") && URL.canParse(address);
+  const host = isUrl ? new URL(address).hostname : parseHostPort(address, 0)?.host;
+  return LOOPBACK.test(host ?? address);
+}
+
+/**
+ * True for a `host:port` or a URL beyond loopback. False for a plain name, which only a network in
+ * memory or a broker can deliver to.
+ */
+export function isRemoteAddress(address: string | undefined): boolean {
+  return address !== undefined && address.includes(":") && !isLoopback(address);
+}
