@@ -1,5 +1,5 @@
 // The options of `startNode`, and their check. The variants for a worker thread and for a node
-// without a disk are in worker/options.ts and ephemeral/options.ts.
+// without a disk are in worker/options.ts and ephemeral.ts.
 
 import type { Transport } from "@quorate/contracts";
 import { check, idSchema, schema } from "@quorate/contracts/internal";

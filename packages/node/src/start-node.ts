@@ -30,8 +30,7 @@ import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
-import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
-import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
+import { type EphemeralNodeOptions, isEphemeral, withMemoryStores } from "./ephemeral.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
@@ -72,10 +71,9 @@ export async function startNode<S extends State>(
   checkRuntime();
   checkOptionNames("startNode", options, optionNames().names);
   // A node that is started during a request must not keep the context of that request.
-  return inEmptyContext(() => {
-    if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
-    return startMember(options, new AbortController());
-  });
+  return inEmptyContext(() =>
+    startMember(isEphemeral<S>(options) ? withMemoryStores(options) : options),
+  );
 }
 
 /** Returns the names of the options of `startNode`, and of the options within each group. */
@@ -101,10 +99,7 @@ function checkRuntime(): void {
   throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message });
 }
 
-async function startMember<S extends State>(
-  options: AnyOptions<S>,
-  ending: AbortController,
-): Promise<StateNode<S>> {
+async function startMember<S extends State>(options: AnyOptions<S>): Promise<StateNode<S>> {
   checkOptions(options);
   const { cluster, state, members = {} } = options;
   const address = checkedListenAddress(options);
@@ -122,6 +117,7 @@ async function startMember<S extends State>(
   );
   // Other members may call this member before its `StateNode` exists. Their calls wait.
   const started = Promise.withResolvers<StateNode<S>>();
+  const ending = new AbortController();
   const onRaftEvent = (event: NodeEvent): void => {
     if (event.type === "failed") {
       ending.abort(new QuorateError({ ...event, message: event.detail }));

@@ -4,7 +4,6 @@
 
 import {
   type ChecksummedSnapshot,
-  codeOf,
   isQuorateError,
   type QuorateError,
   type StoredSnapshot,
@@ -494,11 +493,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
       this.raft.query(call, { forward: true, ...options, ...bounds });
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
     const repeating = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
-    return repeat(repeating, attempt).catch((error: unknown) => {
-      // If an ephemeral node has dropped its data, the last attempt only found a closed node. The
-      // signal has the real reason.
-      const reason: unknown = this.signal.reason;
-      throw codeOf(reason) === "QUORATE_CLUSTER_CHANGED" ? reason : error;
-    });
+    return repeat(repeating, attempt);
   }
 }

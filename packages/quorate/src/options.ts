@@ -47,8 +47,8 @@ export type OwnOptions = {
    */
   readonly bootstrapUntil?: string | undefined;
   /**
-   * Keeps everything in memory. After 20 s without a leader, the node drops its data and starts
-   * again.
+   * Keeps everything in memory. After 20 s without a leader, the node stops with
+   * `QUORATE_CLUSTER_CHANGED`, and its platform must restart the process.
    *
    * **A lock can have two holders, and a job can run twice**, because instances that cannot find
    * each other bootstrap two clusters.

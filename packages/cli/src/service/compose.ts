@@ -80,31 +80,27 @@ function storesOf(storage: LogStorage, snapshots: SnapshotStore): Stores {
   return { storage, snapshots, [Symbol.asyncDispose]: close };
 }
 
-/**
- * Resolves with a factory, because an ephemeral node needs a new transport when it loses its data.
- */
 export async function composeTransport({
   transport,
   id,
   listen,
   members,
-}: Config): Promise<() => Transport> {
+}: Config): Promise<Transport> {
   switch (transport.type) {
     case "tcp":
-      return () =>
-        tcpTransport({
-          listen: addressOf(listen.peer),
-          peers: peersOf(members, id),
-          codec: msgpackCodec(),
-          insecure: transport.insecure,
-          ...(transport.tls !== undefined && { tls: transport.tls }),
-          ...(transport.secrets !== undefined && { secret: transport.secrets }),
-        });
+      return tcpTransport({
+        listen: addressOf(listen.peer),
+        peers: peersOf(members, id),
+        codec: msgpackCodec(),
+        insecure: transport.insecure,
+        ...(transport.tls !== undefined && { tls: transport.tls }),
+        ...(transport.secrets !== undefined && { secret: transport.secrets }),
+      });
     case "nats": {
       // Loaded only here, because the NATS client would delay the start of every node.
       const { natsTransport } = await import("@quorate/transport-nats");
       const { servers, subjectPrefix } = transport;
-      return () => natsTransport({ servers, subjectPrefix, codec: msgpackCodec() });
+      return natsTransport({ servers, subjectPrefix, codec: msgpackCodec() });
     }
   }
 }

@@ -71,13 +71,13 @@ export async function startServer<S extends State>(
   const access = new AccessFiles(checked, audit);
   const start = async (): Promise<RunningService<S>> => {
     const { listen, http, client } = config;
-    const newTransport = await composeTransport(config);
+    const transport = await composeTransport(config);
     const onDisconnected = (details: object): void => logger.warn(details, "clientDisconnected");
     return startService(definition, {
       ...nodeOptionsOf(config),
       ...placeOptionsOf(config),
       ...(await storeOptionsOf(config, logger, monitor)),
-      transport: () => wrapTransport(newTransport()),
+      transport: wrapTransport(transport),
       http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
       ...(listen.client && {
         client: { ...listen.client, limits: client.limits, ...access.ports.client, onDisconnected },

@@ -4,7 +4,7 @@
 //   caller   sends ──────────── 0.9 × ttl ────────────► aborts
 //   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
 
-import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect, inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions, InternalCaller } from "../caller.ts";
 import { waitingTtlMs } from "../state/claims.ts";
@@ -304,13 +304,9 @@ export class Lease {
           this.#skipPause();
         }
       }
-    } catch (error) {
+    } catch {
       // A failed watch does no harm: the next renewal detects a change too, and starts another
-      // watch. But if an ephemeral node has dropped its data, the claim has probably ended, so
-      // renew at once.
-      if (codeOf(error) === "QUORATE_CLUSTER_CHANGED") {
-        this.#skipPause();
-      }
+      // watch.
     }
     if (this.#watching === watching) {
       this.#watching = undefined;
@@ -343,18 +339,16 @@ export class Lease {
 }
 
 /**
- * Returns true if a failed call should be repeated. Two codes count as temporary only for locks:
+ * Returns true if a failed call should be repeated.
  *
- * - `QUORATE_COMMAND_ABANDONED`: two leaders in a row were lost during the call, so the cluster
- *   suspects its command. The commands of locks are harmless, and two elections must not end a
- *   lease.
- * - `QUORATE_CLUSTER_CHANGED`: an ephemeral node continues in another cluster. A client does not
- *   continue, but its signal aborts, which ends its leases anyway.
+ * `QUORATE_COMMAND_ABANDONED` is temporary only for locks. Two leaders in a row were lost during
+ * the call, so the cluster suspects its command. The commands of locks are harmless, and two
+ * elections must not end a lease.
  */
 function isTemporary(error: unknown): boolean {
   if (!isQuorateError(error)) return false;
   if (error.retryable || error.outcome === "unknown") return true;
-  return error.code === "QUORATE_COMMAND_ABANDONED" || error.code === "QUORATE_CLUSTER_CHANGED";
+  return error.code === "QUORATE_COMMAND_ABANDONED";
 }
 
 /**

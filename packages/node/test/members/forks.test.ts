@@ -68,11 +68,14 @@ test("two clusters of three voters serve nothing until one of them is closed", a
 
 test("of two ephemeral clusters, one continues and takes in the other", async () => {
   const { first, second } = await twoClusters(EPHEMERAL);
-  const before = fleet.clusterIds;
-  expect(await fleet.writing([...first, ...second])).toHaveLength(3);
+  const all = [...first, ...second];
+  expect(await fleet.writing(all)).toHaveLength(3);
   await fleet.run(25_000);
-  expect(await fleet.writing([...first, ...second])).toHaveLength(6);
-  expect(fleet.clusterIds).toEqual([expect.toBeOneOf([...before])]);
+  const stopped = all.filter(({ signal }) => signal.aborted).map(({ number }) => number);
+  const restarted = await fleet.startEach(stopped, EPHEMERAL);
+  await fleet.ready(restarted);
+  expect(await fleet.writing([...all, ...restarted])).toHaveLength(6);
+  expect(fleet.clusterIds).toHaveLength(2);
 });
 
 test("any number of single voters cannot stop a cluster of several, and serve nothing", async () => {

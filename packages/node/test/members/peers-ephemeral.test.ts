@@ -1,23 +1,30 @@
 // Instances with `peers` and without disks.
 
 import { expect, test } from "vitest";
-import { idsOf, reported, votersOf } from "../support/fleet.ts";
+import { idsOf, type Instance, votersOf } from "../support/fleet.ts";
 import { EPHEMERAL, fleet, useFleet } from "../support/fleet-setup.ts";
 import { hit } from "../support/state-cluster.ts";
 
 useFleet();
 
-test("the survivor of two crashes founds a new cluster under a new id", async () => {
+/** Waits until a node has lost its cluster, and starts an empty node in its place. */
+async function restartWhenStopped(node: Instance, options = EPHEMERAL): Promise<Instance> {
+  await fleet.until(() => node.signal.aborted);
+  expect(node.signal.reason).toMatchObject({ code: "QUORATE_CLUSTER_CHANGED" });
+  return fleet.start(node.number, options);
+}
+
+test("the survivor of two crashes stops, so that a new cluster bootstraps", async () => {
   const [one, two, three] = await fleet.bootstrap(EPHEMERAL);
-  const oldId = one.id;
   await fleet.crash([two, three]);
+  await fleet.run(3000);
   const others = await fleet.startEach([2, 3], EPHEMERAL);
-  await fleet.ready([one, ...others]);
-  expect(one.id).not.toBe(oldId);
-  expect(votersOf(one)).toEqual(idsOf([one, ...others]));
+  const restarted = await restartWhenStopped(one);
+  await fleet.ready([restarted, ...others]);
+  expect(votersOf(restarted)).toEqual(idsOf([restarted, ...others]));
 });
 
-test("an instance that meets the successor of its cluster joins it, and does not stop", async () => {
+test("an instance that meets the successor of its cluster joins it after a restart", async () => {
   const [one, two, three] = await fleet.bootstrap(EPHEMERAL);
   await fleet.crash([two, three]);
   fleet.publish([4, 5, 6]);
@@ -27,12 +34,13 @@ test("an instance that meets the successor of its cluster joins it, and does not
   await fleet.settle(four.call.counters.add(hit, { timeoutMs: 10_000 }));
 
   fleet.network.heal();
-  await fleet.ready([one]);
+  const restarted = await restartWhenStopped(one);
+  await fleet.ready([restarted]);
 
-  expect(await fleet.settle(one.call.counters.add(hit))).toBe(2);
+  expect(await fleet.settle(restarted.call.counters.add(hit))).toBe(2);
 });
 
-test("a single voter that meets a larger cluster drops its data, and joins it", async () => {
+test("a single voter that meets a larger cluster stops, and joins it after a restart", async () => {
   const options = { ...EPHEMERAL, voters: 1 };
   let isSplit = true;
   fleet.partition([1], [2, 3]);
@@ -44,11 +52,8 @@ test("a single voter that meets a larger cluster drops its data, and joins it", 
 
   isSplit = false;
   fleet.network.heal();
-  await fleet.until(() => one.signal.aborted || one.raft.clusterId === two.raft.clusterId);
+  const restarted = await restartWhenStopped(one, { ...options, sees: () => [1, 2, 3] });
 
-  expect(one.signal.reason).toBeUndefined();
-  expect(await fleet.settle(one.call.counters.add(hit))).toBe(2);
-  expect(reported(one).filter((text) => text.startsWith("QUORATE_CLUSTER_CHANGED"))).toEqual([
-    expect.stringContaining("in another cluster, so it drops the data"),
-  ]);
+  expect(String(one.signal.reason)).toContain("in another cluster");
+  expect(await fleet.settle(restarted.call.counters.add(hit))).toBe(2);
 });

@@ -55,9 +55,9 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   /**
    * True if the stores are in memory on purpose. A first start then needs no `bootstrapUntil`.
    *
-   * An ephemeral node shares a cluster only with other ephemeral nodes. If most of its peers belong
-   * to another cluster, it warns with `QUORATE_CLUSTER_CHANGED`. Replace it with an empty node
-   * then.
+   * An ephemeral node shares a cluster only with other ephemeral nodes. It stops with
+   * `QUORATE_CLUSTER_CHANGED` after 20 s without a leader, or if most of its peers belong to
+   * another cluster. Start an empty node then.
    */
   readonly ephemeral?: boolean | undefined;
   /**

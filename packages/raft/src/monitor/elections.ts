@@ -132,17 +132,6 @@ export class Elections {
     return "Elections";
   }
 
-  /** Called when an ephemeral node starts again as a new member. The counters continue. */
-  restart(id: NodeId): void {
-    this.id = id;
-    this.#asked.clear();
-    this.#reason = "start";
-    this.#leaderId = undefined;
-    this.leaderTerm = undefined;
-    this.#disconnectedMs = undefined;
-    this.#campaign = undefined;
-  }
-
   onSent(message: Message): void {
     if (message.type === "voteRequest") this.#asked.add(message.to);
   }

@@ -68,7 +68,6 @@ function collectors(node: MonitoredNode, more: MetricTable) {
     type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
     reset: () => {},
     get(): MetricValues {
-      // Read the id at each scrape, because an ephemeral node changes it.
       const { clusterName, id } = node.raft.currentStatus();
       const found = read();
       const series: readonly Series[] =

@@ -91,7 +91,7 @@ export class NodeMonitor {
     heartbeatMs: optionRules.timing.heartbeatMs.default,
   };
   #calls: Calls | undefined;
-  #commits = new CommitTimes();
+  readonly #commits = new CommitTimes();
   readonly #clock: Clock;
   #leaderlessSinceMs: number | undefined;
   #isFirstCommit = false;
@@ -207,17 +207,6 @@ export class NodeMonitor {
     this.timing = timing;
     this.#calls = calls;
     return this.measurements.operations;
-  }
-
-  /**
-   * Called by an ephemeral node that has dropped its data. Its terms and indexes start again.
-   *
-   * @internal
-   */
-  restart(id: NodeId): void {
-    this.elections.restart(id);
-    this.lastElection = undefined;
-    this.#commits = new CommitTimes();
   }
 
   /**

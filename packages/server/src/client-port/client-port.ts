@@ -15,9 +15,7 @@ type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "on
 
 /** The connections of clients to one node. */
 export class ClientPort {
-  readonly #shared: Omit<ConnectionParts, "nodeId" | "remote" | "onEnd">;
-  /** The id is read for each connection, because an ephemeral node changes its id. */
-  readonly #node: { readonly id: string };
+  readonly #shared: Omit<ConnectionParts, "remote" | "onEnd">;
   readonly #connections = new Set<ClientConnection>();
   #isClosing = false;
   #onEmpty: () => void = () => {};
@@ -25,8 +23,7 @@ export class ClientPort {
   constructor({ node, addressOf, ...parts }: ClientPortParts) {
     const answers = new NodeAnswers(node, addressOf, parts.clock);
     const unread = new UnreadAnswers(parts.limits);
-    this.#shared = { ...parts, clusterName: node.cluster, answers, unread };
-    this.#node = node;
+    this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, answers, unread };
   }
 
   /** The number of open connections. */
@@ -47,7 +44,6 @@ export class ClientPort {
     }
     const connection: ClientConnection = new ClientConnection(channel, {
       ...this.#shared,
-      nodeId: this.#node.id,
       remote,
       onEnd: () => {
         this.#connections.delete(connection);

@@ -319,17 +319,16 @@ export class ClientConnection {
       this.#expectedClusterId = request.clusterId;
       return;
     }
-    const expectedClusterId = this.#expectedClusterId;
     try {
       // A bundle is not counted. If the client has a limit, `checkRole` rejects the bundle, and the
       // client sends its calls one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
-      answers.checkCluster(request, expectedClusterId);
+      answers.checkCluster(request, this.#expectedClusterId);
       const audit = checkRole(caller, request);
       this.#checkUser();
       if (request.type === "watch") {
-        this.#watch(id, { ...request, expectedClusterId }, caller);
+        this.#watch(id, request, caller);
         return;
       }
       this.#inFlight += 1;
@@ -337,7 +336,7 @@ export class ClientConnection {
       const hasLeft = () => this.#state === "ended" || this.#awaited.get(id) === undefined;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
-      const answering = answers.answer(asked, { audit, expectedClusterId, hasLeft });
+      const answering = answers.answer(asked, { audit, hasLeft });
       void answering.then((answer) => this.#onAnswer(id, answer));
     } catch (error) {
       this.#send(id, encodeFailure(error));
@@ -393,7 +392,7 @@ export class ClientConnection {
 
   /**
    * Sends the cluster id before the first answer with data of that cluster. The id may be new since
-   * the welcome: the node may have been empty then, and an ephemeral node can change its cluster.
+   * the welcome: the node may have been empty then.
    */
   #sendNewClusterId(): void {
     const { clusterId } = this.#parts.answers;

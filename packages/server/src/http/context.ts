@@ -7,7 +7,6 @@ import type { CallStart } from "@quorate/state/internal";
 import type { Context } from "hono";
 import type { Caller, Remote } from "../access/access-control.ts";
 import type { Action } from "../access/authorization.ts";
-import { checkCluster, expectedClusterOf } from "../node/expected-cluster.ts";
 import { RequestWrites, writesOf } from "./request-writes.ts";
 import type { Service } from "./service.ts";
 
@@ -92,17 +91,6 @@ export function scopeOf(c: Context | undefined): RequestScope {
       "pass the context of the handler (a call or query takes it as its last argument), " +
       "and give its app to serve as the option routes",
   });
-}
-
-/**
- * Throws if the node does not belong to the cluster that the request names in `Raft-Cluster-Id`.
- *
- * Without that header, the first result of the request determines the cluster. Otherwise a route
- * could write to one cluster what it has read from another.
- */
-export function checkRequestCluster(c: Context): void {
-  const { service, details } = scopeOf(c);
-  checkCluster(service.node.raft, expectedClusterOf(c.req.raw) ?? details?.clusterId);
 }
 
 /** Returns true if the client no longer waits for the response. */

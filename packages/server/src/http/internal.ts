@@ -2,6 +2,6 @@
 // change in any release.
 
 export { isDeeperThan } from "../json/json-value.ts";
-export { checkRequestCluster, scopeOf } from "./context.ts";
+export { scopeOf } from "./context.ts";
 export { readBytes, rejectContentCoding } from "./requests/body.ts";
 export { describeProblem } from "./responses/problem-catalogue.ts";

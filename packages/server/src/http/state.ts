@@ -30,7 +30,7 @@ import {
 } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
-import { type AnswerDetails, checkRequestCluster, hasClientLeft, scopeOf } from "./context.ts";
+import { type AnswerDetails, hasClientLeft, scopeOf } from "./context.ts";
 import { requestIdOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
 import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
 import type { Service } from "./service.ts";
@@ -108,7 +108,6 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const options = queryOptionsOf(c);
   const { permissions } = scope.caller;
   if (permissions !== undefined) await permissions.require(queryActions(call));
-  checkRequestCluster(c);
   // Without a valid lease, the node answers a lease read as linearizable and returns that level.
   const result = await countedQuery(raft, call, options);
   const { index, term, consistency } = result;
@@ -217,7 +216,6 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
     const start =
       name.key === undefined ? undefined : (scope.start ?? node.machine.layer.noteStart());
     do {
-      checkRequestCluster(c);
       const request = encodeCall(call, { ...name, beganMs: start?.beganMs });
       const proposal = await scope.writes.track(() => node.runRequest(request, { hasLeft }));
       result = proposal.result;
@@ -236,7 +234,6 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
 async function permitStream(c: Context, actions: readonly Action[]): Promise<void> {
   const { caller, streamedActions } = scopeOf(c);
   await caller.permissions?.require(actions);
-  checkRequestCluster(c);
   streamedActions.push(...actions);
 }
 

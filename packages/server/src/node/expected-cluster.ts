@@ -13,8 +13,8 @@ type Raft = Pick<ServiceNode["raft"], "clusterId" | "currentStatus">;
 const MAX_ID_LENGTH = 128;
 
 /**
- * Throws if the caller expects a cluster to which the node does not belong. An ephemeral node can
- * change its cluster during any wait, so check again after each wait that precedes an effect.
+ * Throws if the caller expects a cluster to which the node does not belong. A node never changes
+ * its cluster, so one check at the start of a request is enough.
  *
  * Only a node with a leader throws `QUORATE_CLUSTER_CHANGED`, which ends a client. Other nodes
  * throw `QUORATE_NO_LEADER`, so that the caller tries the next node: one member with an empty or a

@@ -26,7 +26,6 @@ export class LastMinute {
   readonly #unsubscribe: () => void;
   /** The times are monotonic, because a wall clock that is set would distort the past. */
   #samples: { readonly atMs: number; readonly view: Omit<Sample, "timeMs"> }[] = [];
-  #clusterId: string | undefined;
   #cancelTimer = (): void => {};
 
   constructor(node: MonitoredNode, clock: Clock) {
@@ -58,12 +57,9 @@ export class LastMinute {
 
   #takeSample(): void {
     const status = this.#node.raft.currentStatus();
-    const { clusterId, role, term, leaderId, commitIndex } = status;
+    const { role, term, leaderId, commitIndex } = status;
     // A timer would keep the process of a stopped node alive.
     if (status.state !== "running") return;
-    // An ephemeral node can move to another cluster, whose terms and indexes begin again.
-    if (this.#clusterId !== undefined && clusterId !== this.#clusterId) this.#samples = [];
-    this.#clusterId = clusterId;
     const nowMs = this.#clock.now();
     const members = healthOf(this.#node).members.map(({ id, state }) => ({ id, state }));
     this.#samples = this.#samples.filter(({ atMs }) => atMs > nowMs - WINDOW_MS);

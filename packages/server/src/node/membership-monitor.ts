@@ -61,7 +61,6 @@ export class MembershipMonitor {
     this.#cancelTimer?.();
   }
 
-  /** Read each time, because an ephemeral node changes its id. */
   get #nodeId(): string {
     return this.#parts.node.currentStatus().id;
   }

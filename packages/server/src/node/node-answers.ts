@@ -31,12 +31,9 @@ export type ServedNode = Pick<
 /** Requests with one answer. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
-/** A watch, with the cluster that its client requires. */
-export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex"> & {
-  readonly expectedClusterId?: string | undefined;
-};
+export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
-type AnswerOptions = Pick<WatchRequest, "expectedClusterId"> & {
+type AnswerOptions = {
   readonly audit?: Audit | undefined;
   /** Returns true once the client no longer waits. Its queued command is dropped then. */
   readonly hasLeft?: (() => boolean) | undefined;
@@ -125,14 +122,12 @@ export class NodeAnswers {
    */
   async answer(
     asked: SingleRequest | Promise<SingleRequest>,
-    { audit, expectedClusterId, hasLeft }: AnswerOptions = {},
+    { audit, hasLeft }: AnswerOptions = {},
   ): Promise<Uint8Array> {
     let stage: Stage = "denied";
     try {
       const request = "type" in asked ? asked : await asked;
       stage = "permitted";
-      // The node may have changed its cluster while the request waited for its permission.
-      this.checkCluster(request, expectedClusterId);
       if (request.type === "query") {
         const { call, conditions } = request;
         const options =
@@ -158,7 +153,7 @@ export class NodeAnswers {
 
   /** Starts a watch. The watcher is never called before this method returns. */
   watch(request: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
-    const { call, minIndex, expectedClusterId } = request;
+    const { call, minIndex } = request;
     const { raft, id } = this.#node;
     const onError = (error: unknown): void => onEnd(this.#failure(error));
     const callbacks: WatchCallbacks = {
@@ -174,7 +169,7 @@ export class NodeAnswers {
       onError,
     };
     // A client does not wait for this node to find a leader: it asks the next node.
-    const watch = this.watches.follow(call, callbacks, { startMs: 0, expectedClusterId });
+    const watch = this.watches.follow(call, callbacks, { startMs: 0 });
     return watch;
   }
 

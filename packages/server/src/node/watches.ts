@@ -5,7 +5,6 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
 import { type Call, decodeCall } from "@quorate/state/internal";
-import { checkCluster } from "./expected-cluster.ts";
 import type { ServiceNode } from "./service-node.ts";
 import { countInput } from "./waiting-inputs.ts";
 
@@ -23,9 +22,6 @@ export type WatchCallbacks = {
   /** Called if the node ends the watch. */
   readonly onError: (error: unknown) => void;
 };
-
-/** How long a watch waits for a leader, and the cluster that its client requires. */
-export type FollowOptions = WatchPatience & { readonly expectedClusterId?: string | undefined };
 
 export type Watch = {
   /** Call this when the client has read the earlier answers. */
@@ -52,8 +48,7 @@ export class OpenWatches {
   }
 
   /** Watches a query. The callbacks are never called before this method returns. */
-  follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: FollowOptions): Watch {
-    const { clusterId } = this.#node;
+  follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: WatchPatience): Watch {
     let latest: { readonly answer: unknown; readonly index: number } | undefined;
     const resume = (): void => {
       if (latest === undefined || !callbacks.isReady()) return;
@@ -62,12 +57,6 @@ export class OpenWatches {
       callbacks.onAnswer(answer, index);
     };
     const onAnswer = (answer: unknown, index: number): void => {
-      // A watch that waits for its first answer can outlast the cluster of an ephemeral node.
-      if (clusterId !== undefined && clusterId !== this.#node.clusterId) {
-        stop();
-        onError(clusterLeft(clusterId));
-        return;
-      }
       latest = { answer, index };
       resume();
     };
@@ -80,7 +69,6 @@ export class OpenWatches {
     let stop: () => void;
     try {
       if (this.#isClosed) throw serverClosing();
-      checkCluster(this.#node, options.expectedClusterId);
       const call = query instanceof Uint8Array ? decodeCall(query) : query;
       release = countInput(this.#node, call);
       stop = this.#watches.add(call, { onAnswer, onError }, options);
@@ -100,15 +88,6 @@ export class OpenWatches {
     this.#isClosed = true;
     this.#watches.failAll(serverClosing());
   }
-}
-
-/** The error is retryable, because the cluster may still run on other nodes. */
-function clusterLeft(clusterId: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_STALE_TOO_OLD",
-    message: `the watch has ended: the node has left the cluster ${clusterId}`,
-    hint: "watch again, here or at another node",
-  });
 }
 
 function serverClosing(): QuorateError {

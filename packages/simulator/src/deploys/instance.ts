@@ -17,6 +17,8 @@ import { type DeployState, state, type Writes } from "./writes.ts";
 const GRACE_MS = 15_000;
 /** The longest pause between two writes of an instance. */
 const MAX_THINK_MS = 1500;
+/** The longest time until the platform restarts a process that has stopped by itself. */
+const MAX_RESTART_MS = 3000;
 const WRONG_VOLUME_CODES = ["QUORATE_DUPLICATE_ID", "QUORATE_CLUSTER_MISMATCH"];
 
 /** The services of the site that an instance uses. */
@@ -53,21 +55,18 @@ export class Instance {
   wroteAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #site: Platform;
   readonly #random: SeededRandom;
-  readonly #host: Host;
+  #host: Host;
   readonly #removeRecord: () => void;
 
   constructor(site: Platform, options: InstanceOptions) {
     const { address } = options;
-    const process = new Process(site.world, { afterTurn: () => {}, delayMs: () => 0 });
     this.options = options;
     this.#site = site;
     this.#random = site.random.fork();
-    this.#host = { address, process, lookUp: site.dns.resolver(address) };
+    this.#host = { address, process: this.#newProcess(), lookUp: site.dns.resolver(address) };
     this.#removeRecord = site.dns.add(address);
     this.#note("start", `at ${address}, voters ${options.voters}`);
-    this.#run().catch((error: unknown) => {
-      if (this.isWanted) site.report("unexpected stop", `${options.name}: ${String(error)}`);
-    });
+    this.#launch();
   }
 
   /** False after a SIGTERM or a crash. */
@@ -109,7 +108,35 @@ export class Instance {
     return `${head}: ${id}, ${role} in ${clusterId}; ${members}\n  ${this.node.raft.explain()}`;
   }
 
+  #newProcess(): Process {
+    return new Process(this.#site.world, { afterTurn: () => {}, delayMs: () => 0 });
+  }
+
+  #launch(): void {
+    const { process } = this.#host;
+    this.#run().catch((error: unknown) => {
+      if (!this.isWanted || !process.isAlive) return;
+      this.#site.report("unexpected stop", `${this.options.name}: ${String(error)}`);
+    });
+  }
+
+  /** Restarts a process at the same address, as Kubernetes restarts a container. */
+  #restart(): void {
+    if (!this.isWanted) {
+      this.#end("exit", { isSilent: false });
+      return;
+    }
+    this.#note("restart", "");
+    this.#host.process.kill();
+    this.#site.network.leave(this.#host, { isSilent: false });
+    this.node = undefined;
+    this.phase = "starting";
+    this.#host = { ...this.#host, process: this.#newProcess() };
+    this.#host.process.post(this.#random.between(0, MAX_RESTART_MS), () => this.#launch());
+  }
+
   async #run(): Promise<void> {
+    const { process } = this.#host;
     const node = await this.#startNode();
     this.node = node;
     this.#note("id", node.id);
@@ -117,7 +144,6 @@ export class Instance {
     if (this.phase !== "starting") return;
     this.phase = "ready";
     this.#note("ready", "");
-    const { process } = this.#host;
     while (this.isWanted && this.options.mistake !== "noPeers") {
       await this.#write(node);
       const thinkMs = this.#random.between(0, MAX_THINK_MS);
@@ -173,6 +199,8 @@ export class Instance {
     const mayReject = this.options.mistake === "wrongVolume";
     if (event.type === "failed" && mayReject && WRONG_VOLUME_CODES.includes(event.code)) {
       this.#end("exit", { isSilent: false });
+    } else if (event.type === "failed" && event.code === "QUORATE_CLUSTER_CHANGED") {
+      this.#restart();
     } else if (event.type === "failed") {
       this.#site.report("unexpected stop", `${this.options.name}: ${event.code}: ${event.detail}`);
     } else if (event.type === "condition") {

@@ -36,8 +36,8 @@ const mistakes: readonly Mutant[] = [
     name: "keeps the data of a lost ephemeral cluster",
     edits: [
       {
-        package: "node",
-        file: "ephemeral/supervisor.ts",
+        package: "raft",
+        file: "members/ephemeral.ts",
         find: "LEADERLESS_MS = 20_000",
         replace: "LEADERLESS_MS = 1e9",
       },

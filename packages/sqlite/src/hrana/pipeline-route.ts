@@ -4,7 +4,6 @@
 import { codeOf } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";
 import {
-  checkRequestCluster,
   describeProblem,
   readBytes,
   rejectContentCoding,
@@ -67,7 +66,6 @@ export class PipelineRoute {
   async #admit(c: Context): Promise<Admitted> {
     const owner = await ownerOf(c);
     const { baton, requests } = parsePipeline(await this.#readBody(c));
-    checkRequestCluster(c);
     this.#batons.closeExpired(scopeOf(c).caller.control.clock.now());
     const stream =
       typeof baton === "string" ? this.#batons.take(baton, owner) : new Stream(this.#driver, owner);

@@ -8,11 +8,9 @@
 //
 // An empty store has promised nothing but its votes, and it keeps them. It can therefore change its
 // id as often as needed, and an interrupted first start leaves nothing to clean up.
-//
-// Ephemeral nodes and nodes with disks never share a cluster. A majority with an ephemeral member
-// could lose a write that the members with disks have acknowledged as durable.
 
 import type { NodeId } from "@quorate/core";
+import { hasSameStorage, type StorageKind } from "../ephemeral.ts";
 import type { Contact } from "../hellos/contacts.ts";
 import { initialVotersOf, isSameList } from "../hellos/hello.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
@@ -25,10 +23,9 @@ import {
 } from "./initial-voters.ts";
 
 /** The input of the rules: the state of an empty node, and the hellos that it has received. */
-export type EmptyNode = {
+export type EmptyNode = StorageKind & {
   readonly id: NodeId;
   readonly incarnation: string;
-  readonly isEphemeral: boolean;
   /** The voters that the node's options list. With `peers`, its choice: see initial-voters.ts. */
   readonly initialVoters: readonly NodeId[];
   /** Undefined without `peers`. */
@@ -116,7 +113,7 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   // exists.
   const holders = holdersOf(node);
   const running = node.contacts.filter((contact) => isCurrent(contact, node));
-  const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact, node));
+  const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact.hello, node));
   if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
   const holder = holders[0] ?? node.metHolder;
   if (holder !== undefined) return { type: "dataExists", holder };
@@ -175,15 +172,13 @@ function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
 
 /** Returns the running nodes whose cluster this node could join. */
 function sourcesOf(node: EmptyNode): readonly Contact[] {
-  return holdersOf(node).filter((each) => isCurrent(each, node) && hasSameStorage(each, node));
+  return holdersOf(node).filter(
+    (each) => isCurrent(each, node) && hasSameStorage(each.hello, node),
+  );
 }
 
 function leadersOf(node: EmptyNode): readonly Contact[] {
   return sourcesOf(node).filter(({ hello }) => hello.isLeader);
-}
-
-function hasSameStorage({ hello }: Contact, { isEphemeral }: EmptyNode): boolean {
-  return hello.isEphemeral === isEphemeral;
 }
 
 function haveAllReplied(node: EmptyNode): boolean {

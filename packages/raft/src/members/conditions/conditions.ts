@@ -6,6 +6,7 @@ import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import type { Loop } from "../../driver/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
+import { clusterLost, hasSameStorage, LeaderlessLimit, otherStorage } from "../ephemeral.ts";
 import type { Suspension } from "../forks/suspension.ts";
 import type { Contacts } from "../hellos/contacts.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
@@ -15,14 +16,7 @@ import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "./duplicates.ts";
 import { noLeader } from "./not-ready.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
-import {
-  duplicate,
-  listsTooFew,
-  otherCluster,
-  otherStorage,
-  superseded,
-  wrongDisk,
-} from "./messages.ts";
+import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 
 type Dependencies = {
   readonly loop: Loop;
@@ -51,6 +45,7 @@ const MAX_REMEMBERED = 64;
 
 export class Conditions {
   readonly #dependencies: Dependencies;
+  readonly #leaderlessLimit = new LeaderlessLimit();
   #conditions: readonly Condition[] = [];
   /**
    * The published conditions. Each is remembered for as long as any current condition has its code.
@@ -70,10 +65,12 @@ export class Conditions {
 
   /**
    * Updates the conditions. Returns true if they can change without any event, as time passes.
-   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
+   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster, and
+   * `QUORATE_CLUSTER_CHANGED` if it is ephemeral and has lost its cluster.
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates, suspension } = this.#dependencies;
+    this.#leaderlessLimit.review(identity, leaderlessMs === 0, nowMs);
     const ofForks = suspension.conditions;
     const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
     const ofLists = this.#watchLists(nowMs, leaderlessMs);
@@ -97,7 +94,7 @@ export class Conditions {
     }
     const unlike = contacts.filter(
       ({ hello, receivedAtMs }) =>
-        hello.isEphemeral !== isEphemeral && isRecent(receivedAtMs, nowMs),
+        !hasSameStorage(hello, identity) && isRecent(receivedAtMs, nowMs),
     );
     const own = { id: loop.raft.options.id, isEphemeral };
     return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
@@ -153,17 +150,14 @@ export class Conditions {
     const others = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     // A cluster with the other kind of storage does not count, because this node could never join
     // it.
-    const isJoinable = others?.every(({ hello }) => hello.isEphemeral === identity.isEphemeral);
+    const isJoinable = others?.every(({ hello }) => hasSameStorage(hello, identity));
     const majority = isJoinable === true ? others : undefined;
     this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     for (const { nodeId } of foreignNodes) peers.get(nodeId)?.helloTimer.poll(nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
-      // An ephemeral node has no disk that an operator could correct. This condition makes
-      // ephemeral/supervisor.ts replace it.
-      if (identity.isEphemeral) {
-        return [superseded(own, majority)];
-      }
+      // An ephemeral node has no disk that an operator could correct.
+      if (identity.isEphemeral) throw clusterLost("most of its peers are in another cluster");
       throw wrongDisk(own, majority);
     }
     return foreignNodes.map((foreignNode) => otherCluster(own, foreignNode));

@@ -48,37 +48,6 @@ export function wrongDisk(
   });
 }
 
-/** The condition of an ephemeral node in the situation of {@link wrongDisk}. */
-export function superseded(
-  own: { readonly id: NodeId; readonly clusterId: string },
-  majority: readonly Contact[],
-): Condition {
-  const peers = list(majority.map(({ nodeId }) => nodeId));
-  return {
-    code: "QUORATE_CLUSTER_CHANGED",
-    detail: `${own.id} has found a majority of its peers (${peers}) in another cluster`,
-    hint: `start ${own.id} again with empty stores`,
-  };
-}
-
-export function otherStorage(
-  own: { readonly id: NodeId; readonly isEphemeral: boolean },
-  peer: NodeId,
-): Condition {
-  const inMemory = own.isEphemeral ? own.id : peer;
-  const onDisk = own.isEphemeral ? peer : own.id;
-  return {
-    code: "QUORATE_EPHEMERAL_MISMATCH",
-    peer,
-    detail:
-      `${printable(inMemory)} is ephemeral, but ${printable(onDisk)} has a disk, ` +
-      "so they cannot be in one cluster",
-    hint:
-      "set the option ephemeral on all instances or on none. To change it, stop all old " +
-      "instances: the new ones then bootstrap an empty cluster",
-  };
-}
-
 export function listsTooFew(peer: NodeId): Condition {
   return {
     code: "QUORATE_MEMBERS_OUTDATED",

@@ -5,6 +5,7 @@
 // leftover member nor a node that dials this cluster by mistake can suspend it.
 
 import type { NodeId } from "@quorate/core";
+import { hasSameStorage } from "../ephemeral.ts";
 import type { Contact } from "../hellos/contacts.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
 import { isOfOtherCluster, type NodeWithData } from "../conditions/other-clusters.ts";
@@ -38,13 +39,13 @@ function foreignNodeWith(id: NodeId, node: Contender): Contact | undefined {
 }
 
 function yieldsTo({ hello }: Contact, node: Contender): boolean {
-  if (hello.voterCount === undefined || hello.isEphemeral !== node.isEphemeral) return false;
+  if (hello.voterCount === undefined || !hasSameStorage(hello, node)) return false;
   // A stray directory is a single voter, and must not stop a cluster that tolerates faults.
   const hasSeveralVoters = hello.voterCount > 1;
   if (hasSeveralVoters !== node.hasSeveralVoters) return hasSeveralVoters;
   // Only an operator knows which disks have the right data, so both sides yield.
   if (!node.isEphemeral) return true;
-  // An ephemeral node without a leader drops its data, so one side must continue. The side with
+  // An ephemeral node without a leader loses its data, so one side must continue. The side with
   // the later configuration has probably run longer.
   const lead = hello.configurationIndex - node.configurationIndex;
   return lead === 0 ? hello.clusterId < node.clusterId : lead > 0;

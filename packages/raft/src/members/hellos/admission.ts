@@ -6,6 +6,7 @@
 
 import type { Message } from "@quorate/contracts";
 import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
+import { hasSameStorage } from "../ephemeral.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type Notebook } from "../identity/metadata.ts";
 import { currentRun } from "../identity/store-history.ts";
@@ -41,8 +42,7 @@ export function admissionOf(
   { identity, notebook, peers }: Receiver,
 ): Admission {
   if (sender === undefined) return "needsHello";
-  // A majority with an ephemeral member could lose a write that was acknowledged as durable.
-  if (sender.hello.isEphemeral !== identity.isEphemeral) return "reject";
+  if (!hasSameStorage(sender.hello, identity)) return "reject";
   const { clusterId } = identity;
   if (clusterId === undefined) return "needsDisk";
   if (sender.hello.clusterId !== clusterId && !isOfFirstElection(message, sender, identity)) {

@@ -6,7 +6,8 @@
 import { clientPath } from "@quorate/client/internal";
 import type { Hono, MiddlewareHandler } from "hono";
 import type { AccessControl } from "../../access/access-control.ts";
-import { checkRequestCluster, openScope, scopeOf, type ServiceEnv } from "../context.ts";
+import { checkCluster, expectedClusterOf } from "../../node/expected-cluster.ts";
+import { openScope, scopeOf, type ServiceEnv } from "../context.ts";
 import { DirectWrites } from "../direct-writes.ts";
 import type { ListedRoute } from "../route-list.ts";
 import type { Service } from "../service.ts";
@@ -35,7 +36,7 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
 
     rejectOtherSites(c, service, siteRules);
     // The route of `@quorate/client` checks the cluster itself, and rejects in its own protocol.
-    if (c.req.path !== clientPath) checkRequestCluster(c);
+    if (c.req.path !== clientPath) checkCluster(service.node.raft, expectedClusterOf(c.req.raw));
     checkDefaultRole(c, routes);
 
     countRequestBytes(c);

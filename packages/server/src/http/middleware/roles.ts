@@ -8,7 +8,7 @@ import { findTargetHandler, isMiddleware } from "hono/utils/handler";
 import { AuditedBody, type Stage } from "../../access/audited-text.ts";
 import { adminActions } from "../../access/authorization.ts";
 import { type Role, roles } from "../../access/rules.ts";
-import { checkRequestCluster, scopeOf } from "../context.ts";
+import { scopeOf } from "../context.ts";
 import { pathOf } from "../responses/problem.ts";
 import { declaring, defaultRoleOf, type ListedRoute } from "../route-list.ts";
 import { observeRequestBody } from "../streams/observed-bodies.ts";
@@ -79,7 +79,6 @@ async function permitAdmin(c: Context): Promise<void> {
   if (caller.permissions === undefined) return;
   const method = c.req.method === "HEAD" ? "GET" : c.req.method;
   await caller.permissions.require(adminActions(`${method} ${routePath(c)}`));
-  checkRequestCluster(c);
 }
 
 /** Returns `ok`, or the code in the problem. */

@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { describeInexact, findInexactInteger } from "../../json/exact-integers.ts";
 import { jsonErrorPosition } from "../../json/json-position.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
-import { checkRequestCluster, scopeOf, type ServiceEnv } from "../context.ts";
+import { scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
 
 const MAX_BODY_BYTES = 1024 * 1024;
@@ -72,8 +72,6 @@ export async function readBody(
   const bytes = await readBytes(c, MAX_BODY_BYTES);
   if (bytes === undefined) throw tooLarge(`more than ${MAX_BODY_BYTES} bytes`);
   if (bytes.length > LARGE_BODY_BYTES) await ownTurn();
-  // An ephemeral node may have changed its cluster during these waits.
-  checkRequestCluster(c);
 
   if (bytes.length === 0 && mayBeEmpty) {
     keepForHono(c, "");

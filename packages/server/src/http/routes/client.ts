@@ -105,7 +105,7 @@ async function answerSingle(
   const audit = checkRole(caller, request);
   const { permissions } = caller;
   const allowed = permissions === undefined ? request : permitted(permissions, request);
-  return answers.answer(allowed, { audit, expectedClusterId, hasLeft });
+  return answers.answer(allowed, { audit, hasLeft });
 }
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {

@@ -144,7 +144,7 @@ class WatchStream implements Watch {
       const answers = this.#answers;
       const { caller, expectedClusterId } = sender;
       answers.checkCluster(request, expectedClusterId);
-      const asked = { answers, request: { ...request, expectedClusterId } };
+      const asked = { answers, request };
       this.#watches.set(id, watchAs(caller, asked, { isReady, onAnswer, onEnd }));
     } catch (error) {
       this.#fail(id, encodeFailure(error));

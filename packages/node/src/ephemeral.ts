@@ -1,13 +1,14 @@
-// The options of a node that keeps nothing on a disk.
+// The options of a node that keeps nothing on a disk. Its rules are in `members/ephemeral.ts` of
+// `@quorate/raft`.
 
-import type { Transport } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/internal";
+import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { SnapshotTuning } from "@quorate/raft";
 import { tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import type { StartNodeOptions } from "../options.ts";
+import type { StartNodeOptions } from "./options.ts";
 
-type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "bootstrapUntil";
+type Replaced = "ephemeral" | "storage" | "snapshots" | "bootstrapUntil";
 /** `Omit` for each variant of a union. */
 type Without<Options, Name extends string> = Options extends unknown ? Omit<Options, Name> : never;
 
@@ -19,13 +20,10 @@ export type EphemeralNodeOptions<S extends State> = Without<StartNodeOptions<S>,
    * **A lock can have two holders, and a job can run twice**, because instances that cannot find
    * each other bootstrap two clusters.
    *
-   * After 20 s without a leader, the node drops its data, and joins or bootstraps a cluster as a
-   * new member. Its calls in flight, watches and change feeds then end with
-   * `QUORATE_CLUSTER_CHANGED`. The node object remains usable.
+   * After 20 s without a leader, the node stops with `QUORATE_CLUSTER_CHANGED`. End the process
+   * when `node.signal` aborts, so that your platform starts an empty node.
    */
   readonly ephemeral: true;
-  /** A function, because the node needs a new transport each time it drops its data. */
-  readonly transport?: (address: string) => Transport;
   readonly snapshots?: SnapshotTuning;
   readonly storage?: undefined;
   readonly bootstrapUntil?: undefined;
@@ -44,12 +42,6 @@ const ephemeralOptions = object({
   storage: absent("the log is in memory"),
   snapshots: optional(object({ store: absent("snapshots are in memory"), ...tuningFields })),
   bootstrapUntil: absent("bootstrapping is always allowed"),
-  transport: optional(
-    is(
-      "a function that makes a transport, because an ephemeral node may need several",
-      (value) => typeof value === "function",
-    ),
-  ),
   raft: optional(
     object({
       checkQuorum: is(
@@ -66,8 +58,19 @@ export function isEphemeral<S extends State>(options: object): options is Epheme
   return ephemeral === true;
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` for an option that contradicts `ephemeral`. */
-export function checkEphemeralOptions(options: unknown): void {
+/**
+ * Returns the options with stores in memory. Throws `QUORATE_OPTIONS_INVALID` for an option that
+ * contradicts `ephemeral`.
+ */
+export function withMemoryStores<S extends State>(
+  options: EphemeralNodeOptions<S>,
+): StartNodeOptions<S> {
   const hint = "correct this option, or remove the option ephemeral";
   check(ephemeralOptions, { name: "", value: options, hint });
+  // Spreading the options would lose their inherited properties.
+  const snapshots = Object.setPrototypeOf(
+    { store: memorySnapshotStore() },
+    options.snapshots ?? {},
+  );
+  return Object.setPrototypeOf({ storage: memoryLogStorage(), snapshots }, options);
 }
