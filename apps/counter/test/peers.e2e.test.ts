@@ -176,8 +176,9 @@ test("instances behind a DNS name bootstrap a cluster, and are all replaced in t
   const site = await Site.create();
   const instances = new Instances(site, dns);
   const bootstrapUntil = new Date(Date.now() + 3_600_000).toISOString();
-  for (const place of places)
+  for (const place of places) {
     instances.start(place, `--data ~/${place} --bootstrap-until ${bootstrapUntil}`);
+  }
   await instances.settled();
   await site.quorate("counter add hits");
 

@@ -62,8 +62,9 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
   if (open.length > 0) problems.push(`the outcome of ${open.length} writes is still unknown`);
-  if (rejections.length > 0)
+  if (rejections.length > 0) {
     problems.push(`${rejections.length} writes were rejected: ${rejections[0]}`);
+  }
   if (hashes.size > 1) problems.push(`the replicas differ: ${[...hashes].join("; ")}`);
   return {
     holds: problems.length === 0,

@@ -184,8 +184,9 @@ function checkedListenAddress<S extends State>(options: AnyOptions<S>): string |
   checkPeerOptions(options, { id, members });
   if (members === undefined && peers === undefined) return undefined;
   const hint = "a node with members or peers needs one, such as tcp({ codec, secret })";
-  if (transport === undefined)
+  if (transport === undefined) {
     check(transportSchema, { name: "transport", value: transport, hint });
+  }
   if (id === undefined || listen !== undefined) return listenAddress(options);
   return recordOf(members?.[id] ?? {}).peer ?? "";
 }

@@ -226,8 +226,9 @@ class History {
     await vi.advanceTimersByTimeAsync(5000);
     const copy = this.#disk.clone();
     const { corruption, segments } = (await inspectFileLog("/disk", copy.fileSystem)).report;
-    if (corruption !== undefined)
+    if (corruption !== undefined) {
       this.problems.push(`corruption was reported: ${corruption.found}`);
+    }
     // Without the slots, the inspection also yields the entries that were compacted early.
     copy.replace("hard-state.bin", undefined);
     const inspection = await inspectFileLog("/disk", copy.fileSystem);

@@ -157,8 +157,9 @@ function describeRange({ base, last, corruption }: Log): string {
 }
 
 function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport): string {
-  if (state === "unread")
+  if (state === "unread") {
     return "not read: it is corrupted, or follows something that is corrupted";
+  }
   if (state === "spare") return "made ahead, not used yet";
   const content =
     entries === undefined

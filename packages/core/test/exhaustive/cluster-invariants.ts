@@ -81,8 +81,9 @@ function electionSafety(a: View, b: View): void {
 function logMatching(a: View, b: View): void {
   const last = a.log.findLastIndex((word, position) => word === b.log[position]);
   const differ = a.log.findIndex((word, position) => word !== b.log[position]);
-  if (differ !== -1 && differ < last)
+  if (differ !== -1 && differ < last) {
     throw new Error(`Log Matching: ${details(a)} and ${details(b)}`);
+  }
 }
 
 /** No two servers ever apply different entries at one index. */

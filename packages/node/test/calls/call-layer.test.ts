@@ -2,8 +2,7 @@
 import { defineState } from "@quorate/state";
 import { decodeOutcome } from "@quorate/state/internal";
 import { expect, test } from "vitest";
-import { encodeEntry } from "../../src/calls/format/entries.ts";
-import { restoreCommand } from "../../src/calls/format/entries.ts";
+import { encodeEntry, restoreCommand } from "../../src/calls/format/entries.ts";
 import { task } from "../support/scripted-caller.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 import { LOCK, Tape } from "../support/tape.ts";

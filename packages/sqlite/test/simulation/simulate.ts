@@ -101,8 +101,9 @@ async function checkEnd(world: World, databases: readonly Bank[], history: Histo
     const ledger = await db.sql<Entry>`select * from ledger order by position`;
     if (db === databases[0]) history.check(ledger, await db.node.read.visits.count());
     const report = JSON.stringify(await db.stale.sql`pragma integrity_check`);
-    if (report !== '[{"integrity_check":"ok"}]')
+    if (report !== '[{"integrity_check":"ok"}]') {
       world.report(`corrupted: ${db.node.id}: ${report}`);
+    }
     await db.node.takeSnapshot();
     const { directory, engine } = db.extension;
     const file = readFileSync(databasePath({ directory, generation: engine.generation }));

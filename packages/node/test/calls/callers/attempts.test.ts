@@ -14,8 +14,8 @@ import {
   task,
 } from "../../support/scripted-caller.ts";
 
-const fields = { code: "FATAL", message: "fatal", hint: "give up", details: { reason: 1 } };
-const fatal = new QuorateError({ ...fields, outcome: "none" });
+const fatalFields = { code: "FATAL", message: "fatal", hint: "give up", details: { reason: 1 } };
+const fatal = new QuorateError({ ...fatalFields, outcome: "none" });
 
 /** Returns a member whose only call has made its first attempt. */
 async function calling(options: Parameters<ScriptedCaller["firstCall"]>[0] = {}) {
@@ -203,7 +203,7 @@ test("after a lost attempt, a final error changes only its outcome", async () =>
   member.run().onFailure(fatal);
   await clock.run(0);
   expect(end.error).toMatchObject({
-    ...fields,
+    ...fatalFields,
     retryable: false,
     outcome: "unknown",
     cause: fatal,

@@ -1,8 +1,7 @@
 // The phases, the limits and the turns of a leader.
 import { type CallRequest, decodeOutcome, type Request } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
-import { decodeEntry, encodeEntry } from "../../../src/calls/format/entries.ts";
-import { restoreCommand } from "../../../src/calls/format/entries.ts";
+import { decodeEntry, encodeEntry, restoreCommand } from "../../../src/calls/format/entries.ts";
 import { decodeProposal } from "../../support/call-layer.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
 import { add, ScriptedLog } from "../../support/scripted-log.ts";

@@ -154,8 +154,9 @@ export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefin
     if (hello.stage !== "bootstrap") return { type: "peerWaits", peer };
     // With different lists, one initial voter could vote in the first elections of two clusters.
     const initialVoters = initialVotersOf(hello);
-    if (!areSameInitialVoters(initialVoters, node.initialVoters))
+    if (!areSameInitialVoters(initialVoters, node.initialVoters)) {
       return { type: "otherInitialVoters", peer, initialVoters };
+    }
   }
   const peers = silentInitialVoters(node);
   return peers.length === 0 ? undefined : { type: "noAnswer", peers };

@@ -139,8 +139,9 @@ function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAn
   const hint =
     "missing volumes look the same, so check them first. If this is a new cluster, set " +
     `"bootstrapUntil": "${suggestBootstrapUntil(wallMs)}" on all initial voters`;
-  if (permission === "missing")
+  if (permission === "missing") {
     return ["beyond loopback, bootstrapping requires bootstrapUntil", hint];
+  }
   if (permission === "expired") return ["its bootstrapUntil has passed", hint];
   return ["its bootstrapUntil is more than 24 hours ahead", hint];
 }

@@ -291,8 +291,9 @@ export class Identity {
     });
     const initialVoters: Configuration = { voters: this.listed, learners: [], records };
     const { configuration } = loop.raft.latestConfiguration;
-    if (JSON.stringify(initialVoters) !== JSON.stringify(configuration))
+    if (JSON.stringify(initialVoters) !== JSON.stringify(configuration)) {
       loop.raft.setInitialVoters(initialVoters);
+    }
   }
 
   #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {

@@ -40,8 +40,9 @@ export function problemResponse(
   const scope = findScope(c);
   const thrown = known ?? unexpectedException();
   const failure = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
-  if (scope !== undefined)
+  if (scope !== undefined) {
     scope.errorWithoutEffect = failure.outcome === "none" ? failure : undefined;
+  }
   const entry = describeProblem(failure.code);
   const isMisleading = failure.outcome === "unknown" && impliesNoEffect(c, entry.status);
   const usualStatus = isMisleading ? 504 : entry.status;
@@ -71,8 +72,9 @@ export function problemResponse(
   };
   if (status === 503 || status === 429) headers["retry-after"] = "1";
   // RFC 9110 12.5.3: this header distinguishes a rejected coding from a rejected media type.
-  if (status === 415 && "contentEncoding" in failure.details)
+  if (status === 415 && "contentEncoding" in failure.details) {
     headers["accept-encoding"] = "identity";
+  }
   return textResponse(c, { status, headers, text: body });
 }
 
