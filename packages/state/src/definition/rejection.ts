@@ -100,7 +100,7 @@ export function rejectionOf<S>(error: unknown): RejectionsOf<S> | undefined {
   if (code === undefined || !hasProperty(error, "details")) return undefined;
   const { details } = error;
   if (!hasProperty(details, "rejection")) return undefined;
-  return { code, details: details.rejection } as RejectionsOf<S>; // `rejectionError` stores the details there
+  return { code, details: details.rejection } as RejectionsOf<S>; // see `rejectionError`
 }
 
 /** Returns the error that a caller gets when the command has rejected its call. */
