@@ -6,7 +6,7 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
+import { crc32 } from "@quorate/contracts/adapter-kit";
 import { BytePool, checkArgument, schema } from "@quorate/contracts/internal";
 
 /**
@@ -34,10 +34,6 @@ export const headerBytes = 20;
 const magic = 0x51_52_46_54;
 const empty = new Uint8Array(0);
 const pool = new BytePool();
-
-/** Node's own checksum is many times faster than the portable one, which browsers need. */
-const crc32: (bytes: Uint8Array) => number =
-  globalThis.process?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
 
 /** Returns the header for a payload that is sent separately. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {

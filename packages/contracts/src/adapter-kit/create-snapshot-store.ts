@@ -28,8 +28,6 @@ export type SnapshotDisk = {
   readonly found: ChecksummedSnapshot | undefined;
   /** The size of every block except the last. Default: each written chunk is a block. */
   readonly blockBytes?: number;
-  /** A faster implementation of `crc32`, such as that of `node:zlib`. */
-  readonly crc32?: typeof crc32;
   /** Begins a new snapshot. Several drafts may exist at the same time. */
   begin(position: SnapshotPosition): Promise<SnapshotDraft>;
   /**
@@ -237,9 +235,9 @@ class Blocks {
   }
 
   async add(chunk: Uint8Array): Promise<void> {
-    const { blockBytes, crc32: checksumOf = crc32 } = this.#disk;
+    const { blockBytes } = this.#disk;
     if (chunk.length === 0) return;
-    this.checksum = checksumOf(chunk, this.checksum);
+    this.checksum = crc32(chunk, this.checksum);
     this.sizeBytes += chunk.length;
     const isWholeBlock = this.#filledBytes === 0 && chunk.length === blockBytes;
     if (blockBytes === undefined || isWholeBlock) {

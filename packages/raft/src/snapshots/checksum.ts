@@ -7,14 +7,8 @@ import {
   QuorateError,
   type SnapshotReader,
 } from "@quorate/contracts";
-import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
+import { crc32 } from "@quorate/contracts/adapter-kit";
 import type { ByteRange } from "./window.ts";
-
-type Platform = { getBuiltinModule?(name: "node:zlib"): { crc32: typeof portableCrc32 } };
-// This package also runs in browsers, so it is compiled without the types of Node.
-const platform = (globalThis as { process?: Platform }).process;
-/** Node's own checksum is many times faster than the portable one. */
-const crc32 = platform?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
 
 /** Bytes that are read at once only for the checksum. */
 const SKIP_BYTES = 256 * 1024;

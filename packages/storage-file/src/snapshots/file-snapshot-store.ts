@@ -5,7 +5,6 @@
 
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
 import {
   createSnapshotStore,
@@ -87,7 +86,6 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
   return {
     found: latest?.stored,
     blockBytes: BLOCK_BYTES,
-    crc32,
     // The file has a temporary name until it is complete, so `load` never takes a snapshot that a
     // crash has interrupted. The header is written last, because it has the size and the checksum.
     async begin(position) {

@@ -4,7 +4,6 @@
 
 import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
-import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
 import { createSnapshotStore, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
 import { check, schema } from "@quorate/contracts/internal";
@@ -84,7 +83,6 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
   return {
     found: found?.stored,
     blockBytes,
-    crc32,
     async begin() {
       lastNumber += 1;
       const key = { number: lastNumber, id: randomUUID() };
