@@ -17,6 +17,7 @@ export { isReservedName } from "./definition/reserved-names.ts";
 // Plain data, requests and results as bytes.
 export { Decoder } from "./data/decoder.ts";
 export { bytesOf, Encoder } from "./data/encoder.ts";
+export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
 export { type Call, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
@@ -65,6 +66,5 @@ export { storedNamesOf } from "./engine/release.ts";
 export { rowsPath } from "./engine/rows.ts";
 export { TableEngine, type TableEngineOptions } from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";
-export { recordChecksum } from "./store/checksum.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { Watches } from "./watches/watches.ts";

@@ -1,5 +1,7 @@
 // A hash of a whole database that is updated page by page: the XOR of one value for each page.
 
+import { Hash } from "@quorate/state/internal";
+
 export class PageHash {
   #high: number;
   #low: number;
@@ -13,22 +15,19 @@ export class PageHash {
   /** Adds a version of a page, or removes it again. A page of zeros changes nothing. */
   toggle(pageNumber: number, checksum: number): void {
     if (checksum === 0) return;
-    const mixed = mix(checksum ^ mix(pageNumber));
-    this.#high ^= mixed;
-    this.#low ^= mix(mixed + pageNumber);
+    // Without the hash, equal changes of two pages would cancel each other.
+    const hash = new Hash();
+    hash.add(pageNumber);
+    hash.add(checksum);
+    const [high, low] = hash.finish();
+    this.#high ^= high;
+    this.#low ^= low;
   }
 
   /** Returns 16 hexadecimal digits. */
   toString(): string {
     return hexOf(this.#high) + hexOf(this.#low);
   }
-}
-
-/** The finalizer of MurmurHash3. Without it, equal changes of two pages would cancel each other. */
-function mix(value: number): number {
-  const first = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
-  const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
-  return second ^ (second >>> 16);
 }
 
 function hexOf(value: number): string {

@@ -2,11 +2,11 @@
 // describes the protocol.
 
 import { check, schema } from "@quorate/contracts/internal";
+import { fingerprintOf } from "../data/hash.ts";
 import type { State } from "../definition/definition.ts";
 import { releaseOutdated, unknownTable } from "../engine/failures.ts";
 import { storedNamesOf } from "../engine/release.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
-import { fingerprintOf } from "../watches/fingerprint.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { formatCursor, revisionOf } from "./cursor.ts";
 import { changesPath, encodePage, type PageRequest, type Slice, type StoredPage } from "./page.ts";

@@ -2,6 +2,7 @@
 // twice: when the command runs, and when it commits. Each search in the tree compares 10 to 25
 // records.
 
+import { Hash } from "../data/hash.ts";
 import { type Address, NONE } from "./pages.ts";
 
 const PLACES = 4096;
@@ -37,9 +38,8 @@ export class RecentRecords {
 
 /** Returns the place of a key in the cache. A collision only costs a search in the tree. */
 export function placeOf(tableId: number, key: string): number {
-  let hash = tableId;
-  for (let index = 0; index < key.length; index++) {
-    hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
-  }
-  return (hash ^ (hash >>> 15)) & (PLACES - 1);
+  const hash = new Hash();
+  hash.add(tableId);
+  hash.addString(key);
+  return hash.finish()[0] & (PLACES - 1);
 }

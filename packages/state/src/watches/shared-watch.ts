@@ -3,11 +3,11 @@
 // the end of the list.
 
 import type { Clock } from "@quorate/contracts";
+import { fingerprintOf } from "../data/hash.ts";
 import { copyData, type Data } from "../data/plain-data.ts";
 import { bytesOf } from "../data/encoder.ts";
 import { type Call, copyCall } from "../protocol/call.ts";
 import { costOfDelivery, costOfRun, maxCheapRunMs } from "./costs.ts";
-import { fingerprintOf } from "./fingerprint.ts";
 import type { ReadIndex } from "./read-index.ts";
 import type { ReadObserver } from "./read-observer.ts";
 import { type Read, ReadSet } from "./read-set.ts";

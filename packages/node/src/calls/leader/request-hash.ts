@@ -1,7 +1,7 @@
 // The hash that is cached with an answer. It distinguishes a duplicate from a different request
 // that uses the same sequence number or idempotency key.
 
-import { type CallRequest, recordChecksum } from "@quorate/state/internal";
+import { type CallRequest, Hash } from "@quorate/state/internal";
 
 type Crypto = { hash?(algorithm: string, bytes: Uint8Array, encoding: "hex"): string };
 type Runtime = { readonly process?: { getBuiltinModule?(name: string): unknown } };
@@ -22,7 +22,10 @@ export function hashOfRequest({ engine, body, key }: CallRequest): number {
     const digest = crypto.hash("sha256", body, "hex");
     return Number.parseInt(digest.slice(0, DIGITS), 16) + engine;
   }
-  const [low, high] = recordChecksum("", String(engine), body, undefined);
+  const hash = new Hash();
+  hash.add(engine);
+  hash.addBytes(body);
+  const [low, high] = hash.finish();
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
 }
 
