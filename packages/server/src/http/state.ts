@@ -36,6 +36,7 @@ import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.t
 import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
 import { endingWithRequest } from "./streams/observed-bodies.ts";
+import { formatEvents } from "./streams/server-sent-events.ts";
 
 /** The commands and queries of a state. Each takes its input, and then the context of a request. */
 export type StateCallers<S extends State> = {
@@ -175,7 +176,7 @@ export async function streamChanges(
   const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {
     // A browser never reconnects after an error response, so a temporary error becomes an event.
     const isTemporary = isQuorateError(error) && error.retryable;
-    if (lastEventId !== undefined && isTemporary) return problemEvent(error);
+    if (lastEventId !== undefined && isTemporary) return formatEvents([problemEvent(error)]);
     throw error;
   });
   return c.body(endingWithRequest(c, body), 200, {

@@ -5,7 +5,7 @@ import { type Clock, codeOf, isQuorateError, messageOf, QuorateError } from "@qu
 import type { Change, Data } from "@quorate/state";
 import { type Call, followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../../node/watches.ts";
-import { liveStream, sseKeepAlive } from "./live-stream.ts";
+import { type ServerSentEvent, ServerSentEvents } from "./server-sent-events.ts";
 
 type Parts = {
   readonly node: { readonly id: string };
@@ -29,11 +29,10 @@ type Items = AsyncGenerator<Change<Data>, void>;
 /** How long a stream waits for a leader before each page, in ms. */
 const PATIENCE = { startMs: 4000 };
 
-const encoder = new TextEncoder();
-
 /** The change feeds of one node that are sent as server-sent events. */
 export class ChangeStreams {
   readonly #parts: Parts;
+  readonly #streams: ServerSentEvents;
   /**
    * The open feeds. The limit of watches is not sufficient, because the feed of a slow reader has
    * no watch.
@@ -42,6 +41,7 @@ export class ChangeStreams {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#streams = new ServerSentEvents(parts.clock);
   }
 
   /**
@@ -49,7 +49,7 @@ export class ChangeStreams {
    * Rejects with `QUORATE_BUSY` and the errors of a feed. A later error is the last event.
    */
   async open(table: string, view: ChangesView): Promise<ReadableStream<Uint8Array>> {
-    const { node, watches, clock, maxStreams } = this.#parts;
+    const { node, watches, maxStreams } = this.#parts;
     if (this.#count >= maxStreams) throw tooManyStreams(node.id, maxStreams);
     const ending = new AbortController();
     const { signal } = ending;
@@ -70,7 +70,7 @@ export class ChangeStreams {
     });
 
     const events = eventsOf(first, items, view);
-    return liveStream(clock, sseKeepAlive, ({ isReady, send, close }) => {
+    return this.#streams.open(({ isReady, send, close }) => {
       let isSending = false;
       const sendEvents = async (): Promise<void> => {
         isSending = true;
@@ -82,7 +82,13 @@ export class ChangeStreams {
             close();
             return;
           }
-          send(encoder.encode(value));
+          try {
+            send([value]);
+          } catch (error) {
+            // The application's `membersOf` has returned a value that JSON cannot represent.
+            send([problemEvent(error)]);
+            await events.return();
+          }
         }
         isSending = false;
       };
@@ -94,11 +100,11 @@ export class ChangeStreams {
   }
 }
 
-/** Returns the text of an event that reports the end of a feed. */
-export function problemEvent(error: unknown): string {
+/** Returns the event that reports the end of a feed. */
+export function problemEvent(error: unknown): ServerSentEvent {
   const code = codeOf(error) ?? "QUORATE_INTERNAL";
   const hint = isQuorateError(error) ? error.hint : undefined;
-  return `event: problem\ndata: ${JSON.stringify({ code, detail: messageOf(error), hint })}\n\n`;
+  return { type: "problem", data: { code, detail: messageOf(error), hint } };
 }
 
 /** Watches a query until it answers with a page. Resolves with undefined if the signal aborts. */
@@ -137,11 +143,10 @@ async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: C
       const writes = next.value.writes
         .filter(({ key }) => key.startsWith(prefix))
         .map(({ key, value }) => (value === undefined ? { key } : { key, ...membersOf(value) }));
-      const id = cursor === undefined ? "" : `id: ${cursor}\n`;
-      const data = JSON.stringify(beginsCopy ? { beginsCopy, cursor, writes } : { cursor, writes });
+      const data = beginsCopy ? { beginsCopy, cursor, writes } : { cursor, writes };
       // If the prefix selects no write, only the id is sent. It triggers no event in the reader,
       // but it keeps the reader's cursor from expiring.
-      yield writes.length === 0 && !isCopying ? `${id}\n` : `${id}data: ${data}\n\n`;
+      yield writes.length === 0 && !isCopying ? { id: cursor } : { id: cursor, data };
       beginsCopy = false;
       isCopying = cursor === undefined;
     }

@@ -3,7 +3,7 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeMonitor, RecordedEvent } from "@quorate/raft";
-import { liveStream, sseKeepAlive } from "./live-stream.ts";
+import { formatEvents, type ServerSentEvent, ServerSentEvents } from "./server-sent-events.ts";
 
 type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {
   readonly type: "eventsDropped";
@@ -39,6 +39,7 @@ export class EventFeed {
   dropped = 0;
 
   readonly #parts: Parts;
+  readonly #streams: ServerSentEvents;
   /** Ids count from the start time, so that the ids of an earlier process can be recognised. */
   readonly #firstId: number;
   /** The functions that end the open streams. */
@@ -47,6 +48,7 @@ export class EventFeed {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#streams = new ServerSentEvents(parts.clock);
     this.#firstId = Math.floor(parts.monitor.wallClock()) * 1000;
   }
 
@@ -56,7 +58,8 @@ export class EventFeed {
     const isOfThisProcess =
       sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
     const position = { sequence: isOfThisProcess ? sequence : undefined };
-    return follow && !this.#isClosed ? this.#follow(position) : this.#read(position);
+    if (follow && !this.#isClosed) return this.#follow(position);
+    return formatEvents(this.#read(position));
   }
 
   /** Ends all streams. */
@@ -66,7 +69,7 @@ export class EventFeed {
   }
 
   #follow(position: Position): ReadableStream<Uint8Array> {
-    const { node, monitor, clock } = this.#parts;
+    const { node, monitor } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
       const message = `${node.id} already sends its events to ${MAX_READERS} readers.`;
       throw new QuorateError({
@@ -75,10 +78,10 @@ export class EventFeed {
         hint: "Close a reader, or use ?follow=false.",
       });
     }
-    return liveStream(clock, sseKeepAlive, ({ isReady, send, close }) => {
+    return this.#streams.open(({ isReady, send, close }) => {
       const resume = (): void => {
-        const text = isReady() ? this.#read(position) : "";
-        if (text !== "") send(new TextEncoder().encode(text));
+        const events = isReady() ? this.#read(position) : [];
+        if (events.length > 0) send(events);
       };
       const unsubscribe = monitor.history.subscribe(resume);
       const end = (): void => {
@@ -96,12 +99,12 @@ export class EventFeed {
   }
 
   /** Returns the events after the position as server-sent events, and advances the position. */
-  #read(position: Position): string {
+  #read(position: Position): ServerSentEvent[] {
     const events: (RecordedEvent | EventsDropped)[] = [
       ...this.#parts.monitor.history.after(position.sequence),
     ];
     const [first] = events;
-    if (first === undefined) return "";
+    if (first === undefined) return [];
     const sequence = first.sequence - 1;
     const count = sequence - (position.sequence ?? sequence);
     const text = `this reader missed ${count} events`;
@@ -117,20 +120,20 @@ export class EventFeed {
     }
     this.dropped += count;
     position.sequence = events.at(-1)?.sequence;
-    return events.map((event) => this.#format(event)).join("");
+    return events.map((event) => this.#format(event));
   }
 
-  #format(event: RecordedEvent | EventsDropped): string {
+  #format(event: RecordedEvent | EventsDropped): ServerSentEvent {
     const id = String(this.#firstId + event.sequence);
     // The stack and the details of a failure may contain paths and data of the application. They
     // stay in the log.
-    const data = JSON.stringify({
+    const data = {
       ...event,
       id,
       node: this.#parts.node.id,
       stack: undefined,
       details: undefined,
-    });
-    return `id: ${id}\ndata: ${data}\n\n`;
+    };
+    return { id, data };
   }
 }

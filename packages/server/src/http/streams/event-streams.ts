@@ -6,7 +6,7 @@ import type { Call } from "@quorate/state/internal";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { OpenWatches, type WatchParts } from "../../node/watches.ts";
 import { type ClusterIndex, formatClusterIndex } from "../requests/cluster-index.ts";
-import { liveStream, sseKeepAlive } from "./live-stream.ts";
+import { ServerSentEvents } from "./server-sent-events.ts";
 
 type EventStreamsParts = WatchParts & {
   readonly maxStreams: number;
@@ -21,17 +21,15 @@ type EventOptions = {
 /** How long a new stream waits for a leader. Unlike browsers, many readers do not reconnect. */
 const FIRST_EVENT_MS = 4000;
 
-const encoder = new TextEncoder();
-
 /** The watches of one node that are sent as server-sent events. */
 export class EventStreams extends OpenWatches {
   readonly #parts: EventStreamsParts;
-  /** Equal events share their bytes, so a large value that many clients watch is in memory once. */
-  #latest: { readonly text: string; readonly bytes: Uint8Array } | undefined;
+  readonly #streams: ServerSentEvents;
 
   constructor(parts: EventStreamsParts) {
     super(parts);
     this.#parts = parts;
+    this.#streams = new ServerSentEvents(parts.clock);
   }
 
   /**
@@ -41,7 +39,7 @@ export class EventStreams extends OpenWatches {
    * error of the query.
    */
   open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
-    const { node, machine, clock, maxStreams, onDefect } = this.#parts;
+    const { node, machine, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
       const message = `${node.currentStatus().id} already serves ${maxStreams} watches.`;
       throw new QuorateError({
@@ -55,14 +53,12 @@ export class EventStreams extends OpenWatches {
     if (lastEvent === undefined || lastEvent.index === 0) machine.query(call);
     if (!this.#mayContinue(lastEvent)) return emptyStream();
     const patience = { startMs: lastEvent === undefined ? FIRST_EVENT_MS : 0 };
-    return liveStream(clock, sseKeepAlive, ({ isReady, send, close }) => {
+    return this.#streams.open(({ isReady, send, close }) => {
       const onAnswer = (answer: unknown, index: number): void => {
         try {
-          const data = JSON.stringify({ ...membersOf(answer), index });
+          const data = { ...membersOf(answer), index };
           const id = formatClusterIndex({ index, clusterId: node.clusterId });
-          const text = `id: ${id}\ndata: ${data}\n\n`;
-          if (this.#latest?.text !== text) this.#latest = { text, bytes: encoder.encode(text) };
-          send(this.#latest.bytes);
+          send([{ id, data }]);
         } catch (error) {
           // `membersOf` is code of the application. Uncaught, its error would end the process.
           watch.end();

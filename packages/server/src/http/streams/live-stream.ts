@@ -20,12 +20,6 @@ export type StreamWriter = {
  */
 type KeepAlive = { readonly bytes: Uint8Array; readonly everyMs: number };
 
-/** An empty comment of server-sent events. Many proxies close a stream after a silent minute. */
-export const sseKeepAlive: KeepAlive = {
-  bytes: new TextEncoder().encode(":\n\n"),
-  everyMs: 15_000,
-};
-
 /**
  * Returns a stream of the bytes that a source sends. The source is resumed when the client has
  * read, and ended when the client has left. It must not close the stream before `open` returns.
