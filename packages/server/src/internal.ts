@@ -9,7 +9,6 @@ export { defaultHttpLimits } from "./http/listener/limits.ts";
 export type { HttpLimits } from "./http/listener/limits.ts";
 
 export { describeInexact, findInexactInteger } from "./json/exact-integers.ts";
-export { jsonErrorPosition } from "./json/json-position.ts";
 export { checkName } from "./http/requests/names.ts";
 export { describeProblem } from "./http/responses/problem-catalogue.ts";
 

@@ -5,8 +5,7 @@
 // 3. check.ts applies the rules that involve several keys, and parses the addresses.
 
 import { readFileSync } from "node:fs";
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { jsonErrorPosition } from "@quorate/server/internal";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkConfig } from "./check.ts";
 import { type Environment, misspelledVariables, override } from "./flags.ts";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
@@ -43,10 +42,10 @@ export function loadRaw(file: string | undefined): Unchecked {
   let value: unknown;
   try {
     value = JSON.parse(text);
-  } catch {
+  } catch (error) {
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
-      message: `${file}: not JSON: ${describeJsonError(text)}`,
+      message: `${file}: not JSON: ${describeJsonError(error)}`,
       hint: "Correct the file; JSON has no comments and no trailing commas.",
     });
   }
@@ -105,11 +104,7 @@ function readText(file: string): string {
   }
 }
 
-/** The message of `JSON.parse` is not used: it may quote a part of the file with a secret. */
-function describeJsonError(text: string): string {
-  const position = jsonErrorPosition(text);
-  const linesBefore = text.slice(0, position).split("\n");
-  const column = (linesBefore.at(-1)?.length ?? 0) + 1;
-  const found = position < text.length ? JSON.stringify(text[position]) : "end";
-  return `unexpected ${found} at line ${linesBefore.length} column ${column}`;
+/** Omits the part of the file that `JSON.parse` quotes, because it may contain a secret. */
+function describeJsonError(error: unknown): string {
+  return messageOf(error).replace(/, (\.\.\.)?".*/s, "");
 }

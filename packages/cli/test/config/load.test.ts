@@ -174,13 +174,19 @@ test("a mistake in a flag is reported like a mistake in the file", () => {
 });
 
 test.each([
-  { text: '{\n  "cluster": "demo",\n}', place: 'unexpected "}" at line 3 column 1' },
-  { text: "{ cluster: 1 }", place: 'unexpected "c" at line 1 column 3' },
-  { text: '{"a": 1', place: "unexpected end at line 1 column 8" },
-  { text: "", place: "unexpected end at line 1 column 1" },
-])("the syntax error in $text is reported with its position", ({ text, place }) => {
+  { text: '{\n  "cluster": "demo",\n}', place: /line 3 column 1/ },
+  { text: "{ cluster: 1 }", place: /line 1 column 3/ },
+  { text: '{"a": 1', place: /line 1 column 8/ },
+  { text: "", place: /Unexpected end/ },
+  { text: '{"a": hunter2}', place: /Unexpected token 'h'$/ },
+  {
+    text: '{"cluster": "demo", "secret": hunter2,\n"data": "./data"}',
+    place: /Unexpected token 'h'$/,
+  },
+])("the syntax error in $text is reported without the text", ({ text, place }) => {
   const file = fileWith("broken.json", text);
-  expect(() => loadConfig(file, {})).toThrow(`${file}: not JSON: ${place}`);
+  expect(() => loadConfig(file, {})).toThrow(`${file}: not JSON: `);
+  expect(() => loadConfig(file, {})).toThrow(place);
 });
 
 test("a missing file is named", () => {

@@ -1,10 +1,10 @@
 // Reads the body of a request and parses JSON. The size limit is enforced before the whole body is
 // in memory, and every mistake is reported with its position.
 
+import { messageOf } from "@quorate/contracts";
 import type { Context } from "hono";
 import * as v from "valibot";
 import { describeInexact, findInexactInteger } from "../../json/exact-integers.ts";
-import { jsonErrorPosition } from "../../json/json-position.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
 import { scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
@@ -180,11 +180,8 @@ function parseJson(text: string, subject: string): JsonValue {
   let value: JsonValue;
   try {
     value = JSON.parse(text);
-  } catch {
-    const position = jsonErrorPosition(text);
-    const found = position < text.length ? JSON.stringify(text[position]) : "end";
-    const message = `${subject} is not JSON: unexpected ${found} at position ${position}.`;
-    throw requestError("QUORATE_JSON_INVALID", message, { position });
+  } catch (error) {
+    throw requestError("QUORATE_JSON_INVALID", `${subject} is not JSON: ${messageOf(error)}.`);
   }
   const inexact = findInexactInteger(text);
   if (inexact !== undefined) {
