@@ -5,7 +5,7 @@ import { hashOfRequest } from "../../../src/calls/leader/request-hash.ts";
 import { callOf } from "../../support/leader-parts.ts";
 
 const call = callOf(0, { body: new TextEncoder().encode("abc") });
-const fastHash = 6_764_921_385_677_630;
+const fastHash = 354_207_996_790_369;
 
 afterEach(() => {
   vi.restoreAllMocks();
