@@ -22,6 +22,12 @@ export type ServiceEnv = {
      * @internal
      */
     readonly request?: Request;
+    /**
+     * The latest response that was made from a string, which the listener can write faster.
+     *
+     * @internal
+     */
+    latestText?: { readonly response: Response; readonly text: string };
   };
   Variables: {
     /** The authenticated client. `name` is that of its token or certificate, or `anonymous`. */

@@ -14,7 +14,6 @@ import { describeProblem } from "../responses/problem-catalogue.ts";
 import { listenAt } from "../../sockets/listen.ts";
 import type { ServiceEnv } from "../context.ts";
 import { Connections } from "./connections.ts";
-import { lazyStateOf } from "./lazy-response.ts";
 import { earlyProblem, sendProblem } from "../responses/early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
@@ -135,13 +134,14 @@ function requestListener(
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.");
     }
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
-    const response = await handler(request, { incoming, outgoing, remote, request });
-    const lazy = lazyStateOf(response);
-    if (lazy === undefined) return response;
-    if (lazy.real !== undefined) return lazy.real;
-    const { parts } = lazy;
-    parts.headers["content-length"] = String(Buffer.byteLength(parts.text));
-    outgoing.writeHead(parts.status, parts.headers).end(parts.text);
+    const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
+    const response = await handler(request, env);
+    if (env.latestText === undefined || env.latestText.response !== response) return response;
+    // The library would read the body as a stream, which costs a third more CPU for a request.
+    const { text } = env.latestText;
+    outgoing.setHeaders(response.headers);
+    outgoing.writeHead(response.status, { "content-length": Buffer.byteLength(text) });
+    outgoing.end(text);
     return alreadySent;
   };
   return getRequestListener(answer, {

@@ -4,7 +4,6 @@
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import { scopeOf } from "../context.ts";
-import { isUntouched } from "../listener/lazy-response.ts";
 import { replaceResponse } from "../responses/answers.ts";
 import { observeRequestBody, observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
 
@@ -15,11 +14,8 @@ export function countRequestBytes(c: Context): void {
 
 /** Throws `QUORATE_RATE_LIMITED` if the response would be one watch too many. */
 export function countResponse(c: Context): void {
-  // A lazy response has a JSON body, and these checks would construct a real response.
-  if (!c.finalized || !isUntouched(c.res)) {
-    checkIsResponse(c);
-    if (isRestrictedStream(c)) countWatch(c);
-  }
+  checkIsResponse(c);
+  if (isRestrictedStream(c)) countWatch(c);
   const { caller } = scopeOf(c);
   if (!caller.hasByteLimit) return;
   const onBytes = (bytes: Uint8Array): void => caller.countBytes(bytes.length);

@@ -4,9 +4,14 @@ import { clusterIdHeader } from "@quorate/client/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import type { AnswerDetails, ServiceEnv } from "../context.ts";
-import { lazyResponse, type ResponseParts } from "../listener/lazy-response.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
+
+type ResponseParts = {
+  readonly status: ContentfulStatusCode;
+  readonly headers: HeaderValues;
+  readonly text: string;
+};
 
 type AnswerOptions = {
   readonly details: AnswerDetails;
@@ -53,20 +58,18 @@ export function headersOf(details: AnswerDetails): Record<string, string> {
   return headers;
 }
 
-/** Responds like `c.body`, but with a lazy response where the result is the same. */
-export function textResponse(c: Context<ServiceEnv>, parts: ResponseParts): Response {
-  const isFromListener = c.env.remote !== undefined;
-  if (isFromListener && !hasHeaders(c)) return lazyResponse(parts);
-  return c.body(parts.text, parts.status, parts.headers);
+/** Responds like `c.body`, and keeps the text for the listener. */
+export function textResponse(
+  c: Context<ServiceEnv>,
+  { status, headers, text }: ResponseParts,
+): Response {
+  const response = c.body(text, status, headers);
+  c.env.latestText = { response, text };
+  return response;
 }
 
 /** Assigning `c.res` directly would copy the headers of the previous response over the new ones. */
 export function replaceResponse(c: Context, response: Response): void {
   c.res = undefined;
   c.res = response;
-}
-
-/** Returns true if a handler or a middleware has called `c.header`. */
-function hasHeaders(c: Context): boolean {
-  return c.newResponse(null).headers.keys().next().done !== true;
 }

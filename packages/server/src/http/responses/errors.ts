@@ -5,7 +5,6 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
-import { lazyStateOf } from "../listener/lazy-response.ts";
 import { rejectsRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
 import { replaceResponse } from "./answers.ts";
@@ -42,7 +41,7 @@ export function settleOutcome(c: Context, service: Service): void {
   const scope = findScope(c);
   if (scope === undefined) return;
   // The application's own `onError` may have answered with a status that invites a repetition.
-  if (c.error !== undefined) noteStatus(c, lazyStateOf(c.res)?.parts?.status ?? c.res.status);
+  if (c.error !== undefined) noteStatus(c, c.res.status);
   if (scope.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
   if (!scope.writes.mayHaveEffect) {
     scope.writes.close();
@@ -74,10 +73,8 @@ function discardResponse(c: Context): void {
 
 /** Returns false if a middleware has replaced the response to an error with its own response. */
 function isErrorResponse(c: Context): boolean {
-  // Reading a lazy response would construct a real one for every redirect and every 404.
-  const parts = lazyStateOf(c.res)?.parts;
-  const status = parts?.status ?? c.res.status;
-  const contentType = parts?.headers["content-type"] ?? c.res.headers.get("content-type");
+  const { status, headers } = c.res;
+  const contentType = headers.get("content-type");
   return contentType === problemHeaders["content-type"] || impliesNoEffect(c, status);
 }
 
