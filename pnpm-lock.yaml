@@ -996,6 +996,9 @@ importers:
       '@quorate/locks':
         specifier: workspace:^
         version: link:../locks
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
@@ -1027,9 +1030,6 @@ importers:
       '@quorate/conformance':
         specifier: workspace:^
         version: link:../conformance
-      '@quorate/memory':
-        specifier: workspace:^
-        version: link:../memory
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo

@@ -9,6 +9,7 @@ import {
   type Fields,
   headerFields,
   messageFields,
+  portable,
   visitFields,
 } from "@quorate/contracts/adapter-kit";
 
@@ -37,7 +38,8 @@ const tables: Readonly<Record<string, Fields>> = messageFields;
  *   KiB.
  */
 export function jsonCodec(options: JsonCodecOptions = {}): Codec {
-  return createCodec({ name: "json", version, write, read }, options);
+  const origin = { meta: import.meta, file: "codec", export: "jsonCodec", options };
+  return portable(createCodec({ name: "json", version, write, read }, options), origin);
 }
 
 function write(envelope: Envelope): Uint8Array {

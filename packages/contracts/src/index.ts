@@ -51,3 +51,4 @@ export type {
   TransportIdentity,
   TransportReceiver,
 } from "./transport.ts";
+export type { Logger } from "./logger.ts";

@@ -1,5 +1,6 @@
 // The node or client through which locks and jobs reach the cluster.
 
+import type { Logger } from "@quorate/contracts";
 import type { Calls, Reads, Watches } from "@quorate/state";
 import type { definition, LocksState } from "./state/definition.ts";
 
@@ -12,7 +13,10 @@ export type LocksCaller = CallerOf<{ readonly locks: LocksState }>;
 /** The same node or client, with the commands and queries that only this package sends. */
 export type InternalCaller = CallerOf<{ readonly locks: typeof definition }> & {
   /** Only a node has it. */
-  readonly monitor?: { observeWrite(writing: Promise<unknown>): Promise<unknown> };
+  readonly monitor?: {
+    readonly logger?: Logger | undefined;
+    observeWrite(writing: Promise<unknown>): Promise<unknown>;
+  };
 };
 
 type CallerOf<State> = {

@@ -2,8 +2,9 @@
 // The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, nodeOf, schema } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
+import { jobLogOf } from "./jobs/log.ts";
 import { jobMembers, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
 import { guardPeriods, type PeriodOptions } from "./jobs/periods.ts";
 import { Runner } from "./jobs/runner.ts";
@@ -106,14 +107,17 @@ const schemas = {
 };
 
 /**
- * Returns the locks of a node or a client. Its state must contain `locks: locks.state`. Throws
- * `QUORATE_ARGUMENT_INVALID`.
+ * Returns the locks of a node, a database or a client. Its state must contain `locks: locks.state`.
+ * Throws `QUORATE_ARGUMENT_INVALID`.
  *
  * @example
  * await using lock = await locks(node).acquire("import", { ttlMs: 10_000 });
  */
-export function locks(caller: LocksCaller, options: LocksOptions = {}): Locks {
-  return new Locks(caller, options);
+export function locks(
+  caller: LocksCaller | { readonly node: LocksCaller },
+  options: LocksOptions = {},
+): Locks {
+  return new Locks(nodeOf(caller), options);
 }
 /** The definition of the replicated state. */
 locks.state = state;
@@ -131,6 +135,12 @@ export class Locks {
    * @internal
    */
   readonly clock: Clock;
+  /**
+   * The default of `onError`, for the guards of schedulers.
+   *
+   * @internal
+   */
+  readonly logError: (error: unknown) => void;
   readonly #parts: LeaseParts;
   readonly #runner: Runner;
 
@@ -142,6 +152,7 @@ export class Locks {
     const internalCaller = caller as InternalCaller;
     const activity = new Activity(clock, activityOf(internalCaller, clock));
     this.clock = clock;
+    this.logError = jobLogOf(internalCaller).onError;
     this.#parts = { caller: internalCaller, clock, maxClockDrift, activity, owner };
     this.#runner = new Runner(this.#parts);
   }

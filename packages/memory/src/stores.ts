@@ -15,6 +15,7 @@ import {
   createSnapshotStore,
   emptyLog,
   type LogContent,
+  portable,
   readLog,
   type SnapshotDraft,
   storedStateOf,
@@ -38,8 +39,9 @@ export function memoryDisk(): MemoryDisk {
   return { ...emptyLog(), snapshot: undefined };
 }
 
-/** Creates a log storage that keeps its data in `disk`. */
-export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
+/** Creates a log storage that keeps its data in `shared`, or on a disk of its own. */
+export function memoryLogStorage(shared?: MemoryDisk): LogStorage {
+  const disk = shared === undefined ? memoryDisk() : shared;
   checkDisk(disk);
   let isClosed = false;
   const opened = (): MemoryDisk => {
@@ -54,7 +56,7 @@ export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
   };
   // No method awaits anything, so calls take effect in call order and promises resolve in that
   // order.
-  return {
+  const storage: LogStorage = {
     supports: { durable: false },
     load: async () => storedStateOf(opened()),
     initialise: async (identity) => changeLog(opened(), { initialise: identity }),
@@ -66,16 +68,22 @@ export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
       isClosed = true;
     },
   };
+  // A worker would get a copy of a shared disk, and its writes would not reach the original.
+  if (shared !== undefined) return storage;
+  return portable(storage, { meta: import.meta, file: "stores", export: "memoryLogStorage" });
 }
 
 /** Creates a snapshot store that keeps the latest snapshot in `disk`. */
-export function memorySnapshotStore(disk: MemoryDisk = memoryDisk()): SnapshotStore {
+export function memorySnapshotStore(shared?: MemoryDisk): SnapshotStore {
+  const disk = shared === undefined ? memoryDisk() : shared;
   checkDisk(disk);
-  return createSnapshotStore("a disk in memory", async () => ({
+  const store = createSnapshotStore("a disk in memory", async () => ({
     found: disk.snapshot?.stored,
     begin: async () => draftOn(disk),
     open: async () => disk.snapshot && readerOf(disk.snapshot),
   }));
+  if (shared !== undefined) return store;
+  return portable(store, { meta: import.meta, file: "stores", export: "memorySnapshotStore" });
 }
 
 function draftOn(disk: MemoryDisk): SnapshotDraft {

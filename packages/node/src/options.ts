@@ -27,6 +27,7 @@ type SharedOption =
   | "limits"
   | "raft"
   | "onEvent"
+  | "logger"
   | "clock"
   | "random";
 
@@ -68,7 +69,7 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   readonly stateLimits?: Partial<StateLimits>;
   /**
    * Called on the leader with the error that a command threw. The caller of the command gets
-   * `QUORATE_COMMAND_FAILED`. The listener must not throw. Default: prints the error.
+   * `QUORATE_COMMAND_FAILED`. The listener must not throw. Default: logs the error.
    */
   readonly onCommandFailed?: (failure: CommandFailure) => void;
   /**

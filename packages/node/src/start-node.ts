@@ -1,7 +1,7 @@
 // `startNode` assembles the layers of a member. It creates the replicated state, starts a Raft node
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
-import { QuorateError, systemClock } from "@quorate/contracts";
+import { type Logger, QuorateError, systemClock } from "@quorate/contracts";
 import { check, inEmptyContext } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import {
@@ -17,14 +17,15 @@ import {
   checkCoreOptions,
   checkOptionNames,
   checkPeerOptions,
-  coreRules,
   listenAddress,
   noTransport,
+  type OptionNames,
   peerAddressIn,
   printProblem,
   secureRandom,
+  sharedGroups,
   transportSchema,
-  tuningFields,
+  withLogging,
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
@@ -69,7 +70,7 @@ export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
 ): Promise<StateNode<S>> {
   checkRuntime();
-  checkOptionNames("startNode", options, optionNames().names);
+  checkOptionNames("startNode", options, optionNames());
   // A node that is started during a request must not keep the context of that request.
   return inEmptyContext(() =>
     startMember(isEphemeral<S>(options) ? withMemoryStores(options) : options),
@@ -77,15 +78,9 @@ export async function startNode<S extends State>(
 }
 
 /** Returns the names of the options of `startNode`, and of the options within each group. */
-export function optionNames(): {
-  readonly names: readonly string[];
-  readonly groups: Readonly<Record<string, readonly string[]>>;
-} {
-  const { raft, limits } = coreRules();
+export function optionNames(): OptionNames {
   const groups = {
-    raft: Object.keys(raft),
-    limits: Object.keys(limits),
-    snapshots: ["store", ...Object.keys(tuningFields)],
+    ...sharedGroups(),
     stateLimits: Object.keys(resolveLimits({})),
     worker: Object.keys(workerFields),
   };
@@ -99,8 +94,9 @@ function checkRuntime(): void {
   throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message });
 }
 
-async function startMember<S extends State>(options: AnyOptions<S>): Promise<StateNode<S>> {
-  checkOptions(options);
+async function startMember<S extends State>(given: AnyOptions<S>): Promise<StateNode<S>> {
+  checkOptions(given);
+  const options = withLogging(given);
   const { cluster, state, members = {} } = options;
   const address = checkedListenAddress(options);
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
@@ -227,17 +223,19 @@ function newMachine<S extends State>(
     isEphemeral: isEphemeral(options),
     extension: host.extension,
     around: host.around,
-    onCommandFailed: options.onCommandFailed ?? printCommandFailure,
+    onCommandFailed:
+      options.onCommandFailed ?? ((failure) => logCommandFailure(failure, options.monitor?.logger)),
     onCondition: ({ code, message, hint }) =>
       onCondition({ type: "condition", code, detail: message, hint }),
   });
 }
 
-/**
- * The default of `onCommandFailed`. It prints the stack, which the command's caller does not get.
- */
-function printCommandFailure({ path, error }: CommandFailure): void {
-  console.error(`QUORATE_COMMAND_FAILED: ${path} threw an error, and has no effect:`, error);
+/** The default of `onCommandFailed`. It logs the stack, which the command's caller does not get. */
+function logCommandFailure({ path, error }: CommandFailure, logger: Logger | undefined): void {
+  const code = "QUORATE_COMMAND_FAILED";
+  const message = `${path} threw an error, and has no effect`;
+  if (logger === undefined) console.error(`${code}: ${message}:`, error);
+  else logger.error({ code, path, err: error }, message);
 }
 
 async function startHere<S extends State>(

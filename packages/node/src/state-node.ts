@@ -140,6 +140,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly addresses: AddressBook;
   /** Recent events, connection errors and measurements. See `healthOf` and `registerMetrics`. */
   readonly monitor: NodeMonitor;
+  /**
+   * The address of the port that the option `admin` has opened, such as `http://127.0.0.1:8101`.
+   */
+  adminUrl: string | undefined;
   readonly #reports: LeaderReports;
   readonly #divergence: DivergenceCheck;
   readonly #leaderChanges = new LeaderChanges();
@@ -401,6 +405,25 @@ export class StateNode<S extends State> implements AsyncDisposable {
   beforeClose(hook: CloseHook): () => void {
     checkArgument(schema.callback, "hook", hook);
     return this.#closing.addHook(hook);
+  }
+
+  /**
+   * Adds work that every `close()` awaits after the node has stopped, even after a failure.
+   *
+   * @internal
+   */
+  afterClose(release: () => Promise<void>): void {
+    this.#closing.addResource(release);
+  }
+
+  /**
+   * Closes the node at once, with `failure` as the reason of its signal.
+   *
+   * @internal
+   */
+  abort(failure: unknown): Promise<void> {
+    this.#parts.ending.abort(failure);
+    return this.#closing.close(0);
   }
 
   /**

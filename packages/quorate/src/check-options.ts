@@ -3,6 +3,8 @@
 import { QuorateError } from "@quorate/contracts";
 import { check, isLoopback, schema } from "@quorate/contracts/internal";
 import { optionNames } from "@quorate/node/internal";
+import type { OptionNames } from "@quorate/raft/internal";
+import { IN_MEMORY } from "./adapters.ts";
 import type { OwnOptions } from "./options.ts";
 import { addressesOf } from "./addresses.ts";
 
@@ -23,6 +25,8 @@ const ownSchemas: Readonly<Record<keyof OwnOptions, schema.Schema>> = {
   address: text,
   bootstrapUntil: text,
   ephemeral: flag,
+  // `adminOptionsOf` checks this option while it parses it.
+  admin: () => undefined,
   id: text,
   members: anyObject,
   worker: is("true, false or an object", (value) => ["boolean", "object"].includes(typeof value)),
@@ -74,21 +78,22 @@ const conflicts: readonly Conflict[] = [
   },
 ];
 
-const NEW_SECRET = "create one with `openssl rand -base64 32`, and give it to all instances";
+const NEW_SECRET =
+  "create one with `openssl rand -base64 32`, and give it to all nodes as QUORATE_SECRET";
+
+/** Returns the names of the options of `start`, and of the options within each group. */
+export function startOptionNames(): OptionNames {
+  const { names, groups } = optionNames();
+  return { names: [...Object.keys(ownSchemas), ...names], groups };
+}
 
 /** Throws `QUORATE_OPTIONS_INVALID` with the first mistake and its remedy. */
 export function checkOptions(options: OwnOptions): void {
-  check(schema.object({}), { name: "", value: options, hint: "call start({ state })" });
-  const { names, groups } = optionNames();
-  checkKeys(options, [...Object.keys(ownSchemas), ...names], "");
-  for (const [group, known] of Object.entries(groups)) {
-    checkKeys(Reflect.get(options, group), known, `${group}.`);
-  }
   for (const [name, expected] of Object.entries(ownSchemas)) {
     const value: unknown = Reflect.get(options, name);
     check(optional(expected), { name, value, hint: hintFor(name, value) });
   }
-  const isSet = (name: Name) => options[name] !== undefined && options[name] !== false;
+  const isSet = (name: Name) => isSetIn(options, name);
   for (const { options: pair, cause, hint } of conflicts) {
     if (!pair.every(isSet)) continue;
     throw invalid(pair[0], `${pair.join(" and ")} exclude each other: ${cause}`, hint);
@@ -97,19 +102,23 @@ export function checkOptions(options: OwnOptions): void {
     const hint = "set both, or remove them and set peers";
     throw invalid("id", "id and members need each other: id names one of the members", hint);
   }
+  const ofCluster = (["peers", "members", "transport"] as const).find(isSet);
+  if (options.data === IN_MEMORY && ofCluster !== undefined) {
+    const message = `data "${IN_MEMORY}" is one private node, so it cannot have ${ofCluster}`;
+    throw invalid("data", message, `remove ${ofCluster}, or set data to a directory`);
+  }
   checkSecret(options);
 }
 
-/**
- * Rejects unknown options. A misspelled option would otherwise be ignored: with `peer` for `peers`,
- * each instance would run as a cluster of its own.
- */
-function checkKeys(group: unknown, known: readonly string[], prefix: string): void {
-  if (typeof group !== "object" || group === null) return;
-  const unknown = Object.keys(group).find((key) => !known.includes(key));
-  if (unknown === undefined) return;
-  const hint = `use one of ${[...new Set(known)].toSorted().join(", ")}`;
-  throw invalid(prefix + unknown, `start has no option ${prefix}${unknown}`, hint);
+/** Returns true if one of `options` excludes the option `name`. */
+export function isExcluded(name: Name, options: OwnOptions): boolean {
+  return conflicts.some(
+    ({ options: [first, second] }) => first === name && isSetIn(options, second),
+  );
+}
+
+function isSetIn(options: OwnOptions, name: Name): boolean {
+  return options[name] !== undefined && options[name] !== false;
 }
 
 /**
@@ -118,7 +127,7 @@ function checkKeys(group: unknown, known: readonly string[], prefix: string): vo
  */
 function hintFor(name: string, value: unknown): string {
   if (value === "") return "give its environment variable a value, or unset the variable";
-  if (typeof value !== "string") return "correct this option of start";
+  if (typeof value !== "string") return "correct this option";
   if (name === "voters") return "convert the string: voters: Number(process.env.VOTERS ?? 3)";
   if (name === "members") return "parse the string, or pass addresses without names as peers";
   if (name === "storage") return "pass a directory as the option data";

@@ -81,7 +81,7 @@ test.each<[object, RegExp, RegExp]>([
     /correct/,
   ],
   [{ id: "a" }, /id and members need each other/, /set both/],
-  [{ worker: true, storage: memoryLogStorage() }, /storage must be \{ module/, /worker/],
+  [{ worker: true, storage: { ...memoryLogStorage() } }, /storage must be a portable/, /worker/],
 ])("the options %o are rejected, and no file is written", async (options, message, hint) => {
   const starting = startWith(options);
   await expect(starting).rejects.toMatchObject({

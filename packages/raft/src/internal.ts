@@ -9,7 +9,7 @@ export {
   storageSchema,
   transportSchema,
 } from "./driver/arguments.ts";
-export { checkCoreOptions, coreRules } from "./driver/core-options.ts";
+export { checkCoreOptions } from "./driver/core-options.ts";
 export { Broadcast, printProblem } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";
 export { LeaderChanges } from "./driver/leader-changes.ts";
@@ -17,7 +17,9 @@ export type { Input } from "./driver/loop.ts";
 export {
   type AnyNodeOptions,
   checkOptionNames,
+  type OptionNames,
   sharedFields,
+  sharedGroups,
   tuningFields,
 } from "./driver/options.ts";
 export { ask, callTypes, type PeerCalls } from "./driver/peer-calls.ts";
@@ -63,3 +65,4 @@ export { rejecting } from "./monitor/health.ts";
 export { chunksOf } from "./snapshots/bytes.ts";
 export { ChecksumReader } from "./snapshots/checksum.ts";
 export { type SnapshotParts, withSnapshots } from "./snapshots/with-snapshots.ts";
+export { withLogging } from "./monitor/logging.ts";

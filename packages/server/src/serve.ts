@@ -1,12 +1,13 @@
 // `serve` opens the HTTP port and the client port of a running node, and closes them in order.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { QuorateError } from "@quorate/contracts";
+import { type Logger, QuorateError } from "@quorate/contracts";
 import {
   afterPredecessor,
   check,
   formatHostPort,
   isLoopback,
+  nodeOf,
   schema,
 } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
@@ -67,6 +68,12 @@ export type RunningService = AsyncDisposable & {
    */
   drain(): Promise<void>;
   /**
+   * Like `close`, but leaves the node running.
+   *
+   * @internal
+   */
+  stopServing(): Promise<void>;
+  /**
    * Drains the node, waits at most 3 s for the requests in flight, and then closes the ports and
    * the node. Idempotent.
    */
@@ -89,14 +96,15 @@ const GRACE_MS = 3000;
  * await using service = await serve(node, { http: 8080, client: 8201 });
  */
 export async function serve<S extends State, U extends User = User>(
-  node: StateNode<S>,
+  nodeOrDatabase: StateNode<S> | { readonly node: StateNode<S> },
   options: ServeOptions<U> = {},
 ): Promise<RunningService> {
-  const hint = "pass the result of await start(…) or await startNode(…)";
+  const node = nodeOf(nodeOrDatabase);
+  const hint = "pass the result of await start(…) or await openDatabase(…)";
   check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
   checkServeOptions(options);
   const { http, client } = portsOf(options);
-  const { onDefect = printDefect } = options;
+  const { onDefect = defectLogger(node.monitor.logger) } = options;
 
   // Spreading the options would drop inherited properties, such as the getters of a class.
   const access = new AccessControl({
@@ -125,7 +133,7 @@ export async function serve<S extends State, U extends User = User>(
   const { httpListener, clientListener } = await listen(node, parts);
   recordCertificates(node, "http", http?.tls);
   recordCertificates(node, "client", client?.tls);
-  const close = closerOf(node, async () => {
+  const { close, stopServing } = closerOf(node, async () => {
     await service.drain();
     await Promise.all([httpListener?.close(GRACE_MS), clientListener?.close(GRACE_MS)]);
     service.close();
@@ -151,6 +159,7 @@ export async function serve<S extends State, U extends User = User>(
       recordCertificates(node, "client", tls);
     },
     drain: service.drain,
+    stopServing,
     close,
     [Symbol.asyncDispose]: close,
   };
@@ -201,10 +210,7 @@ function whenFree<S extends State, Listener>(
 }
 
 /** Returns an idempotent `close`. Requests in progress still need the node, so it stops last. */
-function closerOf<S extends State>(
-  node: StateNode<S>,
-  stopServing: () => Promise<void>,
-): () => Promise<void> {
+function closerOf<S extends State>(node: StateNode<S>, stopServing: () => Promise<void>) {
   let stopping: Promise<void> | undefined;
   let closing: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopping ??= stopServing());
@@ -218,7 +224,7 @@ function closerOf<S extends State>(
       await stop();
     }
   };
-  return () => (closing ??= end());
+  return { close: () => (closing ??= end()), stopServing: stop };
 }
 
 function hostRulesOf(options: Pick<ServeOptions, "http">): HostRules {
@@ -239,6 +245,9 @@ function recordCertificates<S extends State>(
   if (tls !== undefined) node.monitor.certificates.set(use, credentialsOf(tls).loaded);
 }
 
-function printDefect(error: unknown): void {
-  console.error("QUORATE_INTERNAL: a request has failed with an unexpected exception:", error);
+function defectLogger(logger: Logger | undefined): (error: unknown) => void {
+  const code = "QUORATE_INTERNAL";
+  const message = "a request has failed with an unexpected exception";
+  if (logger === undefined) return (error) => console.error(`${code}: ${message}:`, error);
+  return (err) => logger.error({ code, err }, message);
 }

@@ -89,7 +89,7 @@ export class Database<S extends State = State>
   readonly execute: Queries<StateCallOptions>["execute"];
   /** Reads without the network. It may miss recent writes, but not those of this member. */
   readonly stale: Queries<CallOptions>;
-  /** The member underneath: for the status, for `serve`, and for the tables and locks. */
+  /** The node underneath, for its tables and its status. */
   readonly node: StateNode<S>;
   /** @internal */
   readonly driver: Driver;
@@ -118,6 +118,28 @@ export class Database<S extends State = State>
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
   get [Symbol.toStringTag](): string {
     return "Database";
+  }
+
+  /**
+   * Aborted when the database is closed or has failed. After a failure, the reason is the error.
+   */
+  get signal(): AbortSignal {
+    return this.node.signal;
+  }
+
+  /** The address of the port that the option `admin` has opened. */
+  get adminUrl(): string | undefined {
+    return this.node.adminUrl;
+  }
+
+  /**
+   * Like `ready` of its node, and also waits until the database exists here. Earlier statements
+   * wait for that too, within their timeouts. Rejects with the error that has ended the start.
+   */
+  async ready(options?: CallOptions): Promise<void> {
+    checkArgument(bounds, "options", options);
+    const patient = { ...options, timeoutMs: options?.timeoutMs ?? Infinity };
+    await this.driver.gate.pass(patient, (remaining) => this.node.ready(remaining));
   }
 
   /**

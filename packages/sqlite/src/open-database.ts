@@ -3,16 +3,26 @@
 
 import { existsSync, rmSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { QuorateError, systemClock } from "@quorate/contracts";
+import { isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
 import type { AdapterModule } from "@quorate/node";
 import { secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { DATABASE_FOLDER, markDatabaseIn, restoredFileIn } from "@quorate/storage-file/internal";
-import { start } from "quorate";
+import {
+  checkOptions,
+  DEFAULT_DATA,
+  defaultStores,
+  IN_MEMORY,
+  launch,
+  runsAlone,
+  withEnvironment,
+} from "quorate/internal";
 import type { Database } from "./database.ts";
-import { checkOptions, type DatabaseOptions } from "./options.ts";
+import { checkDatabaseOptions, type DatabaseOptions } from "./options.ts";
+import { peersOf } from "./repair/fetch.ts";
 import { checkPlatform } from "./start/platform.ts";
 import { startDatabase } from "./start/start-database.ts";
+import { createTemporaryDirectory, removeTemporaryDirectory } from "./start/temporary-directory.ts";
 
 /**
  * The log that is kept for members that were away. A node would keep as much as the size of its
@@ -22,61 +32,105 @@ const RETAINED_BYTES = 64 * 2 ** 20;
 const RETAINED_ENTRIES = 50_000;
 
 /**
- * Starts a member of a cluster with a SQLite database. Without `peers` and `members` it runs alone
- * and opens no port, and its data can later grow into a cluster.
+ * Starts a node with a SQLite database. It has the options and the variables `QUORATE_*` of `start`
+ * in the package `quorate`. Without peers it runs alone, and can later grow into a cluster.
  *
- * Resolves when the cluster has a leader and this member has caught up. It waits for that without
- * limit, unless `signal` aborts. Rejects with `QUORATE_RUNTIME_UNSUPPORTED` if Node, SQLite or the
- * file system cannot replicate a database, and otherwise like `start` of the package `quorate`.
+ * Resolves when the node runs, and waits for no other node: see `ready()`. Rejects with
+ * `QUORATE_RUNTIME_UNSUPPORTED` if Node, SQLite or the file system cannot replicate a database, and
+ * otherwise like `start`.
  *
  * @example
- * const { PEERS: peers, SECRET: secret } = process.env;
- * await using db = await openDatabase({ data: "./data", peers, secret });
+ * await using db = await openDatabase();
  * await db.migrate(["create table orders (id integer primary key, item text)"]);
  * const [order] = await db.sql`insert into orders (item) values (${item}) returning *`;
  */
 export async function openDatabase<S extends State = Record<string, never>>(
   options: DatabaseOptions<S> = {},
 ): Promise<Database<S>> {
-  checkOptions(options);
-  const { data = "./data", from, setup, timeoutMs, signal, onStarted, ...others } = options;
-  const { pageLimits, statementHangMs, ...ofStart } = others;
+  checkDatabaseOptions(options);
+  // For `start`, `storage` excludes `data`. A database needs its directory with any storage.
+  const { storage, ...others } = options;
+  return withEnvironment(others, (complete) => {
+    const { data = DEFAULT_DATA } = complete;
+    checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
+    if (data === IN_MEMORY) return openInMemory(complete);
+    checkIsNoFile(data);
+    return openIn(resolve(data), { ...complete, storage });
+  });
+}
+
+async function openInMemory<S extends State>(options: DatabaseOptions<S>): Promise<Database<S>> {
+  const directory = createTemporaryDirectory();
+  try {
+    const database = await openIn(directory, { ...options, storage: defaultStores(IN_MEMORY) });
+    database.node.afterClose(async () => removeTemporaryDirectory(directory));
+    return database;
+  } catch (error) {
+    removeTemporaryDirectory(directory);
+    throw error;
+  }
+}
+
+async function openIn<S extends State>(
+  data: string,
+  options: DatabaseOptions<S>,
+): Promise<Database<S>> {
+  const {
+    from,
+    setup,
+    timeoutMs,
+    statementHangMs,
+    signal,
+    pageLimits,
+    data: _data,
+    ...ofStart
+  } = options;
   const { store, ...tuning } = options.snapshots ?? {};
-  const directory = join(resolve(data), DATABASE_FOLDER);
-  const stores = options.storage ?? inWorker("files", resolve(data));
+  const directory = join(data, DATABASE_FOLDER);
+  const stores = options.storage ?? defaultStores(data);
   const composed = {
     ...ofStart,
     // Without the option, `S` has no definitions.
     state: options.state ?? ({} as S),
     worker: options.worker ?? true,
-    storage: inWorker("storesWithDatabase", { directory, stores, store }),
+    storage: storesInWorker({ directory, stores, store }),
     snapshots: {
       ...tuning,
       retainBytes: tuning.retainBytes ?? RETAINED_BYTES,
       retainEntries: tuning.retainEntries ?? RETAINED_ENTRIES,
     },
   };
-  checkIsNoFile(data);
   await checkPlatform(directory, setup);
   // The backup that `quorate restore` has left is newer than the file in the option.
-  const restored = restoredFileIn(resolve(data));
+  const restored = restoredFileIn(data);
   const imported = existsSync(restored) ? restored : from;
-  const database = await startDatabase({
+  const { database, opened } = await startDatabase({
     directory,
     from: imported === undefined ? undefined : resolve(imported),
     setup,
     timeoutMs,
     statementHangMs,
     signal,
-    onStarted,
     clock: systemClock,
     random: secureRandom,
     limits: pageLimits,
-    startNode: (extension) => start({ ...composed, host: { extension, startSignal: signal } }),
+    startNode: (extension) => launch({ ...composed, host: { extension, startSignal: signal } }),
+    async onCreated() {
+      await markDatabaseIn(data);
+      rmSync(restored, { force: true });
+    },
   });
-  if (options.storage === undefined) database.node.monitor.dataDirectory = resolve(data);
-  await markDatabaseIn(resolve(data));
-  rmSync(restored, { force: true });
+  const { node } = database;
+  if (options.storage === undefined) node.monitor.dataDirectory = data;
+  if (runsAlone(options) && peersOf(node).length === 0) {
+    // No step depends on another node, so a wrong file or a corrupted page fails the start itself.
+    await opened;
+  } else {
+    opened.catch((error: unknown) => {
+      // A program that awaits nothing of the database would otherwise stop without any output.
+      if (error === node.signal.reason && isQuorateError(error)) node.warn(error);
+    });
+  }
   return database;
 }
 
@@ -91,13 +145,15 @@ function checkIsNoFile(data: string): void {
   });
 }
 
-/** Names an export of worker-stores.ts, so that the worker thread can import and call it. */
-function inWorker(name: "files" | "storesWithDatabase", options: unknown): AdapterModule {
+/** Names the export of worker-stores.ts, so that the worker thread can import and call it. */
+function storesInWorker(options: unknown): AdapterModule {
   // The URL of this file is missing in a CommonJS bundle.
   const meta: { readonly url?: string } = import.meta;
   const url = meta.url ?? "";
   const module = url.replace(/\/open-database\.([jt]s)(\?.*)?$/, "/start/worker-stores.$1");
-  if (module !== url && existsSync(new URL(module))) return { module, export: name, options };
+  if (module !== url && existsSync(new URL(module))) {
+    return { module, export: "storesWithDatabase", options };
+  }
   throw new QuorateError({
     code: "QUORATE_WORKER_MISSING",
     message: "the files of the worker thread are missing, probably because of a bundler",

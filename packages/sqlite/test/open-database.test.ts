@@ -1,12 +1,14 @@
 // `openDatabase` with its worker thread and real files, on one member.
 
-import { rmdirSync, utimesSync } from "node:fs";
+import { readdirSync, rmdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { describe, expect, it } from "vitest";
-import { openDatabase } from "../src/index.ts";
+import { healthOf, locks } from "quorate";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { type Database, openDatabase } from "../src/index.ts";
 import { temporaryDirectory } from "./support/directories.ts";
 import { sqliteFile } from "./support/plain-sqlite.ts";
+import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 const steps = ["create table orders (id integer primary key, item text)"];
 
@@ -65,7 +67,7 @@ describe("a member that runs alone", () => {
     const controller = new AbortController();
     const { signal } = controller;
 
-    const aborted = openDatabase({ data, signal, onStarted: () => controller.abort() });
+    const aborted = openDatabase({ data, signal, onEvent: () => controller.abort() });
 
     await expect(aborted).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
     await using db = await openDatabase({ data });
@@ -87,6 +89,71 @@ describe("a member that runs alone", () => {
     expect(await restored.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
   });
 });
+
+describe("a database in memory", () => {
+  it("has every feature, ignores the environment, and leaves nothing behind", async () => {
+    const backup = join(temporaryDirectory(), "shop.db");
+    const scratch = temporaryDirectory();
+    vi.stubEnv("TMPDIR", scratch);
+    vi.stubEnv("QUORATE_PEERS", "production.internal:7100");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const db = await openDatabase({ data: ":memory:", state: { locks: locks.state }, admin: 0 });
+
+    await db.migrate(steps);
+    await db.transaction((tx) => tx.sql`insert into orders (item) values ('tea')`);
+    await db.backup(backup);
+    await (await locks(db).acquire("import")).release();
+    const metrics = await fetch(`${db.adminUrl}/metrics`);
+    expect(await metrics.text()).toContain("quorate_database_bytes");
+    expect(healthOf(db).database).toBeDefined();
+    await db.close();
+
+    expect(readdirSync(scratch)).toEqual([]);
+    await using second = await openDatabase({ data: ":memory:", from: backup });
+    expect(await second.stale.sql`select item from orders`).toEqual([{ item: "tea" }]);
+  });
+});
+
+describe("a database whose peers have not started", () => {
+  it("holds statements back until the file of the option from is imported", async () => {
+    const { cluster, db } = await startFirst(sqliteFile("create table t (a)"));
+    const early = Promise.all([
+      db.stale.sql`select count(*) from t`,
+      db.sql`select count(*) from t`,
+      db.sql`insert into t values (1)`,
+      db.transaction((tx) => tx.sql`insert into t values (2)`),
+    ]);
+
+    await cluster.settle(Promise.all([cluster.start("b"), cluster.start("c"), db.ready(), early]));
+
+    expect(await db.stale.sql`select a from t order by a`).toEqual([{ a: 1 }, { a: 2 }]);
+  });
+
+  it("rejects a waiting call without effect at its timeout, its abort, or the close", async () => {
+    const { cluster, db } = await startFirst(sqliteFile("create table t (a)"));
+    const aborter = new AbortController();
+    const calls = [{ timeoutMs: 100 }, { signal: aborter.signal }, {}].map((options) =>
+      db.execute("insert into t values (1)", [], options).catch((error: unknown) => error),
+    );
+
+    await cluster.clock.run(200);
+    aborter.abort();
+    await db.close();
+
+    expect(await cluster.settle(Promise.all(calls))).toMatchObject([
+      { code: "QUORATE_NO_LEADER", outcome: "none" },
+      { code: "QUORATE_ABORTED", outcome: "none" },
+      { code: "QUORATE_CLOSED", outcome: "none" },
+    ]);
+  });
+});
+
+async function startFirst(from: string) {
+  const cluster = new VirtualCluster();
+  const running = Promise.withResolvers<Database>();
+  cluster.start("a", { from, onRunning: running.resolve }).catch(() => {});
+  return { cluster, db: await cluster.settle(running.promise) };
+}
 
 describe("a wrong option", () => {
   it("data that names a file points to the option from", async () => {

@@ -12,7 +12,13 @@ import {
   type TransportEvent,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { laneOf, alreadyStarted, printable, ReportThrottle } from "@quorate/contracts/adapter-kit";
+import {
+  alreadyStarted,
+  laneOf,
+  portable,
+  printable,
+  ReportThrottle,
+} from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
 import type { Failure } from "./failure.ts";
 import { readMessage } from "./inbox.ts";
@@ -48,7 +54,8 @@ export type NatsTransport = Transport & {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
  */
 export function natsTransport(options: NatsTransportOptions): NatsTransport {
-  return new RunningTransport(readOptions(options));
+  const origin = { meta: import.meta, file: "nats-transport", export: "natsTransport", options };
+  return portable(new RunningTransport(readOptions(options)), origin);
 }
 
 type Parts = {

@@ -13,7 +13,7 @@ import {
   type TransportEvent,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { alreadyStarted, printable } from "@quorate/contracts/adapter-kit";
+import { alreadyStarted, portable, printable } from "@quorate/contracts/adapter-kit";
 import {
   afterPredecessor,
   checkArgument,
@@ -64,7 +64,8 @@ export type TcpTransport = Transport & {
  *   `QUORATE_TLS_REQUIRED` if an address needs encryption.
  */
 export function tcpTransport(options: TcpTransportOptions): TcpTransport {
-  return new RunningTransport(readOptions(options));
+  const origin = { meta: import.meta, file: "tcp-transport", export: "tcpTransport", options };
+  return portable(new RunningTransport(readOptions(options)), origin);
 }
 
 /** Options of `tcp`: the options of `tcpTransport` without the addresses. */
@@ -86,7 +87,7 @@ export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
  */
 export function tcp(options: TcpOptions): (address: string) => TcpTransport {
   checkArgument(schema.object({ codec: schema.anyObject }), "options", options);
-  return (address) => {
+  const create = (address: string): TcpTransport => {
     const listen = options.listen ?? parseHostPort(address);
     if (listen === undefined) {
       throw new QuorateError({
@@ -98,6 +99,7 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
     }
     return tcpTransport({ ...options, listen, peers: {} });
   };
+  return portable(create, { meta: import.meta, file: "tcp-transport", export: "tcp", options });
 }
 
 class RunningTransport implements TcpTransport {

@@ -34,8 +34,9 @@ const opening = openDatabase({
   from: settings.from,
   // A large transaction or an election must not fail a call.
   timeoutMs: 240_000,
-  onStarted: started.resolve,
-}).then((db) => {
+}).then(async (db) => {
+  started.resolve(db.node);
+  await db.ready();
   const { user, system } = process.cpuUsage(cpuAtStart);
   return { db, elapsedMs: performance.now() - startedAtMs, cpuMs: (user + system) / 1000 };
 });

@@ -1,5 +1,7 @@
 // Building blocks for adapters: the parts that every codec, storage or transport needs.
 
+export { type AdapterOrigin, portable } from "./portable.ts";
+
 // Codecs
 export { createCodec, decodeFailed, type CodecOptions, type CodecFormat } from "./create-codec.ts";
 export {

@@ -14,6 +14,8 @@ export {
   isRemoteAddress,
   parseHostPort,
 } from "./host-port.ts";
+export { originOf } from "../adapter-kit/portable.ts";
+export { nodeOf } from "./node-of.ts";
 export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine

@@ -16,6 +16,7 @@ export type PeriodOptions = JobOptions & {
 /** The part of `Locks` that starts runs. */
 type RunStarter = {
   readonly clock: Clock;
+  readonly logError: (error: unknown) => void;
   runOnce(name: string, options: RunOptions, work: Work): Promise<boolean>;
 };
 
@@ -38,6 +39,6 @@ export function guardPeriods(
     if (dueAt === latestDueAt) return;
     latestDueAt = dueAt;
     const run = { ...job, dueAt, previousDueAt: Math.max(0, dueAt - everyMs) };
-    await locks.runOnce(name, run, quietOnClose(work)).catch(job.onError ?? console.error);
+    await locks.runOnce(name, run, quietOnClose(work)).catch(job.onError ?? locks.logError);
   };
 }

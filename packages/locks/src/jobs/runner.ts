@@ -7,12 +7,12 @@ import type { CallOptions } from "../caller.ts";
 import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "../leases/lease.ts";
 import {
   type Blocked,
-  type IncompleteRun,
   type JobRules,
   lockOfRun,
   type Started,
   type StartInput,
 } from "../state/jobs.ts";
+import { jobLogOf } from "./log.ts";
 import type { RunOptions, Work } from "./options.ts";
 
 /**
@@ -124,7 +124,7 @@ export class Runner {
 
   async #execute(request: Request, lease: Lease, started: Started & { readonly token: number }) {
     const { name, options, work } = request;
-    const { dueAt, onIncomplete = printIncomplete } = options;
+    const { dueAt, onIncomplete = jobLogOf(this.#parts.caller).onIncomplete } = options;
     const { token, attempt = 1, incomplete = [] } = started;
     let hasFailed = false;
     let isDropped = false;
@@ -177,7 +177,7 @@ export class Runner {
   /** Waits in the background until a run has finished, and repeats it if it is interrupted. */
   #standBy(request: Request): void {
     const { activity, caller } = this.#parts;
-    const { maxAttempts = 1, onError = console.error } = request.options;
+    const { maxAttempts = 1, onError = jobLogOf(caller).onError } = request.options;
     const lock = lockOfRun(request.name, request.options);
     if (maxAttempts === 1 || this.#handledLocks.has(lock)) return;
     if (!activity.startsRuns || caller.signal.aborted) return;
@@ -237,16 +237,4 @@ function explainBlock(error: unknown): unknown {
     `${new Date(details.latestDueAt).toISOString()}, ` +
     `and the leader's clock now shows ${new Date(details.now).toISOString()}`;
   return new QuorateError({ code: error.code, message, details, cause: error });
-}
-
-function printIncomplete(run: IncompleteRun & { readonly name: string }): void {
-  const dueAt = new Date(run.dueAt).toISOString();
-  if (run.reason === "interrupted") {
-    console.warn(`job "${run.name}": the run of ${dueAt} was interrupted`);
-    return;
-  }
-  const after = new Date(run.after).toISOString();
-  console.warn(
-    `job "${run.name}": every run after ${after} was missed, up to and including ${dueAt}`,
-  );
 }

@@ -51,7 +51,7 @@ export function once<Context = undefined>(
   return async function guard(job, context) {
     checkArgument(schema.text, "the option name of the Cron", job.name);
     const now = locks.clock.wallTime();
-    const onError = options.onError ?? catcherOf(job);
+    const onError = options.onError ?? catcherOf(job) ?? locks.logError;
     const isManual = isTriggered(job, guard);
     const timing = isManual
       ? { dueAt: Math.floor(now), isManual }
@@ -125,10 +125,10 @@ function protectionOf(job: CronerJob): Pick<RunOptions, "noOverlap" | "onOverlap
   return { noOverlap: true, onOverlap: () => void protect(job) };
 }
 
-function catcherOf(job: CronerJob): (error: unknown) => void {
+function catcherOf(job: CronerJob): ((error: unknown) => void) | undefined {
   const { catch: catcher } = job.options;
   if (typeof catcher === "function") return (error) => void catcher(error, job);
-  return catcher === true ? () => {} : console.error;
+  return catcher === true ? () => {} : undefined;
 }
 
 function internalsOf(job: CronerJob): Internals {

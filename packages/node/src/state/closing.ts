@@ -47,6 +47,7 @@ type Parts = {
 export class Closing {
   readonly #parts: Parts;
   readonly #hooks = new Set<{ readonly run: CloseHook }>();
+  readonly #resources: (() => Promise<void>)[] = [];
   readonly #hookTime = new AbortController();
   readonly #cleanUpTime = Promise.withResolvers<void>();
   readonly #cancelTimers: (() => void)[] = [];
@@ -66,6 +67,10 @@ export class Closing {
     const hook = { run };
     this.#hooks.add(hook);
     return () => void this.#hooks.delete(hook);
+  }
+
+  addResource(release: () => Promise<void>): void {
+    this.#resources.push(release);
   }
 
   /** Hands over the leadership and the vote, and waits for that for at most `timeoutMs`. */
@@ -173,7 +178,11 @@ export class Closing {
       cancel();
     }
     this.#parts.ending.abort();
-    this.#closed.resolve(this.#parts.raft.close());
+    this.#closed.resolve(this.#parts.raft.close().finally(() => this.#releaseResources()));
+  }
+
+  async #releaseResources(): Promise<void> {
+    await Promise.all(this.#resources.map((release) => release()));
   }
 }
 

@@ -1,13 +1,18 @@
 // The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
-// the options name the modules of the adapters, and the worker creates the adapters.
+// each adapter is replaced by the name of its module, and the worker creates it again.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { type LogStorage, type SnapshotStore, QuorateError } from "@quorate/contracts";
+import type { AdapterOrigin } from "@quorate/contracts/adapter-kit";
+import { check, originOf, schema } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
 import { peersFields, tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { startFields, type StartNodeOptions } from "../options.ts";
 
-/** Names a function that makes an adapter. The worker imports it and calls it with `options`. */
+/**
+ * Names a function that makes an adapter. The worker imports it and calls it with `options`. Use it
+ * for an adapter whose options are not plain data, such as a callback.
+ */
 export type AdapterModule = {
   /** An absolute URL, such as `import.meta.resolve("@quorate/storage-file")`. */
   readonly module: string | URL;
@@ -42,11 +47,9 @@ export type WorkerNodeOptions<S extends State> = Omit<
    * its event loop causes no election. Commands and queries stay in the application's thread.
    */
   readonly worker: true | WorkerOptions;
-  /** Its function returns a log storage, or both stores as `files` does. */
-  readonly storage: AdapterModule;
-  /** Its function returns a transport, or a function of this member's address as `tcp` does. */
-  readonly transport?: AdapterModule | undefined;
-  readonly snapshots?: SnapshotTuning & { readonly store?: AdapterModule };
+  readonly storage: LogStorage | AdapterModule;
+  readonly transport?: StartNodeOptions<S>["transport"] | AdapterModule;
+  readonly snapshots?: SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule };
   readonly clock?: undefined;
   readonly random?: undefined;
 };
@@ -58,15 +61,15 @@ const MAX_DEPTH = 32;
 const { is, object, optional, text, wholeNumber } = schema;
 
 const hint =
-  "correct this option. With the option worker, name each adapter like " +
-  '{ module: import.meta.resolve("@quorate/storage-file"), export: "files", options: "./data" }';
+  "correct this option. If an adapter needs more than plain data, create it in a module of " +
+  'your own for the worker: { module: import.meta.resolve("./adapters.js"), export: "create" }';
 
 const moduleUrl = is(
   "an absolute URL, as import.meta.resolve returns it",
   (value) => value instanceof URL || (typeof value === "string" && URL.canParse(value)),
 );
 const notAnObject = is(
-  "{ module, export, options }, because an adapter cannot move to the worker thread",
+  "a portable adapter or { module, export, options }, because the worker thread creates it",
   (value) => isPlainObject(value) && "module" in value,
 );
 const absent = is(
@@ -78,12 +81,12 @@ export const workerFields: Readonly<Record<keyof WorkerOptions, schema.Schema>> 
   maxHeapBytes: optional(wholeNumber({ from: 16 * 2 ** 20 })),
 };
 const adapter: schema.Schema = (value, path) =>
-  notAnObject(value, path) ?? moduleAt(0)(value, path);
+  notAnObject(withModules(value), path) ?? moduleAt(0)(withModules(value), path);
 /** Extends the schema of a group of options with the check that a port can copy the group. */
 const copied =
   (group: schema.Schema): schema.Schema =>
   (value, path) =>
-    group(value, path) ?? plainAt(0)(value, path);
+    group(value, path) ?? plainAt(0)(withModules(value), path);
 
 const workerNodeOptions = object({
   ...startFields,
@@ -111,6 +114,37 @@ export function usesWorker<S extends State>(
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option with a wrong type. */
 export function checkWorkerOptions(options: unknown): void {
   check(workerNodeOptions, { name: "", value: options, hint });
+}
+
+/**
+ * Returns a copy of `value` that a port can send: each portable adapter is replaced by its
+ * `AdapterModule`, and each `URL` of a module by its string. Throws `QUORATE_WORKER_MISSING`.
+ */
+export function withModules(value: unknown, depth = 0): unknown {
+  if (depth > MAX_DEPTH) return value;
+  const inner = (each: unknown) => withModules(each, depth + 1);
+  const origin = originOf(value);
+  if (origin !== undefined) {
+    return { module: urlOf(origin), export: origin.export, options: inner(origin.options) };
+  }
+  if (isAdapterModule(value) && value.module instanceof URL) {
+    return inner({ ...value, module: value.module.href });
+  }
+  if (Array.isArray(value)) return value.map(inner);
+  if (!isPlainObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, inner(each)]));
+}
+
+/** A worker that imported the URL of a bundle would run the whole application again. */
+function urlOf({ meta, file, export: name }: AdapterOrigin): string {
+  const { url = "" }: { readonly url?: string } = meta;
+  const withoutExtension = url.replace(/\.[cm]?[jt]s(\?.*)?$/, "");
+  if (withoutExtension.endsWith(`/${file}`)) return url;
+  throw new QuorateError({
+    code: "QUORATE_WORKER_MISSING",
+    message: `the worker thread cannot import ${name}, probably because of a bundler`,
+    hint: "keep the packages external, as with --external:quorate --external:@quorate/* of esbuild",
+  });
 }
 
 export function isAdapterModule(value: unknown): value is AdapterModule {

@@ -3,7 +3,7 @@
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { AdapterModules } from "./adapters.ts";
-import { isPlainObject } from "./options.ts";
+import { withModules } from "./options.ts";
 import type { Thread } from "./remote-raft.ts";
 
 /** The data from which main.ts starts. */
@@ -14,7 +14,10 @@ export type WorkerData = {
 };
 
 /** Throws `QUORATE_WORKER_MISSING` if this runtime or this bundle cannot start the worker. */
-export function startThread(adapters: AdapterModules, maxHeapBytes: number | undefined): Thread {
+export function startThread(
+  adapters: Readonly<Record<keyof AdapterModules, unknown>>,
+  maxHeapBytes: number | undefined,
+): Thread {
   const { process: runtime } = globalThis as { readonly process?: Partial<typeof process> };
   const threads = runtime?.getBuiltinModule?.("node:worker_threads");
   if (threads === undefined) {
@@ -27,7 +30,7 @@ export function startThread(adapters: AdapterModules, maxHeapBytes: number | und
   const worker = new threads.Worker(`import(${JSON.stringify(mainUrl())})`, {
     eval: true,
     name: "quorate",
-    workerData: { adapters: withTextUrls(adapters), originMs: clockOriginMs() },
+    workerData: { adapters: withModules(adapters), originMs: clockOriginMs() },
     resourceLimits: maxHeapBytes ? { maxOldGenerationSizeMb: maxHeapBytes / 2 ** 20 } : {},
   });
   let isEnding = false;
@@ -66,14 +69,6 @@ function mainUrl(): string {
   if (main !== url && existsSync(new URL(main))) return main;
   const message = "the file of the worker thread is missing, probably because of a bundler";
   throw new QuorateError({ code: "QUORATE_WORKER_MISSING", message });
-}
-
-/** Replaces each `URL` with its string, because a port cannot copy a `URL`. */
-function withTextUrls(value: unknown): unknown {
-  if (value instanceof URL) return value.href;
-  if (Array.isArray(value)) return value.map(withTextUrls);
-  if (!isPlainObject(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, withTextUrls(each)]));
 }
 
 function crashed(cause: unknown, exitCode: number): QuorateError {

@@ -3,6 +3,7 @@
 import {
   type Clock,
   type DurableStateMachine,
+  type Logger,
   type LogStorage,
   QuorateError,
   type Random,
@@ -24,7 +25,7 @@ import {
   storageSchema,
   transportSchema,
 } from "./arguments.ts";
-import { checkCoreOptions, type NodeLimits, type RaftTuning } from "./core-options.ts";
+import { checkCoreOptions, coreRules, type NodeLimits, type RaftTuning } from "./core-options.ts";
 
 /** The options of `RaftNode.start`. */
 export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
@@ -91,6 +92,8 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
    * It must not throw, and the node waits while it runs. Default: prints failures and conditions.
    */
   readonly onEvent?: (event: NodeEvent) => void;
+  /** Receives the events and errors, such as `pino()`. The node then prints nothing itself. */
+  readonly logger?: Logger | undefined;
   /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
   readonly monitor?: NodeMonitor;
   /**
@@ -147,6 +150,7 @@ export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
   storage: storageSchema,
   snapshots: optional(object<SnapshotOptions>({ store: snapshotStoreSchema, ...tuningFields })),
   onEvent: optional(callback),
+  logger: optional(port("a logger", "debug", "info", "warn", "error")),
   monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
   raft: optional(object({})),
   limits: optional(object({})),
@@ -179,24 +183,47 @@ const durableNodeFields = {
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of `RaftNode.start` that is wrong. */
 export function checkNodeOptions(options: AnyNodeOptions): void {
   const checked = { name: "", value: options, hint: "correct this option" };
-  checkOptionNames("RaftNode.start", options, Object.keys(nodeFields));
+  checkOptionNames("RaftNode.start", options, {
+    names: Object.keys(nodeFields),
+    groups: sharedGroups(),
+  });
   check(object(isDurable(options.stateMachine) ? durableNodeFields : nodeFields), checked);
   checkCoreOptions(options);
   checkPeerOptions(options, { nodeId: options.nodeId, configuration: options.configuration });
+}
+
+/** The names of the options of a function, and of the options within each of its groups. */
+export type OptionNames = {
+  readonly names: readonly string[];
+  readonly groups: Readonly<Record<string, readonly string[]>>;
+};
+
+/** Returns the groups of options that every node has. */
+export function sharedGroups(): OptionNames["groups"] {
+  const { raft, limits } = coreRules();
+  const snapshots = ["store", ...Object.keys(tuningFields)];
+  return { raft: Object.keys(raft), limits: Object.keys(limits), snapshots };
 }
 
 /**
  * Throws `QUORATE_OPTIONS_INVALID` unless `options` is an object with only known properties. A
  * misspelled option would be ignored: `peer` for `peers` would start one cluster for each instance.
  */
-export function checkOptionNames(caller: string, options: object, known: readonly string[]): void {
+export function checkOptionNames(caller: string, options: object, known: OptionNames): void {
   check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });
-  const option = Object.keys(options).find((name) => !known.includes(name));
-  if (option === undefined) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `${caller} has no option ${option}`,
-    hint: `use one of ${known.toSorted().join(", ")}`,
-    details: { option },
-  });
+  const checkGroup = (group: unknown, names: readonly string[], prefix: string): void => {
+    if (typeof group !== "object" || group === null) return;
+    const unknown = Object.keys(group).find((name) => !names.includes(name));
+    if (unknown === undefined) return;
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `${caller} has no option ${prefix}${unknown}`,
+      hint: `use one of ${[...new Set(names)].toSorted().join(", ")}`,
+      details: { option: prefix + unknown },
+    });
+  };
+  checkGroup(options, known.names, "");
+  for (const [group, names] of Object.entries(known.groups)) {
+    checkGroup(Reflect.get(options, group), names, `${group}.`);
+  }
 }

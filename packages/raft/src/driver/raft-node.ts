@@ -52,6 +52,7 @@ import type { Leaving } from "../members/hellos/hello.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
 import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/peer-options.ts";
+import { withLogging } from "../monitor/logging.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessEvents } from "../monitor/slowness-events.ts";
 import {
@@ -510,9 +511,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * error of the storage or the transport.
    */
   static async start<Query, Answer, Result>(
-    options: RaftNodeOptions<Query, Answer, Result>,
+    given: RaftNodeOptions<Query, Answer, Result>,
   ): Promise<RaftNode<Query, Answer, Result>> {
-    checkNodeOptions(options);
+    checkNodeOptions(given);
+    const options = withLogging(given);
     const machine = durableMachineOf(options);
     try {
       checkDiscovery(options, options.transport);

@@ -1,6 +1,6 @@
 // Computes the health of a node: its current conditions, and the state of each member.
 
-import { checkArgument } from "@quorate/contracts/internal";
+import { checkArgument, nodeOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { Condition, IncomingSnapshot, NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
@@ -47,7 +47,10 @@ export const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
 /** Returns the current health of a node. It sends no messages. */
-export function healthOf<More = unknown>(node: MonitoredNode<More>): Health & More {
+export function healthOf<More = unknown>(
+  nodeOrDatabase: MonitoredNode<More> | { readonly node: MonitoredNode<More> },
+): Health & More {
+  const node = nodeOf(nodeOrDatabase);
   checkArgument(nodeSchema, "node", node);
   const status = node.raft.currentStatus();
   const { voters, learners, outgoing = voters } = status.configuration;

@@ -1,7 +1,7 @@
 // The metrics of a node for Prometheus: their names, their help texts, and the functions that read
 // them. Nothing is computed until a registry collects them.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, nodeOf, schema } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf } from "./health.ts";
 import type { Histogram } from "./histogram.ts";
@@ -32,7 +32,11 @@ export type MetricValues = {
 };
 
 /** Returns all current metrics as plain data. `more` adds metrics of your own. */
-export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly MetricValues[] {
+export function metricsOf(
+  nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
+  more: MetricTable = {},
+): readonly MetricValues[] {
+  const node = nodeOf(nodeOrDatabase);
   checkArgument(nodeSchema, "node", node);
   return collectors(node, more).map((collector) => collector.get());
 }
@@ -45,10 +49,11 @@ export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly
  * can take only one node, because it throws if a name is already registered.
  */
 export function registerMetrics(
-  node: MonitoredNode,
+  nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
   registry: { registerMetric(metric: never): void },
   more: MetricTable = {},
 ): void {
+  const node = nodeOf(nodeOrDatabase);
   checkArgument(nodeSchema, "node", node);
   checkArgument(schema.port("a registry", "registerMetric"), "registry", registry);
   // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.

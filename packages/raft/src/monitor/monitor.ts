@@ -12,7 +12,7 @@
 //   slowness.ts, slowness-events.ts      slow disks, links and event loops
 //   elections.ts                         the summary of an election
 
-import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
+import { type Clock, type LoadedCertificate, type Logger, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
 import { optionRules } from "@quorate/core/internal";
@@ -70,6 +70,12 @@ export class NodeMonitor {
    * @internal
    */
   dataDirectory: string | undefined;
+  /**
+   * The option `logger` of the node, for its server and its jobs.
+   *
+   * @internal
+   */
+  logger: Logger | undefined;
   /**
    * Receives each write that the program makes through this member, in the context of its caller.
    * Returns a promise with the same result. A server replaces it.

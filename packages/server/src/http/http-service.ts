@@ -43,10 +43,11 @@ export function startHttpService<S extends State>(
   options: HttpServiceOptions,
 ): HttpService {
   const { raft, machine, addresses } = node;
-  const { onDefect, onEvent: report = printRejectedOrigin } = options;
+  const print = node.monitor.logger === undefined ? printRejectedOrigin : undefined;
+  const { onDefect, onEvent: report = print } = options;
   const onEvent = (event: ServerEvent): void => {
     node.monitor.record(event);
-    report(event);
+    report?.(event);
   };
   const membership = new MembershipMonitor({ node: raft, addresses, clock, onEvent });
   membership.follow(raft.events()).catch(onDefect);

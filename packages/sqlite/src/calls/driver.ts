@@ -15,6 +15,7 @@ import type { LeaderLink } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
 import { OpenTransaction } from "./open-transaction.ts";
 import { ReadTransaction } from "./read-transaction.ts";
+import { StartGate } from "./start-gate.ts";
 import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
 
 type Parts = {
@@ -32,6 +33,7 @@ const writingKeywords = new Set(
 
 export class Driver {
   readonly link: LeaderLink;
+  readonly gate: StartGate;
   readonly strayWrites: StrayWrites;
   readonly #engine: SqlEngine;
   readonly #repair: Repair;
@@ -45,6 +47,7 @@ export class Driver {
 
   constructor({ link, engine, repair, clock, runId }: Parts) {
     this.link = link;
+    this.gate = new StartGate(link, clock);
     this.strayWrites = new StrayWrites(link, clock);
     this.#engine = engine;
     this.#repair = repair;
@@ -77,6 +80,10 @@ export class Driver {
 
   /** Reads this member's committed state, which includes its own writes. */
   readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+    return this.gate.pass(options, (remaining) => this.#readStale(statements, remaining));
+  }
+
+  #readStale(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
     const { link } = this;
     return measure(link.node.monitor.measurements.operations.stale, async () => {
       const minIndex = link.unappliedIndex;
@@ -90,6 +97,10 @@ export class Driver {
 
   /** Resolves when this member has every write that was acknowledged before the call. */
   catchUp(options: CallOptions = {}): Promise<void> {
+    return this.gate.pass(options, (remaining) => this.#catchUp(remaining));
+  }
+
+  #catchUp(options: CallOptions): Promise<void> {
     const { link } = this;
     if (options.timeoutMs !== undefined || options.signal !== undefined) {
       return link.node.catchUp(link.boundsOf(options));
@@ -109,7 +120,7 @@ export class Driver {
     let position: Position | undefined;
     const open: OpenTransaction = new OpenTransaction(this.newLockSession(), options, (send) => {
       position ??= strayWrites.positionOfOpen(open) ?? atBegin;
-      return strayWrites.run(position, options, send);
+      return strayWrites.run(position, options, (remaining) => this.gate.pass(remaining, send));
     });
     return open;
   }
@@ -160,7 +171,8 @@ export class Driver {
     position: Position,
   ): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
-    const send = (remaining: CallOptions) => this.#send(work, remaining);
+    const send = (remaining: CallOptions) =>
+      this.gate.pass(remaining, (left) => this.#send(work, left));
     return this.link.node.monitor.observeWrite(this.strayWrites.run(position, options, send));
   }
 

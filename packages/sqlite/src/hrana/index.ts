@@ -28,7 +28,7 @@ const optionsSchema = schema.exactObject<HranaOptions>({
  * `sql`: the first permits reading, and both together permit writing.
  *
  * @example
- * await serve(db.node, { http: 8080, access, routes: hrana(db) });
+ * await serve(db, { http: 8080, access, routes: hrana(db) });
  */
 export function hrana<S extends State>(db: Database<S>, options: HranaOptions = {}): Hono {
   checkArgument(databaseSchema, "db", db);

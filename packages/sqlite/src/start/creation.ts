@@ -32,7 +32,7 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
   let reported: string | undefined;
   removeCopy(parts.directory);
   for (;;) {
-    await driver.catchUp(options);
+    await driver.link.node.catchUp(options);
     if (extension.engine.summary.catalog.isCreated) break;
     const obstacle = await tryToCreate(parts, options);
     if (obstacle === undefined) continue;

@@ -1,4 +1,4 @@
-// Reports the progress of a member that catches up while `openDatabase` waits. The copy of a large
+// Reports the progress of a member that catches up after its start. The copy of a large
 // database takes minutes, and a silent start looks like a hung process.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
@@ -39,6 +39,6 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
 }
 
 function behind(message: string): QuorateError {
-  const hint = "wait: openDatabase resolves when this member has caught up";
+  const hint = "wait: the database is ready when this member has caught up";
   return new QuorateError({ code: "QUORATE_MEMBER_BEHIND", message, hint });
 }

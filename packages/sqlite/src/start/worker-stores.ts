@@ -3,8 +3,6 @@
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { databaseStore } from "../store/database-store.ts";
 
-export { files } from "@quorate/storage-file";
-
 type Stores = {
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };

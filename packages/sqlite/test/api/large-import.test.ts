@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { findFreePorts } from "../../../quorate/test/ports.ts";
 import { SqlEngine } from "../../src/engine/sql-engine.ts";
 import { openDatabase } from "../../src/index.ts";
 import { nodeSqlite } from "../../src/sql/node-sqlite.ts";
@@ -88,8 +89,11 @@ it.each([
   onTestFinished(() => copy.mockRestore());
   const options = { data: temporaryDirectory(), from: largeFile(), signal: aborter.signal };
 
-  const opening = openDatabase({ ...options, onStarted: started.resolve });
+  // With named members, the import continues after the start has resolved.
+  const [port] = await findFreePorts(1);
+  const db = await openDatabase({ ...options, id: "a", members: { a: `127.0.0.1:${port}` } });
+  started.resolve(db);
 
-  await expect(opening).rejects.toMatchObject({ code });
+  await expect(db.ready()).rejects.toMatchObject({ code });
   expect(copy.mock.settledResults).toMatchObject([{ type: "rejected" }]);
 });

@@ -86,7 +86,7 @@ it("keeps running if the disk fills before an empty member has received anything
   cluster.loseDisk(id);
   cluster.isolate(id);
   const started = Promise.withResolvers<unknown>();
-  const starting = cluster.start(id, { onStarted: started.resolve });
+  const starting = cluster.start(id, { onRunning: started.resolve });
   await cluster.settle(started.promise);
   const write = vi.spyOn(OpenFile.prototype, "write").mockImplementation(() => {
     throw noSpace;

@@ -106,7 +106,9 @@ describe("a member without openDatabase", () => {
     const cluster = new VirtualCluster({ node });
     const started = Promise.withResolvers<Database["node"]>();
     const plain = Promise.all(["b", "c"].map((id) => cluster.startWithoutDatabase(id, state)));
-    const opening = cluster.start("a", { onStarted: started.resolve }).catch(() => "closed");
+    const opening = cluster
+      .start("a", { onRunning: (db) => started.resolve(db.node) })
+      .catch(() => "closed");
     const [canary] = await cluster.settle(Promise.all([started.promise, plain]));
     await cluster.clock.run(6000);
 

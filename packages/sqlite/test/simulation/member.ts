@@ -101,7 +101,7 @@ export class Member {
     const { world, history, profile } = this.#parts;
     const { process } = life;
     const { position } = history;
-    const db = await startDatabase({
+    const { database: db, opened } = await startDatabase({
       directory: this.disk.directory,
       clock: process,
       random: world.chance.next,
@@ -109,12 +109,11 @@ export class Member {
       timeoutMs: 8000,
       setup: (connection) => setUp(connection, world),
       startNode: (extension) => this.#startNode(extension, process),
-      onStarted: (node) => {
-        life.node = node;
-        disturbProposals(node, { world, process, probability: () => this.proposalFaults });
-        if (!process.isAlive) void node.close({ timeoutMs: 0 });
-      },
     });
+    life.node = db.node;
+    disturbProposals(db.node, { world, process, probability: () => this.proposalFaults });
+    if (!process.isAlive) void db.close({ timeoutMs: 0 });
+    await opened;
     try {
       await db.migrate([schema]);
       world.note(`${this.id} has caught up`);

@@ -33,7 +33,7 @@ export type MemberOptions = OfExtension & {
   };
   readonly timeoutMs?: number;
   readonly statementHangMs?: number;
-  readonly onStarted?: (node: Database["node"]) => void;
+  readonly onRunning?: (database: Database) => void;
   /** Puts Raft behind a port, as in a worker. A test can then block either side: see `threads`. */
   readonly hasWorker?: boolean;
 };
@@ -87,15 +87,11 @@ export class VirtualCluster {
     const random = () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647;
     const wrapped = memorySnapshotStore(disk);
     const store = databaseStore({ directory, store: wrapped, fileSystem: immediateFileSystem });
-    const database = await startDatabase({
+    const { database, opened } = await startDatabase({
       ...options,
       directory,
       clock,
       random,
-      onStarted: (started) => {
-        this.#own(started);
-        options.onStarted?.(started);
-      },
       startNode: (extension) =>
         startNode({
           cluster: "shop",
@@ -118,6 +114,9 @@ export class VirtualCluster {
           host: { extension, ...(thread && { startRaft: (setup) => thread.start(setup) }) },
         }),
     });
+    this.#own(database.node);
+    options.onRunning?.(database);
+    await opened;
     this.running.set(id, database);
     return database;
   }

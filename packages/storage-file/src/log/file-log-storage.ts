@@ -20,6 +20,7 @@ import {
   checkBase,
   checkStorageKind,
   checkWrite,
+  portable,
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./entry-index.ts";
@@ -62,7 +63,8 @@ import {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
  */
 export function fileLogStorage(options: FileLogStorageOptions): LogStorage {
-  return openFileLogStorage(options, nodeFileSystem);
+  const origin = { meta: import.meta, file: "file-log-storage", export: "fileLogStorage", options };
+  return portable(openFileLogStorage(options, nodeFileSystem), origin);
 }
 
 /** Like `fileLogStorage`, but on the given file system. Tests use it to inject faults. */

@@ -9,6 +9,7 @@ import type { SnapshotStore } from "@quorate/contracts";
 import {
   createSnapshotStore,
   creationFailed,
+  portable,
   type SnapshotDisk,
 } from "@quorate/contracts/adapter-kit";
 import {
@@ -54,7 +55,13 @@ export type FileSnapshotStoreOptions = {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
  */
 export function fileSnapshotStore(options: FileSnapshotStoreOptions): SnapshotStore {
-  return openFileSnapshotStore(options, nodeFileSystem);
+  const origin = {
+    meta: import.meta,
+    file: "file-snapshot-store",
+    export: "fileSnapshotStore",
+    options,
+  };
+  return portable(openFileSnapshotStore(options, nodeFileSystem), origin);
 }
 
 /** Like `fileSnapshotStore`, but on the given file system. Tests use it to inject faults. */

@@ -21,6 +21,7 @@ import {
   checkRange,
   checkStorageKind,
   checkWrite,
+  portable,
   queueFull,
   StoreLifecycle,
   writeTooLarge,
@@ -81,7 +82,8 @@ const logOptions = schema.exactObject<SqliteLogStorageOptions>({
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
  */
 export function sqliteLogStorage(options: SqliteLogStorageOptions): LogStorage {
-  return openSqliteLogStorage(options);
+  const origin = { meta: import.meta, file: "log-storage", export: "sqliteLogStorage", options };
+  return portable(openSqliteLogStorage(options), origin);
 }
 
 /** Like `sqliteLogStorage`, with a maximum number of database pages, to simulate a full disk. */

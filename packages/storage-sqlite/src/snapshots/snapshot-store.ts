@@ -5,7 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
 import type { SnapshotStore } from "@quorate/contracts";
-import { createSnapshotStore, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
+import { createSnapshotStore, portable, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
 import { check, schema } from "@quorate/contracts/internal";
 import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
@@ -29,7 +29,13 @@ export type SqliteSnapshotStoreOptions = {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.
  */
 export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): SnapshotStore {
-  return openSqliteSnapshotStore(options);
+  const origin = {
+    meta: import.meta,
+    file: "snapshot-store",
+    export: "sqliteSnapshotStore",
+    options,
+  };
+  return portable(openSqliteSnapshotStore(options), origin);
 }
 
 /** Like `sqliteSnapshotStore`, with a maximum number of database pages, to simulate a full disk. */

@@ -76,6 +76,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "codec-msgpack",
       "contracts",
       "locks",
+      "memory",
       "node",
       "raft",
       "server",
@@ -83,7 +84,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "storage-file",
       "transport-tcp",
     ],
-    testsMayImport: ["codec-json", "conformance", "memory", "storage-sqlite", "transport-nats"],
+    testsMayImport: ["codec-json", "conformance", "storage-sqlite", "transport-nats"],
     // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
     outsideLibraries: 2,
   },

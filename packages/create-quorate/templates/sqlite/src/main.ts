@@ -42,8 +42,9 @@ async function run(): Promise<void> {
     listen: LISTEN,
     bootstrapUntil: BOOTSTRAP_UNTIL,
     signal: stopping.signal,
-    onStarted: () => console.log("starting"),
   });
+  console.log("starting");
+  await db.ready();
   // An instance that has failed does not recover. Exit, so that the platform restarts the process.
   const onFailure = (): void => exitWith(db.node.signal.reason);
   db.node.signal.addEventListener("abort", onFailure);

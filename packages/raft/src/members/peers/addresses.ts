@@ -1,7 +1,7 @@
 // The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
 // string for each member.
 
-import { check, formatHost, parseHostPort, schema } from "@quorate/contracts/internal";
+import { check, formatHost, isLoopback, parseHostPort, schema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
@@ -106,7 +106,11 @@ export class AddressBook {
     const given = this.#known.members.get(id);
     // After this node has moved, the log has its old address until the leader updates it.
     if (id === this.#known.id) return given ?? this.#own() ?? this.#inLog(id);
-    return this.#inLog(id) ?? given;
+    const address = this.#inLog(id) ?? given;
+    if (address?.http === undefined || !isLoopback(address.http)) return address;
+    // Each host has its own loopback interface, so that address would lead back to this node.
+    const { http, ...others } = address;
+    return http === this.#own()?.http ? others : address;
   }
 
   #own(): MemberAddress | undefined {

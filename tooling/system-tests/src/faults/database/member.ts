@@ -123,8 +123,8 @@ const database = await openDatabase({
     }
     send({ type: "event", name: event.type, text: JSON.stringify(event) });
   },
-  onStarted: started.resolve,
 });
+started.resolve(database.node);
 await database.migrate([schema]);
 opened.resolve(database);
 // Node writes its compile cache when a process exits, but the test kills every member.

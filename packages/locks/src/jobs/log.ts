@@ -1,0 +1,32 @@
+// The defaults of `onError` and `onIncomplete`. They write to the node's logger, or else print.
+
+import { messageOf } from "@quorate/contracts";
+import type { InternalCaller } from "../caller.ts";
+import type { IncompleteRun } from "../state/jobs.ts";
+
+type NamedRun = IncompleteRun & { readonly name: string };
+type JobLog = {
+  readonly onError: (error: unknown) => void;
+  readonly onIncomplete: (run: NamedRun) => void;
+};
+
+export function jobLogOf({ monitor }: InternalCaller): JobLog {
+  const logger = monitor?.logger;
+  if (logger === undefined) {
+    return {
+      onError: (error) => console.error(error),
+      onIncomplete: (run) => console.warn(describeIncomplete(run)),
+    };
+  }
+  return {
+    onError: (err) => logger.error({ err }, `a job has failed: ${messageOf(err)}`),
+    onIncomplete: (run) => logger.warn({ run }, describeIncomplete(run)),
+  };
+}
+
+function describeIncomplete(run: NamedRun): string {
+  const dueAt = new Date(run.dueAt).toISOString();
+  if (run.reason === "interrupted") return `job "${run.name}": the run of ${dueAt} was interrupted`;
+  const after = new Date(run.after).toISOString();
+  return `job "${run.name}": every run after ${after} was missed, up to and including ${dueAt}`;
+}

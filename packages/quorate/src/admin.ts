@@ -1,0 +1,104 @@
+// The option `admin`: an HTTP port that opens and closes with its node. The server is loaded only
+// if the option is set.
+
+import { QuorateError } from "@quorate/contracts";
+import { check, formatHost, isLoopback, parseHostPort, schema } from "@quorate/contracts/internal";
+import type { StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import { addressesOf } from "./addresses.ts";
+import type { AdminOptions, OwnOptions, StartOptions } from "./options.ts";
+
+type Admin = AdminOptions & { readonly host: string; readonly port: number };
+type Advertising = Pick<StartOptions<State>, "advertise" | "members">;
+
+const { anyObject, exactObject, optional, text, wholeNumber } = schema;
+
+const HINT = 'use a port such as 8101, "host:port", or { host, port, access }';
+const checkedByServe: schema.Schema = () => undefined;
+const adminSchema = exactObject<AdminOptions>({
+  host: optional(text),
+  port: optional(wholeNumber({ from: 0, to: 65_535 })),
+  hosts: checkedByServe,
+  limits: optional(anyObject),
+  tls: checkedByServe,
+  access: checkedByServe,
+  authorize: checkedByServe,
+  beforeAuthentication: checkedByServe,
+  client: checkedByServe,
+  describeRejection: checkedByServe,
+  metrics: checkedByServe,
+  name: checkedByServe,
+  onAudit: checkedByServe,
+  onDefect: checkedByServe,
+  onEvent: checkedByServe,
+  routes: checkedByServe,
+  version: checkedByServe,
+});
+
+/** Checks any form of the option, and returns it with a host and a port. */
+export function adminOptionsOf(admin: OwnOptions["admin"], variable?: string): Admin | undefined {
+  if (admin === false) return undefined;
+  if (admin === undefined) return variable === undefined ? undefined : parseAddress(variable);
+  if (typeof admin !== "object") return parseAddress(admin);
+  check(adminSchema, { name: "admin", value: admin, hint: HINT });
+  const { host, port } = parseAddress(variable ?? 8101);
+  return { ...admin, host: admin.host ?? host, port: admin.port ?? port };
+}
+
+function parseAddress(value: string | number): Admin {
+  const given = String(value);
+  const address = parseHostPort(/^\d+$/.test(given) ? `127.0.0.1:${given}` : given, 0);
+  if (address !== undefined) return address;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `admin must be a port or host:port, not "${given}"`,
+    hint: HINT,
+    details: { option: "admin" },
+  });
+}
+
+/** Rejects an unprotected port before the node has created a file or joined its cluster. */
+export async function checkAdmin(admin: Admin): Promise<void> {
+  const { checkAccess } = await import("@quorate/server/internal");
+  if (admin.access !== undefined || isLoopback(admin.host)) {
+    checkAccess(admin.access, [admin]);
+    return;
+  }
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `admin.access is missing, and other machines can reach ${admin.host}`,
+    hint:
+      "use a port without a host, or pass admin: { access: { tokens }, tls }. " +
+      'In a trusted network, admin: { access: "open" } lets every program do everything',
+    details: { option: "admin" },
+  });
+}
+
+/**
+ * Returns the options that tell the other nodes where the port is. The page and the commands then
+ * find all nodes through one of them.
+ */
+export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising): Advertising {
+  const { id = "", members, advertise } = options;
+  const isUnreachable = isLoopback(admin.host) && !addressesOf(options).every(isLoopback);
+  if (admin.port === 0 || isUnreachable) return {};
+  const host = ["0.0.0.0", "::"].includes(admin.host) ? "{host}" : formatHost(admin.host);
+  const http = `${admin.tls === undefined ? "http" : "https"}://${host}:${admin.port}`;
+  if (members === undefined) return { advertise: { http, ...advertise } };
+  const own = typeof members[id] === "string" ? { peer: members[id] } : members[id];
+  if (typeof own?.peer !== "string") return {};
+  const ownHost = own.peer.replace(/:\d+$/, "");
+  return { members: { ...members, [id]: { http: http.replace("{host}", ownHost), ...own } } };
+}
+
+/** Opens the port. Every `close()` of the node closes it. */
+export async function serveAdmin<S extends State>(node: StateNode<S>, admin: Admin): Promise<void> {
+  const { serve } = await import("@quorate/server");
+  const { host, port, hosts = [], limits = {}, tls, ...others } = admin;
+  const http = { host, port, hosts, limits, ...(tls !== undefined && { tls }) };
+  const service = await serve(node, { ...others, http });
+  // Requests in flight still need the node. But a node that stops at once runs no hooks.
+  node.beforeClose(() => service.stopServing());
+  node.afterClose(() => service.stopServing());
+  node.admformatHost = service.url;
+}

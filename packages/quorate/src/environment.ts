@@ -1,0 +1,71 @@
+// The variables `QUORATE_*` are the defaults of six options, as `PG*` are for `pg`.
+
+import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { IN_MEMORY } from "./adapters.ts";
+import { adminOptionsOf } from "./admin.ts";
+import { isExcluded } from "./check-options.ts";
+import type { OwnOptions } from "./options.ts";
+
+/**
+ * An empty variable usually means that a deploy has failed to fill it. It is rejected where the
+ * default would do harm: without peers, for example, each node would be a cluster of its own.
+ */
+const variables = [
+  { option: "peers", name: "QUORATE_PEERS", mayBeEmpty: false },
+  { option: "secret", name: "QUORATE_SECRET", mayBeEmpty: false },
+  { option: "data", name: "QUORATE_DATA", mayBeEmpty: false },
+  { option: "listen", name: "QUORATE_LISTEN", mayBeEmpty: true },
+  { option: "admin", name: "QUORATE_ADMIN", mayBeEmpty: true },
+  { option: "bootstrapUntil", name: "QUORATE_BOOTSTRAP_UNTIL", mayBeEmpty: true },
+] as const;
+
+/**
+ * Calls `run` with the options and their defaults from the environment. If `run` rejects the value
+ * of a variable, the error names that variable.
+ */
+export async function withEnvironment<Options extends OwnOptions, Result>(
+  options: Options,
+  run: (options: Options) => Promise<Result>,
+): Promise<Result> {
+  if (options.data === IN_MEMORY) return run(options);
+  const defaults = defaultsFor(options);
+  try {
+    const admin = adminOptionsOf(options.admin, defaults["admin"]);
+    return await run({ ...options, ...defaults, admin });
+  } catch (error) {
+    throw withVariable(error, defaults);
+  }
+}
+
+/** An option wins over its own variable, and over a variable that would contradict it. */
+function defaultsFor(options: OwnOptions): Record<string, string> {
+  const defaults: Record<string, string> = {};
+  for (const { option, name, mayBeEmpty } of variables) {
+    if (isGiven(option, options) || isExcluded(option, options)) continue;
+    const value = process.env[name];
+    if (value === undefined || (value === "" && mayBeEmpty)) continue;
+    defaults[option] = value;
+  }
+  return defaults;
+}
+
+function isGiven(option: keyof OwnOptions, options: OwnOptions): boolean {
+  const { admin } = options;
+  // A program may set the tokens of `admin`, and leave its address to the deploy.
+  if (option === "admin" && typeof admin === "object") return admin?.port !== undefined;
+  return options[option] !== undefined;
+}
+
+function withVariable(error: unknown, defaults: Readonly<Record<string, string>>): unknown {
+  if (!isQuorateError(error)) return error;
+  const { code, message, hint, details } = error;
+  const [rejected] = String(details["option"]).split("[");
+  const variable = variables.find(({ option }) => option === rejected && option in defaults)?.name;
+  if (variable === undefined) return error;
+  return new QuorateError({
+    code,
+    message: `the variable ${variable} is invalid: ${message}`,
+    hint,
+    details: { ...details, variable },
+  });
+}

@@ -1,0 +1,42 @@
+// Applies the option `logger`. The lines come from the history of the monitor, which gives each
+// event a level and a sentence, and skips duplicates.
+
+import { type Clock, type Logger, systemClock } from "@quorate/contracts";
+import type { NodeEvent } from "../api.ts";
+import { NodeMonitor } from "./monitor.ts";
+
+type LoggingOptions = {
+  readonly logger?: Logger | undefined;
+  readonly monitor?: NodeMonitor;
+  readonly onEvent?: (event: NodeEvent) => void;
+  readonly clock?: Clock | undefined;
+  readonly wallClock?: () => number;
+};
+
+/** Returns options with which a node writes its events to `logger`, and prints none of them. */
+export function withLogging<Options extends LoggingOptions>(options: Options): Options {
+  const { logger, onEvent = () => {}, clock = systemClock, wallClock = Date.now } = options;
+  if (logger === undefined) return options;
+  const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
+  // A monitor may serve a second start, whose events must not appear twice.
+  if (monitor.logger === undefined) {
+    monitor.history.subscribe(({ type, level, text, ...rest }) => {
+      const { sequence: _sequence, timeMs: _timeMs, ...fields } = rest;
+      monitor.logger?.[level]({ event: type, node: monitor.elections.id, ...fields }, text);
+    });
+  }
+  monitor.logger = guarded(logger);
+  return { ...options, monitor, onEvent };
+}
+
+/** A logger that throws, for example after its stream has ended, must not stop the node. */
+function guarded(logger: Logger): Logger {
+  const at = (level: keyof Logger) => (fields: object, message: string) => {
+    try {
+      logger[level](fields, message);
+    } catch {
+      // The application has allowed no other output.
+    }
+  };
+  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}

@@ -1,0 +1,77 @@
+// Holds statements back until this node has caught up after its start. Before that, its file is as
+// old as the last checkpoint, so a stale read could miss a whole table. A write could precede the
+// import of the option `from`.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/raft";
+import { aborted } from "@quorate/raft/internal";
+import type { LeaderLink } from "./leader-link.ts";
+
+export class StartGate {
+  readonly #link: LeaderLink;
+  readonly #clock: Clock;
+  /** In the order of the calls, which their writes keep. */
+  readonly #waiting = new Set<PromiseWithResolvers<void>>();
+  #isOpen = false;
+  #failure: unknown;
+
+  constructor(link: LeaderLink, clock: Clock) {
+    this.#link = link;
+    this.#clock = clock;
+  }
+
+  open(): void {
+    this.#isOpen = true;
+    for (const { resolve } of this.#waiting) resolve();
+  }
+
+  /** Rejects all waiting and later calls with the error that has ended the start. */
+  fail(error: unknown): void {
+    this.#failure = error;
+    for (const { reject } of this.#waiting) reject(error);
+  }
+
+  /** Calls `run` when the gate is open, with the time that remains of the call. */
+  pass<Options extends CallOptions, Value>(
+    options: Options,
+    run: (remaining: Options) => Promise<Value>,
+  ): Promise<Value> {
+    if (this.#isOpen) return run(options);
+    return this.#wait(options).then((timeoutMs) => run({ ...options, timeoutMs }));
+  }
+
+  /** Resolves with the remaining milliseconds. */
+  async #wait(options: CallOptions): Promise<number> {
+    const { timeoutMs = Infinity, signal } = this.#link.boundsOf(options);
+    if (this.#failure !== undefined) throw this.#failure;
+    if (signal?.aborted === true) throw aborted(signal.reason, "none");
+    const waiter = Promise.withResolvers<void>();
+    const deadlineMs = this.#clock.now() + timeoutMs;
+    const onTimeout = () => waiter.reject(this.#notReady(timeoutMs));
+    const onAbort = () => waiter.reject(aborted(signal?.reason, "none"));
+    const cancelTimer =
+      timeoutMs < Infinity ? this.#clock.schedule(deadlineMs, onTimeout) : undefined;
+    signal?.addEventListener("abort", onAbort);
+    this.#waiting.add(waiter);
+    try {
+      await waiter.promise;
+      return Math.max(0, Math.ceil(deadlineMs - this.#clock.now()));
+    } finally {
+      this.#waiting.delete(waiter);
+      signal?.removeEventListener("abort", onAbort);
+      cancelTimer?.();
+    }
+  }
+
+  #notReady(timeoutMs: number): QuorateError {
+    const hasLeader = this.#link.node.raft.currentStatus().leaderId !== undefined;
+    const cause = hasLeader ? "it is still being created or copied" : "no leader is known";
+    return new QuorateError({
+      code: hasLeader ? "QUORATE_MEMBER_BEHIND" : "QUORATE_NO_LEADER",
+      message: `the database was not ready within ${timeoutMs} ms: ${cause}`,
+      hint: "check that the other nodes run, and await db.ready() before the first statement",
+      retryable: true,
+      outcome: "none",
+    });
+  }
+}
