@@ -36,7 +36,9 @@ export function formatSentences(sentences: readonly string[]): string {
   return sentences.join(language.get() === "en" ? " " : "");
 }
 
-/** Shortens a long id, such as a random one, to its end. */
+/** Shortens a long name. Hosts differ at the end of their first label, or in their ports. */
 export function formatId(id: string): string {
-  return id.length > 12 ? `…${id.slice(-8)}` : id;
+  if (id.length <= 12) return id;
+  const withoutDomain = id.replace(/\.[a-z][^:]*/i, "");
+  return withoutDomain.length > 12 ? `…${withoutDomain.slice(-8)}` : withoutDomain;
 }

@@ -8,7 +8,7 @@ const KEPT_ELECTIONS = 20;
 /** If two samples are further apart than this, the roles between them count as unknown. */
 const MAX_SAMPLE_GAP_MS = 3000;
 
-type RoleOfMember = Pick<Member, "id" | "role" | "term">;
+type RoleOfMember = Pick<Member, "id" | "role" | "term" | "version">;
 
 /** The parts of a `Picture` that describe the past. */
 export class History {
@@ -17,6 +17,8 @@ export class History {
   elections: Picture["elections"] = [];
   /** The id of the node's previous cluster, if the id changed while the page was open. */
   formerClusterId: string | undefined;
+  /** The display name of each id, including the former members that the elections mention. */
+  readonly names: Map<string, string> = new Map();
   /** The time of the latest sample. */
   sampledAtMs = 0;
   #clusterId: string | undefined;
@@ -71,7 +73,11 @@ export class History {
     this.#barStart = undefined;
   }
 
-  #extendLane({ id, role, term }: RoleOfMember, atMs: number, wasInterrupted: boolean): Lane {
+  #extendLane(
+    { id, role, term, version }: RoleOfMember,
+    atMs: number,
+    wasInterrupted: boolean,
+  ): Lane {
     const lane = this.lanes.find((each) => each.id === id);
     const changes = [...(lane?.changes ?? [])];
     if (wasInterrupted && changes.length > 0) {
@@ -82,7 +88,11 @@ export class History {
     if (hasChanged) changes.push({ atMs, role, term });
     // A role stays in the lane until its end leaves the window.
     const endOf = (position: number): number => changes[position + 1]?.atMs ?? atMs;
-    return { id, changes: changes.filter((_, position) => endOf(position) > atMs - WINDOW_MS) };
+    return {
+      id,
+      version,
+      changes: changes.filter((_, position) => endOf(position) > atMs - WINDOW_MS),
+    };
   }
 
   /** Adds a bar if a full second has ended since the previous bar. */

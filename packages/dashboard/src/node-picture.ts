@@ -20,6 +20,8 @@ import type {
 /** Under load, even a healthy member has not applied the latest entries. */
 const USUAL_LAG_ENTRIES = 1000;
 
+const RANDOM_ID = /(?<![\w/-])[\da-f]{16}(?![\w/-])/g;
+
 const texts = translated(
   {
     nodes: (count: number) => formatCount(count, "node"),
@@ -48,7 +50,8 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
   const voters = members.filter(({ isLearner }) => !isLearner);
   const hasMajority = voters.filter(({ role }) => role !== "away").length > voters.length / 2;
   const isWithoutMajority = !hasMajority && status.leaderId === undefined;
-  return {
+  for (const node of [status, ...status.members]) history.names.set(node.id, node.name ?? node.id);
+  const picture = {
     timeMs,
     title: titleOf(status),
     viewer: id,
@@ -65,6 +68,19 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
     bars: history.bars,
     total: commitIndex,
   };
+  return withNames(picture, history.names);
+}
+
+/**
+ * Replaces every random id by its display name, in fields and in sentences. The history keeps the
+ * ids, because a name changes when a second node starts on the same host.
+ */
+function withNames(picture: Picture, names: ReadonlyMap<string, string>): Picture {
+  if ([...names].every(([id, name]) => id === name)) return picture;
+  const rename = (text: string) => text.replaceAll(RANDOM_ID, (id) => names.get(id) ?? id);
+  return JSON.parse(JSON.stringify(picture), (_key, value: unknown) =>
+    typeof value === "string" ? rename(value) : value,
+  );
 }
 
 /**
@@ -160,7 +176,7 @@ function memberOf(
   status: NodeStatus,
   view: LeaderView | undefined,
 ): Member {
-  const { id, voter, http } = own;
+  const { id, voter, http, version } = own;
   const reported = view?.members.find((each) => each.id === id);
   const { state, roundTripMs, lastContactMs = 0 } = reported ?? own;
   const missingEntries = view && reported && countMissingEntries(reported, view);
@@ -168,9 +184,9 @@ function memberOf(
   if (id === status.id) {
     // A leader that does not hear the viewer says so in its conditions. The viewer itself runs.
     const progress = state === "silent" ? {} : { missingEntries, roundTripMs, trouble };
-    return { ...memberFromStatus(status), isLearner: !voter, ...progress };
+    return { ...memberFromStatus(status), version: status.version, isLearner: !voter, ...progress };
   }
-  const known = { id, term: status.term, isLearner: !voter, url: http ?? undefined };
+  const known = { id, version, term: status.term, isLearner: !voter, url: http ?? undefined };
   const isForeign = [...status.conditions, ...(view?.conditions ?? [])].some(
     ({ code, peer }) => code === "QUORATE_CLUSTER_MISMATCH" && peer === id,
   );

@@ -52,6 +52,7 @@ export type Member = {
   readonly id: string;
   readonly role: Role;
   readonly term: number;
+  readonly version?: string | undefined;
   readonly isLearner?: boolean;
   readonly trouble?: Trouble | undefined;
   /** The id of the member's leader. */
@@ -100,6 +101,7 @@ export type Link = {
 /** The roles of a member over time, oldest first. Each role lasts until the next change. */
 export type Lane = {
   readonly id: string;
+  readonly version?: string | undefined;
   readonly changes: readonly {
     readonly atMs: number;
     readonly role: Role;
@@ -170,6 +172,8 @@ export type Sample = {
 /** The fields of `GET /v1/status` that the page reads. */
 export type NodeStatus = Omit<Sample, "members"> & {
   readonly cluster: string;
+  readonly name?: string;
+  readonly version?: string | undefined;
   readonly clusterId: string | null;
   readonly id: string;
   readonly lastIndex: number;
@@ -183,6 +187,8 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly lastElection?: Election | undefined;
   readonly database?: { readonly sizeBytes: number };
   readonly members: readonly (MemberReport & {
+    readonly name?: string;
+    readonly version?: string | undefined;
     readonly voter: boolean;
     readonly http: string | null;
   })[];

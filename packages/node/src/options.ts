@@ -8,6 +8,7 @@ import type { MemberAddress, NodeMonitor, PeersOptions } from "@quorate/raft";
 import {
   type AnyNodeOptions,
   exactAddressSchema,
+  labelFields,
   listenSchema,
   sharedFields,
   transportSchema,
@@ -58,6 +59,16 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
    * Required if `peers` is an SRV name or has several ports, unless `address` has the port.
    */
   readonly listen?: string | number | undefined;
+  /**
+   * The name of this node on the page, in logs and in commands: up to 64 letters, digits, `.`, `_`
+   * and `-`. Default of `start`: the host name. One of named `members` is always called by its id.
+   */
+  readonly name?: string | undefined;
+  /**
+   * The release of the application, which is shown beside the name: up to 64 ASCII characters.
+   * Default of `start`: the version in `./package.json`, or else that of Quorate.
+   */
+  readonly version?: string | undefined;
   /** The definitions of the state, by name. The leader's definitions decide what a command does. */
   readonly state: S;
   /**
@@ -133,6 +144,7 @@ export const startFields: typeof sharedFields = {
   id: optional(idSchema),
   members: optional(membersSchema),
   listen: listenSchema,
+  ...labelFields,
   ...sharedFields,
   transport: optional(transportOrFactory),
   stateLimits: optional(object({})),

@@ -99,8 +99,10 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
   const options = withLogging(given);
   const { cluster, state, members = {} } = options;
   const address = checkedListenAddress(options);
-  const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
+  const { clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
+  const { onEvent = (event: NodeEvent) => printProblem(monitor.names.inEvent(event)) } = options;
+  monitor.names.own = labelOf(options);
   if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
   const onCondition = (condition: ConditionEvent): void => {
     monitor.onEvent(condition);
@@ -140,7 +142,8 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
   const { raft, store } = usesWorker(options)
     ? await startInWorker(setup, options, address)
     : await startHere(setup, options, address);
-  const { id } = raft.currentStatus();
+  const { id, configuration } = raft.currentStatus();
+  monitor.names.follow(configuration);
   const stateNode = new StateNode(state, {
     id,
     cluster,
@@ -292,7 +295,7 @@ function raftOptionsOf<S extends State>(
     ephemeral: isEphemeral(options),
     peers: options.peers,
     address: options.address,
-    advertise: options.advertise,
+    advertise: id === undefined ? { ...options.advertise, ...labelOf(options) } : undefined,
     bootstrapUntil,
     voters,
     peerAddress: peerAddressIn,
@@ -300,6 +303,11 @@ function raftOptionsOf<S extends State>(
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),
   };
+}
+
+function labelOf<S extends State>(options: AnyOptions<S>) {
+  const { id, advertise, name = advertise?.name, version = advertise?.version } = options;
+  return { name: id ?? name, version };
 }
 
 function recordOf(address: string | MemberAddress): MemberAddress {

@@ -8,6 +8,7 @@ import { IN_MEMORY, storesOf, transportOf } from "./adapters.ts";
 import { adminOptionsOf, advertiseAdmin, checkAdmin, serveAdmin } from "./admin.ts";
 import { checkOptions, startOptionNames } from "./check-options.ts";
 import { withEnvironment } from "./environment.ts";
+import { defaultName, defaultVersion } from "./label.ts";
 import type { OwnOptions, StartOptions } from "./options.ts";
 import { listenOf, splitList } from "./addresses.ts";
 
@@ -41,6 +42,8 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   const composed = {
     ...others,
     cluster: options.cluster ?? "quorate",
+    name: options.name ?? options.advertise?.name ?? defaultName(),
+    version: options.version ?? options.advertise?.version ?? defaultVersion(),
     ...(isAlone ? ignoredWhenAlone : clusterOptionsOf(options)),
     ...(admin && advertiseAdmin(admin, options)),
     ...storesOf(options),

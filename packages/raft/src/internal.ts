@@ -47,6 +47,7 @@ export { randomId, secureRandom } from "./members/identity/random-id.ts";
 export {
   AddressBook,
   decodeAddress,
+  labelFields,
   exactAddressSchema,
   peerAddressIn,
 } from "./members/peers/addresses.ts";

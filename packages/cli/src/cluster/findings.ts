@@ -10,6 +10,7 @@ import {
   foreignClusterOf,
   leaderIdOf,
   conditionsOf,
+  stateOf,
 } from "./health.ts";
 import { wrongPortHintOf } from "./http.ts";
 import type { NodeReport } from "./node-reports.ts";
@@ -65,18 +66,24 @@ export function listFindings(
   health: ClusterHealth,
   metrics: Readonly<Record<string, string>>,
 ): readonly Finding[] {
-  const { reports, view, unlocated } = health;
+  const { reports, view } = health;
   const findings = reports.flatMap((report) => findingsOf(report, health));
   if (view !== undefined) findings.push(...failingJobsIn(metrics[view.id] ?? "", view.id));
-  for (const node of unlocated) {
-    findings.push({
-      kind: "minor",
-      node,
-      detail: "has no known HTTP address",
-      hint: ADDRESS_HINT,
-    });
-  }
+  findings.push(...health.unlocated.flatMap((node) => unlocatedFindingsOf(node, health)));
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+}
+
+/**
+ * An admin port on loopback is usual, so a missing address matters only without a leader's report.
+ */
+function unlocatedFindingsOf(node: string, { leader }: ClusterHealth): readonly Finding[] {
+  if (leader === undefined) {
+    return [{ kind: "minor", node, detail: "has no known HTTP address", hint: ADDRESS_HINT }];
+  }
+  if (node === leader.id) return leader.conditions.map((condition) => findingOf(node, condition));
+  if (stateOf(leader, node) !== "silent") return [];
+  const hint = "Check that this node runs, and that it can reach the other nodes.";
+  return [{ kind: "down", node, detail: "does not respond to the leader", hint }];
 }
 
 /** Unlike a query, the metrics need neither a leader nor the name of `locks.state`. */

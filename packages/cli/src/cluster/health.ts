@@ -6,7 +6,12 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { bytesText, countText, durationText, membersText } from "../program/table.ts";
-import { collectReports, type NodeReport } from "./node-reports.ts";
+import {
+  collectReports,
+  type LeaderReport,
+  type NodeReport,
+  relayedReport,
+} from "./node-reports.ts";
 
 /** The remedy for a member that the commands cannot find. */
 export const ADDRESS_HINT =
@@ -29,6 +34,8 @@ export type ClusterHealth = {
   readonly leaderId: string | undefined;
   /** The leader's status, or else that of the node with the highest commit index. */
   readonly view: NodeStatus | undefined;
+  /** The report of the confirmed leader. A follower relays it if the leader has no address. */
+  readonly leader: LeaderReport | undefined;
   readonly voters: readonly string[];
   readonly quorum: number;
   /** The largest group of healthy voters that all reach each other. */
@@ -67,12 +74,17 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     !conditions.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
+  const unlocated = unlocatedOf(view, own);
+  const needsRelay = unlocated.some((id) => id === leaderId);
+  const source = needsRelay ? await relayedReport(cli, own) : view;
+  const leader = source?.id === leaderId ? source : undefined;
   const details = {
     clusterId,
     dispute,
     reports,
     statuses,
-    unlocated: unlocatedOf(view, own),
+    unlocated,
+    leader,
     leaderId,
     view,
     voters,
@@ -88,12 +100,12 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   }
   // Only the leader can tell whether a voter without an address is well.
   const vouched = details.unlocated.filter(
-    (id) => voters.includes(id) && view?.id === leaderId && stateOf(view, id) === "ok",
+    (id) => voters.includes(id) && stateOf(leader, id) === "ok",
   );
   // The number that the leader reports also covers both majorities of a joint configuration.
   const tolerates = Math.max(
     0,
-    Math.min(connected.length + vouched.length - quorum, view?.tolerates ?? Infinity),
+    Math.min(connected.length + vouched.length - quorum, leader?.tolerates ?? Infinity),
   );
   return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
 }
@@ -204,15 +216,16 @@ export function summaryOf(health: ClusterHealth): string {
   const members = membersText({ voters: voters.length, all: view.members.length });
   const absent = voters.filter((id) => !statuses.some((status) => status.id === id));
   const unknown = absent.filter(
-    (id) => health.unlocated.includes(id) && stateOf(view, id) !== "silent",
+    (id) => health.unlocated.includes(id) && stateOf(health.leader ?? view, id) !== "silent",
   ).length;
   const down = absent.length - unknown;
   const impaired = voters.length - absent.length - connected.length;
   const missing: string[] = [];
   if (down > 0) missing.push(`${down} down`);
   if (impaired > 0) missing.push(`${impaired} impaired`);
-  if (unknown > 0) missing.push(`${unknown} without HTTP address`);
-  const bound = unknown > 0 ? "at least " : "";
+  if (unknown > 0)
+    missing.push(`${unknown} ${health.leader ? "as the leader reports" : "without HTTP address"}`);
+  const bound = unknown > 0 && health.leader === undefined ? "at least " : "";
   const verdict =
     tolerates === undefined
       ? "NO LEADER"
@@ -236,7 +249,17 @@ export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
 }
 
 /** Returns the output of `-o json`. */
-export function jsonOf({ view, clusterId, leaderId, tolerates, reports }: ClusterHealth): object {
+export function jsonOf({
+  view,
+  clusterId,
+  leaderId,
+  leader,
+  tolerates,
+  reports,
+}: ClusterHealth): object {
+  const members = (view?.members ?? []).map(({ id, name, version = null, voter, state }) => {
+    return { id, name, version, voter, state: stateOf(leader, id) ?? state };
+  });
   const nodes = reports.map(({ endpoint, id = null, status = null, error }) => ({
     id,
     endpoint,
@@ -250,12 +273,12 @@ export function jsonOf({ view, clusterId, leaderId, tolerates, reports }: Cluste
     leader: leaderId ?? null,
     tolerates: tolerates ?? null,
   };
-  return { schemaVersion: 1, ...details, nodes };
+  return { schemaVersion: 1, ...details, members, nodes };
 }
 
 /** Returns the state of the connection to member `id`, as `observer` reports it. */
 export function stateOf(
-  observer: NodeStatus | undefined,
+  observer: LeaderReport | undefined,
   id: string | undefined,
 ): string | undefined {
   return observer?.members.find((member) => member.id === id)?.state;

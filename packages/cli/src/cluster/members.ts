@@ -38,8 +38,11 @@ export async function askMembers(
   const unknownOutcomeHint =
     "Check quorate members list before you repeat it: the change may have taken effect.";
   const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
-  // A node has written this body, so the other fields are trusted.
-  if (Array.isArray(body["members"])) return body as MemberList;
+  if (Array.isArray(body["members"])) {
+    // A node has written this body, so the other fields are trusted.
+    cli.learnNames(body["members"]);
+    return body as MemberList;
+  }
   throw new QuorateError({
     code: "QUORATE_ANSWER_INVALID",
     message: "The response contains no list of members.",
@@ -47,14 +50,19 @@ export async function askMembers(
   });
 }
 
+/** Returns the id of the member with a display name. An id or an unknown name stays as it is. */
+export function idIn({ members }: MemberList, name: string): string {
+  return members.find((member) => member.name === name)?.id ?? name;
+}
+
 /**
- * Waits until the members `ids` respond to the leader, have caught up, and await no promotion. An
- * empty `ids` stands for all members.
+ * Waits until the members `names` respond to the leader, have caught up, and await no promotion. An
+ * empty list stands for all members.
  *
  * Rejects with `QUORATE_MEMBER_BEHIND` when the time is over, or with `QUORATE_MEMBERS_OUTDATED` if
  * the leader withholds a promotion.
  */
-export async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberList> {
+export async function waitForMembers(cli: Cli, names: readonly string[]): Promise<MemberList> {
   const timeoutMs = cli.timeoutMs(WAIT_MS);
   const startMs = performance.now();
   let obstacles = "";
@@ -69,6 +77,7 @@ export async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<
       if (obstacles !== "" && codeOf(error) === "QUORATE_UNREACHABLE") break;
       throw error;
     }
+    const ids = names.map((name) => idIn(list, name));
     requireMembers(list, ids);
     const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
     const found = awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []);

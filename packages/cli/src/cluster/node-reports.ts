@@ -2,9 +2,10 @@
 // those nodes list. `health.ts` draws conclusions from the reports.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
+import type { LeaderView } from "@quorate/node";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
-import { askNode } from "./requests.ts";
+import { askNode, openResponse } from "./requests.ts";
 
 /** The status of a node, or the error of the request for it. */
 export type NodeReport = {
@@ -19,10 +20,11 @@ export type NodeReport = {
 type Target = { readonly endpoint: string; readonly id?: string };
 
 const CONFIRM_PATH = "/v1/cluster/members?forward=true&max_wait_ms=1000";
+const RELAY_TIMEOUT_MS = 2000;
 const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/;
 
 /**
- * Resolves with one report for each node, sorted by id. If no node accepts the credentials, it
+ * Resolves with one report for each node, sorted by name. If no node accepts the credentials, it
  * rejects with that error, because the mistake is the caller's.
  */
 export async function collectReports(
@@ -39,7 +41,37 @@ export async function collectReports(
   }
   const ofOthers = await askAll(otherMembersOf(ofEndpoints));
   const reports = withoutDuplicates([...withIds(ofEndpoints), ...ofOthers]);
-  return reports.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  const statuses = reports.flatMap(({ status }) => status ?? []);
+  // The names of the most current node come last, and replace the others.
+  for (const status of statuses.toSorted((a, b) => a.commitIndex - b.commitIndex)) {
+    cli.learnNames([status, ...status.members]);
+  }
+  return reports.toSorted((a, b) => (cli.nameOf(nameOf(a)) < cli.nameOf(nameOf(b)) ? -1 : 1));
+}
+
+/** The part of a leader's status that describes the other members. */
+export type LeaderReport = Pick<LeaderView, "id" | "commitIndex" | "members" | "conditions"> &
+  Pick<NodeStatus, "tolerates">;
+
+/** Requests the leader's report through a follower. Resolves with undefined if that fails. */
+export async function relayedReport(
+  cli: Cli,
+  reports: readonly NodeReport[],
+): Promise<LeaderReport | undefined> {
+  const { endpoint } = reports.find(({ confirmsLeader }) => confirmsLeader) ?? {};
+  if (endpoint === undefined) return undefined;
+  try {
+    const response = await openResponse(cli, {
+      endpoint,
+      path: "/v1/status/leader",
+      timeoutMs: RELAY_TIMEOUT_MS,
+    });
+    // This endpoint has just responded as a node.
+    const { leader } = (await response.json()) as { leader: LeaderView | null };
+    return leader ?? undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 async function ask(cli: Cli, { endpoint, id }: Target, confirm: boolean): Promise<NodeReport> {

@@ -36,7 +36,7 @@ export function addDoctorCommand(cli: Cli): void {
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health, findings) ?? null, findings };
-      cli.print(result, cli.programName.translate(textOf(health, findings, events)));
+      cli.print(result, cli.forPeople(textOf(health, findings, events)));
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.length > 0;
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;

@@ -8,7 +8,7 @@ import { addClusterOptions } from "../program/options.ts";
 import { askCluster } from "../cluster/requests.ts";
 
 type Leadership = {
-  readonly leader: { readonly id: string; readonly http: string | null };
+  readonly leader: { readonly id: string; readonly name?: string; readonly http: string | null };
   readonly term: number;
 };
 
@@ -17,9 +17,9 @@ export function addLeaderCommands(cli: Cli): void {
     .command("leader")
     .description("show the leader, and transfer leadership");
   const print = (details: Leadership): void => {
-    const { id, http } = details.leader;
+    const { id, name = id, http } = details.leader;
     const place = http === null ? ", and has no known HTTP address" : ` at ${http}`;
-    cli.report(details, `${id} leads in term ${details.term}${place}\n`);
+    cli.report(details, `${name} leads in term ${details.term}${place}\n`);
   };
 
   addClusterOptions(group.command("show"))

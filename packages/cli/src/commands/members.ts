@@ -13,6 +13,7 @@ import {
 } from "../program/options.ts";
 import {
   askMembers,
+  idIn,
   MEMBERS_PATH,
   type MemberList,
   requireMembers,
@@ -175,7 +176,8 @@ async function replace(
   flags: Flags,
 ): Promise<void> {
   const before = await askMembers(cli);
-  requireMembers(before, [old]);
+  const oldId = idIn(before, old);
+  requireMembers(before, [oldId]);
   // The new node is already a member if the command is run again after an interruption.
   if (!before.members.some((member) => member.id === id)) {
     await askMembers(cli, additionOf(id, flags));
@@ -195,7 +197,7 @@ async function replace(
   cli.io.stderr(`${id} is a voter; removing ${old}\n`);
   // The removal is never forced. The new voter counts already, so the leader rejects only if
   // another voter has stopped responding. The user must decide whether to give that voter up.
-  print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(old) }));
+  print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(oldId) }));
 }
 
 /**
@@ -228,7 +230,7 @@ function print(cli: Cli, list: MemberList): void {
 function rowOf(member: ListedMember, leaderId: string | undefined) {
   const { id, peer, http, matchIndex, lagEntries, lagMs, lastContactMs } = member;
   return [
-    id,
+    member.name,
     id === leaderId ? `LEADER, ${roleText(member)}` : roleText(member),
     peer ?? undefined,
     http?.replace(/^http:\/\//, "") ?? "?",

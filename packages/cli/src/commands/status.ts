@@ -93,10 +93,11 @@ function conditionOf(health: ClusterHealth): string {
     node.status?.term,
     errorsOf(node, health),
   ]);
-  return JSON.stringify([summaryOf(health), nodes]);
+  return JSON.stringify([summaryOf(health), health.leaderId, nodes]);
 }
 
-function textOf({ io }: Cli, health: ClusterHealth): string {
+function textOf(cli: Cli, health: ClusterHealth): string {
+  const { io } = cli;
   const head = [
     "NODE",
     "ADDRESS",
@@ -106,6 +107,7 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
     "APPLIED",
     "LAG",
     "LAST CONTACT",
+    "VERSION",
     "ERRORS",
   ];
   const leaderCell = io.isTerminal && !io.env["NO_COLOR"] ? { bold: "LEADER" } : "LEADER";
@@ -116,7 +118,7 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
     const leader =
       isOwn && health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
     return [
-      id ?? "?",
+      cli.nameOf(id ?? "?"),
       endpoint.replace(/^https?:\/\//, ""),
       leads ? leaderCell : status && roleOf(status),
       status?.term,
@@ -124,11 +126,37 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
       status?.lastApplied,
       leader && status && Math.max(0, leader.commitIndex - status.lastApplied),
       durationText(leader?.members.find((member) => member.id === id)?.lastContactMs),
-      errorsOf(report, health),
+      status?.version ?? memberOf(health, id)?.version,
+      cli.forPeople(errorsOf(report, health)),
     ];
   });
+  rows.push(...health.unlocated.map((id) => reportedRowOf(id, health)));
   const lines = [summaryOf(health), ...databaseLinesOf(health)];
-  return `${tableText(head, rows)}${escapeControls(lines.join("\n"))}\n`;
+  return `${tableText(head, rows)}${escapeControls(cli.forPeople(lines.join("\n")))}\n`;
+}
+
+/** Returns the row of a member without an address, from the reports of the other nodes. */
+function reportedRowOf(id: string, health: ClusterHealth) {
+  const { name, version, voter, state: ownView } = memberOf(health, id) ?? {};
+  const reported = health.leader?.members.find((member) => member.id === id);
+  const state = reported?.state ?? ownView;
+  const leads = id === health.leaderId;
+  const followerRole = voter ? "follower" : "learner";
+  const role = state === "silent" || state === "unknown" ? undefined : followerRole;
+  const unknownProgress = [undefined, undefined, undefined, undefined];
+  return [
+    name,
+    undefined,
+    leads ? "LEADER" : role,
+    ...unknownProgress,
+    leads ? undefined : durationText(reported?.lastContactMs),
+    version,
+    state === "ok" ? "" : state,
+  ];
+}
+
+function memberOf({ view }: ClusterHealth, id: string | undefined) {
+  return view?.members.find((member) => member.id === id);
 }
 
 /** Returns the role of a node that is not the confirmed leader. */
@@ -162,8 +190,13 @@ function inWords(code: string): string {
 
 function detailsOf(health: ClusterHealth): readonly string[] {
   const details = health.reports.flatMap((report) => nodeDetailsOf(report, health));
+  const { leader } = health;
   for (const id of health.unlocated) {
-    details.push(`${id}: has no known HTTP address. To do: ${ADDRESS_HINT}`);
+    if (leader === undefined) {
+      details.push(`${id}: has no known HTTP address. To do: ${ADDRESS_HINT}`);
+    } else if (id === leader.id) {
+      details.push(...leader.conditions.map((each) => `${id}: ${each.code}: ${withRemedy(each)}`));
+    }
   }
   if (health.dispute === undefined) return details;
   return [...details, `QUORATE_CLUSTER_MISMATCH: ${health.dispute}`];

@@ -3,6 +3,7 @@
 
 import type { FetchFunction } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
+import { replaceIds } from "@quorate/contracts/internal";
 import { Command } from "commander";
 import { fetchWithCredentials } from "../cluster/credentials.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
@@ -74,6 +75,7 @@ export class Cli {
   defaultAdmin = "";
   #fetch: FetchFunction | undefined;
   readonly #changesInFlight = new Set<Promise<unknown>>();
+  readonly #names = new Map<string, string>();
   #rejectsChanges = false;
 
   constructor(name: string, io: CliIo) {
@@ -83,7 +85,7 @@ export class Cli {
     this.io = {
       ...io,
       stdout: (text) => io.stdout(io.isTerminal ? escapeControls(text) : text),
-      stderr: (text) => io.stderr(escapeControls(this.programName.translate(text))),
+      stderr: (text) => io.stderr(escapeControls(this.forPeople(text))),
     };
   }
 
@@ -161,6 +163,20 @@ export class Cli {
     }
   }
 
+  /** Stores the display names in a response, for the texts that the command prints later. */
+  learnNames(nodes: readonly { readonly id: string; readonly name: string }[]): void {
+    for (const { id, name } of nodes) this.#names.set(id, name);
+  }
+
+  nameOf(id: string): string {
+    return this.#names.get(id) ?? id;
+  }
+
+  /** Returns a text with the name of this program, and with display names in place of ids. */
+  forPeople(text: string): string {
+    return replaceIds(this.programName.translate(text), (id) => this.nameOf(id));
+  }
+
   /** Prints `json` as one line with `-o json`, and `text` otherwise. */
   print(json: object, text: string, stream: Stream = "stdout"): void {
     this.io[stream](this.isJson ? `${JSON.stringify(json)}\n` : text);
@@ -168,7 +184,7 @@ export class Cli {
 
   /** Prints the result of a built-in command like `print`, with the version of the JSON format. */
   report(details: object, text: string, stream?: Stream): void {
-    this.print({ schemaVersion: 1, ...details }, this.programName.translate(text), stream);
+    this.print({ schemaVersion: 1, ...details }, this.forPeople(text), stream);
   }
 
   /** Sends a request with the token and the certificates. The first request reads their files. */

@@ -34,7 +34,7 @@ test("status and doctor confirm the leader through the endpoints", async () => {
   expect(status.stderr + doctor.stdout).not.toContain("HTTP address");
 });
 
-test("one endpoint confirms the leader, and the others are said to lack an address", async () => {
+test("one endpoint confirms the leader, and the leader reports on the others", async () => {
   await using running = await startCluster();
   const { ask, cluster } = running;
 
@@ -43,11 +43,21 @@ test("one endpoint confirms the leader, and the others are said to lack an addre
     const doctor = await ask(["doctor"], [id]);
 
     expect(status.exitCode).toBe(0);
-    expect(status.stdout).toContain("without HTTP address");
-    expect(status.stderr).toContain("has no known HTTP address. To do: Add its HTTP address");
-    expect(doctor.stdout).toContain("has no known HTTP address");
+    expect(status.stdout).toMatch(/^n\d .* LEADER/m);
+    expect(status.stdout.match(/^n\d/gm)?.toSorted()).toEqual(cluster.ids);
+    expect(doctor.stdout).not.toContain("has no known HTTP address");
     expect(doctor.stdout).toMatch(/n\d leads and answers/);
   }
+});
+
+test("through a follower alone, doctor finds the other follower dead", async () => {
+  await using running = await startCluster();
+  const [viewer = "", dead = ""] = running.followers;
+  await running.cluster.stopNode(dead);
+
+  await expect
+    .poll(async () => (await running.ask(["doctor"], [viewer])).stdout)
+    .toContain(`Cause: ${dead}: does not respond to the leader`);
 });
 
 test("without a leader, doctor does not call voters without an address down", async () => {

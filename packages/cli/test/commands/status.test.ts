@@ -10,10 +10,11 @@ test("the table shows the status of reachable nodes, and marks unreachable nodes
   expect(shown.exitCode).toBe(0);
   expect(shown.stdout).toBe(
     [
-      "NODE  ADDRESS         ROLE    TERM  COMMIT  APPLIED  LAG  LAST CONTACT  ERRORS",
-      "n1    127.0.0.1:8101  LEADER  2     1       1        -    -",
-      "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         unreachable",
-      "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        unreachable, silent",
+      "NODE  ADDRESS         ROLE    TERM  COMMIT  APPLIED  LAG  LAST CONTACT  VERSION  ERRORS",
+      "n1    127.0.0.1:8101  LEADER  2     1       1        -    -             1.2.3",
+      "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         -        unreachable",
+      "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        " +
+        "-        unreachable, silent",
       "cluster demo  3 voters  quorum 2  tolerates 0 more failures (2 down)  id 5f0c2a9e41d7b386",
       "",
     ].join("\n"),
@@ -29,9 +30,10 @@ test("members are found through one endpoint, and a follower shows how far it is
   const argv = ["status", "--endpoints", "127.0.0.1:8101"];
   const shown = await run(argv, { ...nodes, "127.0.0.1:8102": follower });
   expect(shown.stdout.split("\n").slice(1)).toEqual([
-    "n1    127.0.0.1:8101  LEADER    2     2       2        -    -",
-    "n2    127.0.0.1:8102  follower  2     2       1        1    12 ms",
-    "n3    127.0.0.1:8103  -         -     -       -        -    480 ms        unreachable, silent",
+    "n1    127.0.0.1:8101  LEADER    2     2       2        -    -             1.2.3",
+    "n2    127.0.0.1:8102  follower  2     2       1        1    12 ms         1.2.3",
+    "n3    127.0.0.1:8103  -         -     -       -        -    480 ms        " +
+      "-        unreachable, silent",
     "cluster demo  3 voters  quorum 2  tolerates 0 more failures (1 down)  id 5f0c2a9e41d7b386",
     "",
   ]);
@@ -40,7 +42,7 @@ test("members are found through one endpoint, and a follower shows how far it is
 test("a contact longer ago than a second is shown in seconds", async () => {
   const { service, nodes } = oneNode();
   service.peerContactMs = 4249;
-  expect((await run(["status"], nodes)).stdout).toContain("4.2 s         unreachable");
+  expect((await run(["status"], nodes)).stdout).toContain("4.2 s         -        unreachable");
 });
 
 test("-o json has a version and a stable form", async () => {

@@ -41,3 +41,4 @@ export { afterPredecessor, isInUse, type PredecessorOptions } from "./predecesso
 
 // Operations with several steps
 export { afterPossibleEffect } from "./possible-effect.ts";
+export { replaceIds } from "./replace-ids.ts";

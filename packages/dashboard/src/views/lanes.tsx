@@ -2,7 +2,6 @@
 // follower, strokes candidate, dots a node that is away, and a thin line an unknown role.
 
 import type { ComponentChildren, JSX } from "preact";
-import { formatId } from "../format.ts";
 import { translated } from "../language.ts";
 import type { Lane, Period } from "../picture.ts";
 
@@ -30,8 +29,8 @@ export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element 
   return (
     <div class="lanes">
       <div aria-hidden="true">
-        {lanes.map(({ id }) => (
-          <code key={id}>{formatId(id)}</code>
+        {lanes.map(({ id, version }) => (
+          <code key={id}>{version === undefined ? id : `${id} · ${version}`}</code>
         ))}
       </div>
       <div class="axis">

@@ -61,7 +61,13 @@ export class EventHistory {
   readonly #events: RecordedEvent[] = [];
   readonly #listeners = new Set<(event: RecordedEvent) => void>();
   readonly #seen = new Map<string, Map<string, { readonly timeMs: number; repeats: number }>>();
+  readonly #withNames: (text: string) => string;
   #leaderTerm = 0;
+
+  /** @internal */
+  constructor(withNames = (text: string): string => text) {
+    this.#withNames = withNames;
+  }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
   get [Symbol.toStringTag](): string {
@@ -98,7 +104,7 @@ export class EventHistory {
       sampling === "always" ? 0 : this.#sample(event, timeMs, sampling === "minutely");
     if (repeats === undefined) return;
     const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
-    const text = describe(event).replaceAll(/\p{Cc}+/gu, " ");
+    const text = this.#withNames(describe(event)).replaceAll(/\p{Cc}+/gu, " ");
     const first = { ...event, sequence, timeMs, level, text };
     const recorded = repeats > 0 ? { ...first, repeats } : first;
     this.#events.push(recorded);

@@ -22,7 +22,7 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
   if (monitor.logger === undefined) {
     monitor.history.subscribe(({ type, level, text, ...rest }) => {
       const { sequence: _sequence, timeMs: _timeMs, ...fields } = rest;
-      monitor.logger?.[level]({ event: type, node: monitor.elections.id, ...fields }, text);
+      monitor.logger?.[level]({ event: type, ...monitor.names.logFields(), ...fields }, text);
     });
   }
   monitor.logger = guarded(logger);

@@ -10,6 +10,7 @@
 //   metrics.ts                           all measurements in the form for Prometheus
 //   health.ts                            the current conditions, and the state of each member
 //   slowness.ts, slowness-events.ts      slow disks, links and event loops
+//   display-names.ts                     the host names and versions of the members
 //   elections.ts                         the summary of an election
 
 import { type Clock, type LoadedCertificate, type Logger, systemClock } from "@quorate/contracts";
@@ -19,6 +20,7 @@ import { optionRules } from "@quorate/core/internal";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../driver/loop.ts";
 import { CommitTimes } from "./commit-times.ts";
+import { DisplayNames } from "./display-names.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
 import type { ServerEvent } from "./event-kinds.ts";
@@ -49,7 +51,9 @@ type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
  * and offers it as `node.monitor`.
  */
 export class NodeMonitor {
-  readonly history: EventHistory = new EventHistory();
+  /** @internal */
+  readonly names: DisplayNames = new DisplayNames();
+  readonly history: EventHistory = new EventHistory((text) => this.names.inText(text));
   /** @internal */
   readonly elections: Elections;
   /** @internal */
@@ -131,6 +135,7 @@ export class NodeMonitor {
    */
   setNodeId(id: NodeId): void {
     this.elections.id = id;
+    this.names.ownId = id;
   }
 
   /**
@@ -254,6 +259,7 @@ export class NodeMonitor {
       const { type: _type, ...certificate } = event;
       this.certificates.set("peer", certificate);
     }
+    if (event.type === "configurationChanged") this.names.follow(event.configuration);
     this.measurements.onEvent(event);
     this.history.add(event, this.wallClock() - Math.round(delayMs));
   }

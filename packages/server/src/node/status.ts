@@ -38,3 +38,9 @@ export function serverStatus({
     }),
   };
 }
+
+/** Returns the id of the member with a display name. An id or an unknown name stays as it is. */
+export function memberIdOf({ raft, monitor }: ServiceNode, name: string): string {
+  const { voters, learners } = raft.currentStatus().configuration;
+  return [...voters, ...learners].find((id) => monitor.names.of(id) === name) ?? name;
+}

@@ -15,7 +15,15 @@ export type MemberAddress = {
 };
 
 /** A member's addresses for clients. `{host}` stands for the host of its address for peers. */
-export type Advertised = Omit<MemberAddress, "peer">;
+export type Advertised = Omit<MemberAddress, "peer"> & Label;
+
+/** Describes a node to people. The log stores it with the addresses, so it outlasts the node. */
+export type Label = {
+  /** Up to 64 letters, digits, `.`, `_` and `-`, such as the host name. It need not be unique. */
+  readonly name?: string | undefined;
+  /** The release that the node runs: up to 64 visible ASCII characters. */
+  readonly version?: string | undefined;
+};
 
 const matching = (expected: string, form: RegExp): schema.Schema =>
   schema.optional(schema.is(expected, (value) => typeof value === "string" && form.test(value)));
@@ -30,6 +38,13 @@ const addressFields = {
       (value) => typeof value === "string" && parseHostPort(value, 0) !== undefined,
     ),
   ),
+};
+export const labelFields: Readonly<Record<keyof Label, schema.Schema>> = {
+  name: matching(
+    '1 to 64 letters, digits, ".", "_" or "-", beginning with a letter or digit',
+    /^[a-z\d][\w.-]{0,63}$/i,
+  ),
+  version: matching("1 to 64 visible ASCII characters", /^[ -~]{1,64}$/),
 };
 export const addressSchema: schema.Schema = schema.object<MemberAddress>(addressFields);
 /** For addresses that a user writes. It rejects unknown keys, which are probably misspelled. */
@@ -70,7 +85,16 @@ export function advertisedAt(host: string, { http, client }: Advertised = {}): A
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
   const host = parseHostPort(peer ?? "")?.host ?? "127.0.0.1";
   const advertised = advertisedAt(formatHost(host), advertise);
-  return encodeAddress(peer === undefined ? advertised : { peer, ...advertised });
+  const { name, version } = advertise ?? {};
+  return JSON.stringify({ peer, ...advertised, name, version });
+}
+
+/** Returns the label in the addresses of a member. It is empty if the string is malformed. */
+export function labelIn(text: string): Label {
+  if (decodeAddress(text) === undefined) return {};
+  const { name, version } = JSON.parse(text);
+  const label = { name, version };
+  return schema.object<Label>(labelFields)(label, "label") === undefined ? label : {};
 }
 
 export function peerAddressIn(text: string): string | undefined {

@@ -3,7 +3,7 @@
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { parseHostPort, schema } from "@quorate/contracts/internal";
-import { type Advertised, advertisedAt, addressSchema } from "./addresses.ts";
+import { type Advertised, advertisedAt, addressSchema, labelFields } from "./addresses.ts";
 
 /** The options of a node with a random id. They cannot be combined with named members. */
 export type PeersOptions = {
@@ -59,6 +59,7 @@ const peerList: schema.Schema = (value, path) =>
 const templates = schema.exactObject<Advertised>({
   http: optional(schema.text),
   client: optional(schema.text),
+  ...labelFields,
 });
 
 export const peersFields: Readonly<Record<keyof PeersOptions, schema.Schema>> = {

@@ -42,7 +42,7 @@ export const problem: v.GenericSchema = v.looseObject({
 export const probe: v.GenericSchema = v.object({ status: v.literal("ok") });
 
 export const newLeader: v.GenericSchema = v.object({
-  leader: v.object({ id: text, http: address }),
+  leader: v.object({ id: text, name: v.optional(text), http: address }),
   term: whole,
 });
 
@@ -63,6 +63,7 @@ export const members: v.GenericSchema = v.object({
   members: v.array(
     v.object({
       id: text,
+      name: text,
       role: v.picklist(["voter", "learner"]),
       priority: whole,
       store: v.picklist(["current", "replaced", "unknown"]),

@@ -12,6 +12,7 @@ import { rejectHeaders, validateJson } from "../requests/validators.ts";
 import { jsonAnswer } from "../responses/answers.ts";
 import { detailOf, leaderOf, type ProblemOptions, problemResponse } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
+import { memberIdOf } from "../../node/status.ts";
 import type { Service } from "../service.ts";
 
 const MAX_ID_BYTES = 256;
@@ -48,10 +49,13 @@ export function leadershipRoutes(service: Service): Hono {
 }
 
 async function transfer(c: Context, service: Service, to: string | undefined): Promise<Response> {
-  const { raft } = service.node;
-  const { leaderId, term } = await scopeOf(c).writes.track(() => raft.transferLeadership(to));
+  const { raft, monitor } = service.node;
+  const target = to === undefined ? undefined : memberIdOf(service.node, to);
+  const { leaderId, term } = await scopeOf(c).writes.track(() => raft.transferLeadership(target));
   // The transfer has happened, even if the new leader has no HTTP address.
-  const leader = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
+  const place = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
+  const name = monitor.names.of(leaderId);
+  const leader = name === leaderId ? place : { ...place, name };
   const { clusterId, lastApplied: index } = raft.currentStatus();
   const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
   return jsonAnswer(c, { leader, term }, { details });
@@ -65,9 +69,10 @@ function problemOptionsOf(service: Service, error: unknown): ProblemOptions | un
   if (codeOf(error) !== "QUORATE_TRANSFER_REJECTED") return undefined;
   const reason = detailOf(error, "reason");
   const { voters } = service.node.raft.currentStatus().configuration;
+  const names = voters.map((id) => service.node.monitor.names.of(id));
   const hint =
     reason === "inProgress"
       ? "Wait until the other transfer has ended: it usually takes less than a second."
-      : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
+      : `The voters are ${names.join(", ")}: choose one that does not lead.`;
   return { status: lastingReasons.has(reason) ? 422 : 409, hint };
 }

@@ -12,6 +12,8 @@ import { leaderOf } from "../responses/problem.ts";
 /** One entry in the response of `GET /v1/cluster/members`. */
 export type ListedMember = {
   readonly id: string;
+  /** The display name, which no other member has. */
+  readonly name: string;
   readonly role: "voter" | "learner";
   /** True for a learner that becomes a voter as soon as it has caught up. */
   readonly promotes: boolean;
@@ -92,6 +94,7 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
     const record = records.find((each) => each.id === id);
     return {
       id,
+      name: service.node.monitor.names.of(id),
       role: isLearner ? "learner" : "voter",
       promotes: isLearner && record?.promotes === true,
       priority: record?.priority ?? 0,

@@ -13,6 +13,7 @@ import { flag, optional } from "../requests/schemas.ts";
 import { invalidMember, validateJson, validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
+import { memberIdOf } from "../../node/status.ts";
 import type { Service } from "../service.ts";
 import { commitChanges } from "./member-changes.ts";
 import { memberListResponse } from "./member-list.ts";
@@ -26,7 +27,16 @@ type Addresses = {
 
 const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
 const memberId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));
-const memberIds = v.optional(v.array(memberId, "must be a list of ids"), []);
+/** A display name may end with a port, or be an address. */
+const displayName = v.pipe(
+  v.string(),
+  v.regex(/^(?:[\w.-]+|\[[\w:.%]+\]):\d{1,5}$|^[\w.-]+-[\da-f]{4}$/),
+);
+const idOrName = v.pipe(
+  v.string(idRule),
+  v.check((name) => v.is(memberId, name) || v.is(displayName, name), idRule),
+);
+const memberIds = v.optional(v.array(idOrName, "must be a list of ids"), []);
 const memberRole = v.picklist(["voter", "learner"], 'must be "voter" or "learner"');
 const priorityRule = "must be a whole number from 0 to 100";
 const memberPriority = v.pipe(
@@ -92,7 +102,9 @@ function listLevelRoutes(service: Service): Hono {
       if (changes.length === 0) {
         throw invalidMember("promote", "or demote or remove is needed: nothing is to be changed");
       }
-      return commitChanges(c, c.req.valid("query"), () => changes);
+      return commitChanges(c, c.req.valid("query"), () =>
+        changes.map(({ type, id }) => ({ type, id: memberIdOf(service.node, id) })),
+      );
     },
   );
 
@@ -109,12 +121,13 @@ function memberLevelRoutes(service: Service): Hono {
     validateForce,
     validateJson({ role: v.optional(memberRole), priority: v.optional(memberPriority) }),
     (c) => {
-      const id = idInPath(c);
+      const name = nameInPath(c);
       const { role, priority } = c.req.valid("json");
       if (role === undefined && priority === undefined) {
         throw invalidMember("role", "or a priority is needed: nothing is to be changed");
       }
       return commitChanges(c, c.req.valid("query"), () => {
+        const id = memberIdOf(service.node, name);
         const currentRole = requireMember(service, id);
         const changes: MembershipChange[] = [];
         if (role !== undefined && role !== currentRole) {
@@ -127,8 +140,10 @@ function memberLevelRoutes(service: Service): Hono {
   );
 
   app.delete("/", requireRole("admin"), changeOperation("Remove a member"), validateForce, (c) => {
-    const id = idInPath(c);
-    return commitChanges(c, c.req.valid("query"), () => [{ type: "remove", id }]);
+    const name = nameInPath(c);
+    return commitChanges(c, c.req.valid("query"), () => [
+      { type: "remove", id: memberIdOf(service.node, name) },
+    ]);
   });
 
   app.post(
@@ -138,8 +153,10 @@ function memberLevelRoutes(service: Service): Hono {
     validateForce,
     validateJson({}),
     (c) => {
-      const id = idInPath(c);
-      return commitChanges(c, c.req.valid("query"), () => [readmissionOf(service, id)]);
+      const name = nameInPath(c);
+      return commitChanges(c, c.req.valid("query"), () => [
+        readmissionOf(service, memberIdOf(service.node, name)),
+      ]);
     },
   );
 
@@ -150,9 +167,9 @@ function changeOperation(summary: string): MiddlewareHandler {
   return operation({ summary, evaluatesConditions: true, responses });
 }
 
-function idInPath(c: Context): string {
+function nameInPath(c: Context): string {
   const id = c.req.param("id");
-  if (v.is(memberId, id)) return id;
+  if (v.is(idOrName, id)) return id;
   throw requestError("QUORATE_NAME_INVALID", `The id of a node ${idRule}.`);
 }
 

@@ -24,12 +24,19 @@ import { leaderOf } from "../responses/problem.ts";
 /**
  * One member of the cluster as a node sees it. `http` is null for a member without that address.
  */
-export type MemberStatus = MemberHealth & { readonly http: string | null };
+export type MemberStatus = MemberHealth & {
+  /** The display name, which no other member has. */
+  readonly name: string;
+  readonly version?: string | undefined;
+  readonly http: string | null;
+};
 
 /** The body of `GET /v1/status`. */
 export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   /** Only from a node of `openDatabase`. */
   readonly database?: DatabaseStatus;
+  /** The display name of this node. */
+  readonly name: string;
   readonly votedFor: string | null;
   /** The leader that this node knows, even if that leader has no HTTP address. */
   readonly leaderId?: string | undefined;
@@ -100,7 +107,7 @@ const database = v.object({
 
 /** The schema for the OpenAPI document. The compiler requires an entry for each field. */
 const statusSchema = v.object({
-  ...v.entriesFromList(["cluster", "id", "role", "stateHash"], text),
+  ...v.entriesFromList(["cluster", "id", "name", "role", "stateHash"], text),
   ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),
   ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
   ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
@@ -113,6 +120,8 @@ const statusSchema = v.object({
   members: v.array(
     v.object({
       id: text,
+      name: text,
+      version: v.optional(text),
       voter: v.boolean(),
       state: text,
       http: v.nullable(text),
@@ -148,6 +157,7 @@ function statusOf(service: Service): NodeStatus {
   const { members, ...health } = healthOf(service.node);
   return {
     ...serverStatus(service.node),
+    name: monitor.names.of(status.id),
     votedFor: status.votedFor ?? null,
     leaderId: status.leaderId,
     leader: leaderOf(service, status.leaderId),
@@ -157,6 +167,8 @@ function statusOf(service: Service): NodeStatus {
         : Math.round(status.leaderHeardMsAgo ?? monitor.leaderContactMs),
     members: members.map((member) => ({
       ...member,
+      name: monitor.names.of(member.id),
+      version: monitor.names.versionOf(member.id),
       http: service.node.addresses.of(member.id)?.http ?? null,
     })),
     ...health,
@@ -172,7 +184,7 @@ function statusOf(service: Service): NodeStatus {
     ],
     heartbeatMs: monitor.timing.heartbeatMs,
     timeMs: monitor.wallClock(),
-    version: service.version,
+    version: service.version ?? monitor.names.own.version,
   };
 }
 

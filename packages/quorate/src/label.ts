@@ -1,0 +1,27 @@
+// The defaults of the options `name` and `version`. An odd host name or a missing file must not
+// prevent a start.
+
+import { readFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { labelFields } from "@quorate/raft/internal";
+
+export function defaultName(): string | undefined {
+  const words = hostname().match(/[a-z\d][\w.-]*/gi);
+  return words?.join("-").slice(0, 64);
+}
+
+/** Returns the version of the application, or else that of this package. */
+export function defaultVersion(): string | undefined {
+  // The directory of this file is missing in a CommonJS bundle.
+  const meta: { readonly dirname?: string } = import.meta;
+  return versionIn(".") ?? (meta.dirname && versionIn(`${meta.dirname}/..`));
+}
+
+function versionIn(directory: string): string | undefined {
+  try {
+    const { version } = JSON.parse(readFileSync(`${directory}/package.json`, "utf8"));
+    return labelFields.version(version, "version") === undefined ? version : undefined;
+  } catch {
+    return undefined;
+  }
+}
