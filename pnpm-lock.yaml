@@ -813,6 +813,9 @@ importers:
       '@libsql/client':
         specifier: 'catalog:'
         version: 0.18.0
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../cli
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../codec-msgpack

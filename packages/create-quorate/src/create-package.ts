@@ -18,13 +18,18 @@ type Template = {
 
 /** The templates, by their folder in `templates`. */
 export const templates: Readonly<Record<string, Template>> = {
-  app: { description: "A service whose state is replicated with Quorate.", isApp: true },
+  app: {
+    description: "A service whose state is replicated with Quorate.",
+    isApp: true,
+    alsoNeeds: ["@quorate/cli"],
+    node: "22.13",
+  },
   sqlite: {
     description: "A service with Drizzle on a SQLite database that Quorate replicates.",
     isApp: true,
     basedOn: "app",
-    // Drizzle imports it even if it gets another client.
-    alsoNeeds: ["@libsql/client"],
+    // Drizzle imports @libsql/client even if it gets another client.
+    alsoNeeds: ["@libsql/client", "@quorate/cli"],
     node: "24",
   },
   storage: { description: "A log storage and a snapshot store for Quorate." },
@@ -113,20 +118,22 @@ function manifestOf(folder: string, template: Template, files: readonly File[]):
   const inSources = [...importsOf(sources), ...alsoNeeds];
   const inTests = importsOf(files.filter(({ path }) => path.startsWith("test")));
   const forDevelopment = isApp ? inTests.filter((name) => !inSources.includes(name)) : inTests;
+  const publishingFields = {
+    keywords: ["quorate", `quorate-${folder}`, "raft"],
+    exports: "./dist/src/index.js",
+    files: ["dist/src"],
+    publishConfig: { access: "public" },
+  };
   return {
     version: "0.1.0",
     description,
-    keywords: ["quorate", `quorate-${folder}`, "raft"],
     type: "module",
-    exports: "./dist/src/index.js",
-    files: ["dist/src"],
+    ...(isApp ? { private: true } : publishingFields),
     engines: { node: `>=${node}` },
-    publishConfig: { access: "public" },
     scripts: {
       build: "tsc",
       test: 'tsc && node --test "dist/test/*.js"',
-      ...(isApp ? { start: "node dist/src/main.js" } : {}),
-      prepublishOnly: "npm test",
+      ...(isApp ? { start: "node dist/src/main.js" } : { prepublishOnly: "npm test" }),
     },
     // An adapter has peer dependencies, so that it uses the contracts that the application has
     // installed.

@@ -4,7 +4,7 @@ import { findFreePorts } from "@quorate/demo/ports";
 import { expect, test } from "vitest";
 import { launch } from "./launch.ts";
 
-const SECRET = crypto.getRandomValues(Buffer.alloc(32)).toString("base64");
+const QUORATE_SECRET = crypto.getRandomValues(Buffer.alloc(32)).toString("base64");
 const moreOfBooking: Record<string, object> = { sqlite: { bookedAt: expect.any(String) } };
 
 test.each(["app", "sqlite"])(
@@ -35,9 +35,9 @@ test.each(["app", "sqlite"])(
 test("without its peers, app is not ready, and still exits with 0 at SIGTERM", async () => {
   const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
   const instance = await launch("app", {
-    PEERS: addresses.join(),
-    LISTEN: addresses[0] ?? "",
-    SECRET,
+    QUORATE_PEERS: addresses.join(),
+    QUORATE_LISTEN: addresses[0] ?? "",
+    QUORATE_SECRET,
   });
   await instance.printed("listening");
 
@@ -49,9 +49,9 @@ test("without its peers, app is not ready, and still exits with 0 at SIGTERM", a
 test("without its peers, sqlite waits, and still exits with 0 at SIGTERM", async () => {
   const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
   const instance = await launch("sqlite", {
-    PEERS: addresses.join(),
-    LISTEN: addresses[0] ?? "",
-    SECRET,
+    QUORATE_PEERS: addresses.join(),
+    QUORATE_LISTEN: addresses[0] ?? "",
+    QUORATE_SECRET,
   });
   await instance.printed("starting");
 
@@ -61,7 +61,7 @@ test("without its peers, sqlite waits, and still exits with 0 at SIGTERM", async
 
 test.each([
   [{ PORT: "http" }, "PORT must be a number"],
-  [{ PEERS: "app.internal:7100" }, "openssl rand -base64 32"],
+  [{ QUORATE_PEERS: "app.internal:7100" }, "openssl rand -base64 32"],
 ])("with the variables %j, app exits with the remedy", async (variables, remedy) => {
   const { ended } = await launch("app", variables);
   expect(await ended).toEqual({ exitCode: 1, output: expect.stringContaining(remedy) });

@@ -19,7 +19,7 @@ const read = (path: string) => readFileSync(join(cwd, path), "utf8");
 test("without arguments it creates an application", () => {
   expect(create().stdout).toContain("cd my-quorate-app");
   const { dependencies } = JSON.parse(read("my-quorate-app/package.json"));
-  expect(Object.keys(dependencies)).toEqual(["quorate", "valibot"]);
+  expect(Object.keys(dependencies)).toEqual(["@quorate/cli", "quorate", "valibot"]);
   expect(read("my-quorate-app/.dockerignore")).toContain(".env");
   expect(read("my-quorate-app/.gitignore")).toContain("node_modules");
   expect(read("my-quorate-app/.github/workflows/ci.yml")).toContain("node: [22, 24, 26]");
@@ -29,7 +29,7 @@ test("an application with SQLite gets its own sources, the files to deploy it, a
   create(".", "--template", "sqlite", "--name", "seats");
   const { dependencies, engines } = JSON.parse(read("package.json"));
   expect(Object.keys(dependencies).join(" ")).toBe(
-    "@hono/node-server @libsql/client @quorate/sqlite drizzle-orm hono quorate valibot",
+    "@hono/node-server @libsql/client @quorate/cli @quorate/sqlite drizzle-orm hono quorate valibot",
   );
   expect(engines).toEqual({ node: ">=24" });
   expect(read(".github/workflows/ci.yml")).toContain("node: [24, 26]");
@@ -37,6 +37,16 @@ test("an application with SQLite gets its own sources, the files to deploy it, a
   expect(read("Dockerfile")).toContain("FROM node:26");
   expect(read("compose.yaml")).toContain("PEERS");
 });
+
+test.each(["app", "sqlite"])(
+  "the application %s is private, and nothing publishes it",
+  (template) => {
+    create(".", "--template", template, "--name", "seats");
+    expect(JSON.parse(read("package.json")).private).toBe(true);
+    const files = ["package.json", "README.md", ".github/workflows/ci.yml"];
+    expect(files.filter((file) => read(file).includes("publish"))).toEqual([]);
+  },
+);
 
 test("an adapter gets its name, and the contracts as its only peer", () => {
   create(".", "--template", "transport", "--name", "@you/udp");

@@ -1,7 +1,7 @@
 // Runs the application of a template as a process, in a temporary directory.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findFreePorts } from "@quorate/demo/ports";
@@ -10,9 +10,10 @@ import { expect, onTestFinished } from "vitest";
 export async function launch(template: string, variables: Readonly<Record<string, string>> = {}) {
   const main = join(import.meta.dirname, "../templates", template, "src/main.ts");
   const cwd = mkdtempSync(join(tmpdir(), "quorate-app-"));
+  writeFileSync(join(cwd, "package.json"), '{ "version": "1.4.0" }');
   const [port] = await findFreePorts(1);
   const cache = process.env["NODE_COMPILE_CACHE"];
-  const env = { NODE_COMPILE_CACHE: cache, PORT: String(port), ...variables };
+  const env = { NODE_COMPILE_CACHE: cache, PORT: String(port), QUORATE_ADMIN: "0", ...variables };
   const child = spawn(process.execPath, ["--conditions=quorate-source", main], { cwd, env });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));

@@ -59,7 +59,10 @@ beforeAll(async () => {
   // large tools are installed only once.
   const template = new URL("../../../../packages/create-quorate/templates/app", import.meta.url);
   cpSync(template, join(copy, "app"), { recursive: true });
-  await shell("app", /```sh\n(echo "SECRET[^`]+)```/.exec(read("app/README.md"))?.[1] ?? "false");
+  await shell(
+    "app",
+    /```sh\n(echo "QUORATE_SECRET[^`]+)```/.exec(read("app/README.md"))?.[1] ?? "false",
+  );
   const guides = ["compose", "systemd", "kubernetes"].map((name) =>
     readFileSync(new URL(`../../../../docs/deploy/${name}.md`, import.meta.url), "utf8"),
   );

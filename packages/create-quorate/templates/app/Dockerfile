@@ -13,8 +13,11 @@ COPY --from=build /app/dist/src dist/src
 RUN install -d -o node -g node -m 0700 /data
 # The user is a number, so that Kubernetes can verify runAsNonRoot.
 USER 1000:1000
-ENV DATA=/data HOST=0.0.0.0 PORT=8080
-# The ports for HTTP and for the other instances.
+# The data is a directory within the volume, so that you can move it aside for a restore.
+ENV QUORATE_DATA=/data/node HOST=0.0.0.0 PORT=8080
+# For the command quorate. npx needs a cache that it can write to, even on a read-only file system.
+ENV PATH=/app/node_modules/.bin:$PATH npm_config_cache=/data/npm npm_config_update_notifier=false
+# The ports for HTTP and for the other nodes.
 EXPOSE 8080 7100
 # Node itself must receive SIGTERM, so neither npm nor a shell starts it.
 CMD ["node", "dist/src/main.js"]

@@ -1,12 +1,12 @@
-# Three instances on one machine. SECRET and BOOTSTRAP_UNTIL come from the file .env: see the
-# README.
-x-instance: &instance
+# Three nodes on one machine. QUORATE_SECRET and QUORATE_BOOTSTRAP_UNTIL come from the file .env:
+# see the README.
+x-node: &node
   build: .
   environment:
-    PEERS: peers:7100
-    SECRET: ${SECRET:?write it to .env, as the README shows}
-    BOOTSTRAP_UNTIL: ${BOOTSTRAP_UNTIL:?write it to .env, as the README shows}
-  # Docker's DNS answers this name with the addresses of all instances.
+    QUORATE_PEERS: peers:7100
+    QUORATE_SECRET: ${QUORATE_SECRET:?write it to .env, as the README shows}
+    QUORATE_BOOTSTRAP_UNTIL: ${QUORATE_BOOTSTRAP_UNTIL:?write it to .env, as the README shows}
+  # Docker's DNS answers this name with the addresses of all nodes.
   networks: { default: { aliases: [peers] } }
   healthcheck:
     test:
@@ -16,13 +16,13 @@ x-instance: &instance
       - fetch("http://127.0.0.1:8080/readyz").then(({ ok }) => ok || process.exit(1))
     interval: 5s
     start_period: 30s
-  # After SIGTERM, an instance hands over its leadership and its vote.
+  # After SIGTERM, a node hands over its leadership and its vote.
   stop_grace_period: 20s
   restart: unless-stopped
 
 services:
-  a: { <<: *instance, ports: ["127.0.0.1:8081:8080"], volumes: ["a:/data"] }
-  b: { <<: *instance, ports: ["127.0.0.1:8082:8080"], volumes: ["b:/data"] }
-  c: { <<: *instance, ports: ["127.0.0.1:8083:8080"], volumes: ["c:/data"] }
+  a: { <<: *node, hostname: a, ports: ["127.0.0.1:8081:8080"], volumes: ["a:/data"] }
+  b: { <<: *node, hostname: b, ports: ["127.0.0.1:8082:8080"], volumes: ["b:/data"] }
+  c: { <<: *node, hostname: c, ports: ["127.0.0.1:8083:8080"], volumes: ["c:/data"] }
 
 volumes: { a: {}, b: {}, c: {} }

@@ -1,4 +1,4 @@
-# Instances must find each other before they can be ready, so this name lists all of them.
+# Nodes must find each other before they can be ready, so this name lists all of them.
 apiVersion: v1
 kind: Service
 metadata: { name: seats-peers }
@@ -8,7 +8,7 @@ spec:
   selector: { app.kubernetes.io/name: seats }
   ports: [{ name: peer, port: 7100 }]
 ---
-# The address for callers. It lists only instances that are ready.
+# The address for callers. It lists only nodes that are ready.
 apiVersion: v1
 kind: Service
 metadata: { name: seats }
@@ -39,7 +39,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: seats }
     spec:
-      # After SIGTERM, an instance hands over its leadership and its vote.
+      # After SIGTERM, a node hands over its leadership and its vote.
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
       securityContext:
@@ -57,8 +57,8 @@ spec:
         - name: seats
           # Replace it with the image in your registry.
           image: seats:0.1.0
-          env: [{ name: PEERS, value: "seats-peers:7100" }]
-          # SECRET and BOOTSTRAP_UNTIL: see the README.
+          env: [{ name: QUORATE_PEERS, value: "seats-peers:7100" }]
+          # QUORATE_SECRET and QUORATE_BOOTSTRAP_UNTIL: see the README.
           envFrom: [{ secretRef: { name: seats } }]
           ports: [{ name: http, containerPort: 8080 }, { name: peer, containerPort: 7100 }]
           readinessProbe:

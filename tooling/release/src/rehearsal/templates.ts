@@ -1,5 +1,5 @@
 // The stage `templates`: every template of `npm create quorate` installs, builds, passes its suite,
-// and can be published without a change.
+// and can be published without a change if it is an adapter, or operated if it is an application.
 import assert from "node:assert/strict";
 import { randomBytes, randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
@@ -27,24 +27,25 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
     await run(["npm", "create", "--yes", "quorate", template, "--", ...options], place);
   }
   await forAll(templates, (template) =>
-    check(
-      `the template ${template} installs, builds, passes its suite and is published`,
-      async () => {
-        const cwd = join(projects, template);
-        writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
-        const unscoped = applications.includes(template)
-          ? ["--no-save", specifierOf(rehearsal, "quorate")]
-          : [];
-        await run(["npm", "install", ...unscoped], { cwd });
-        writeFiles(cwd, { ".npmrc": "" });
-        // Publishing runs the build and the tests.
-        const place = { cwd, env: publisher };
-        const output = await run(["npm", "publish", `--registry=${registry}`], place);
-        assert.match(output, /pass [1-9]\d*\n. fail 0/);
-        const packed = await download(rehearsal, { name: prefix + template, version: "0.1.0" });
-        await assertPublint(packed);
-      },
-    ),
+    check(`the template ${template} installs, builds and passes its suite`, async () => {
+      const cwd = join(projects, template);
+      writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
+      const unscoped = applications.includes(template)
+        ? ["--no-save", specifierOf(rehearsal, "quorate")]
+        : [];
+      await run(["npm", "install", ...unscoped], { cwd });
+      writeFiles(cwd, { ".npmrc": "" });
+      if (applications.includes(template)) {
+        assert.match(await run(["npm", "test"], { cwd }), /pass [1-9]\d*\n. fail 0/);
+        return;
+      }
+      // Publishing runs the build and the tests.
+      const place = { cwd, env: publisher };
+      const output = await run(["npm", "publish", `--registry=${registry}`], place);
+      assert.match(output, /pass [1-9]\d*\n. fail 0/);
+      const packed = await download(rehearsal, { name: prefix + template, version: "0.1.0" });
+      await assertPublint(packed);
+    }),
   );
   for (const template of applications) {
     await check(`the template ${template} starts, and answers the call in its README`, () =>
@@ -59,19 +60,34 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
 
 async function tryApplication(cwd: string): Promise<void> {
   const http = new URL(`http://${await freeAddress()}`);
-  await using instance = start(["npm", "start"], { cwd, env: { PORT: http.port } });
+  const place = { cwd, env: { PORT: http.port, QUORATE_ADMIN: await freeAddress() } };
+  await using instance = start(["npm", "start"], place);
   await instance.printed("ready");
   const response = await book(http);
   assert.deepEqual(await response.json(), { seat: "12" });
+  const quorate = (...words: string[]) => run(["npx", "--no", "--", "quorate", ...words], place);
+  assert.match(await quorate("status"), /LEADER.*0\.1\.0/);
+  await quorate("backup", "backups");
+  const [backup = ""] = readdirSync(join(cwd, "backups"));
+  await quorate("restore", join("backups", backup), "--data", "data-restored");
 }
 
 async function tryCluster(cwd: string): Promise<void> {
   const peers = [await freeAddress(), await freeAddress(), await freeAddress()];
-  const shared = { PEERS: peers.join(), SECRET: randomBytes(32).toString("base64") };
+  const shared = {
+    QUORATE_PEERS: peers.join(),
+    QUORATE_SECRET: randomBytes(32).toString("base64"),
+  };
   await using instances = new AsyncDisposableStack();
-  const launch = async (LISTEN: string): Promise<URL> => {
+  const launch = async (QUORATE_LISTEN: string): Promise<URL> => {
     const http = new URL(`http://${await freeAddress()}`);
-    const env = { ...shared, LISTEN, PORT: http.port, DATA: `data-${http.port}` };
+    const env = {
+      ...shared,
+      QUORATE_ADMIN: "0",
+      QUORATE_LISTEN,
+      PORT: http.port,
+      QUORATE_DATA: `data-${http.port}`,
+    };
     await instances.use(start(["npm", "start"], { cwd, env })).printed("ready at");
     return http;
   };

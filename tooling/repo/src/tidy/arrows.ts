@@ -97,7 +97,7 @@ const table: Readonly<Record<string, Arrows>> = {
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
-    testsMayImport: ["codec-msgpack", "conformance", "demo", "quorate", "sqlite"],
+    testsMayImport: ["cli", "codec-msgpack", "conformance", "demo", "quorate", "sqlite"],
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "raft", "memory", "state"],

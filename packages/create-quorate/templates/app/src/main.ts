@@ -1,4 +1,4 @@
-// Starts one instance. Without PEERS it runs alone. The README lists the variables.
+// Starts one node. Without QUORATE_PEERS it runs alone. The README lists the variables.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -6,31 +6,16 @@ import { isQuorateError, start } from "quorate";
 import { state } from "./index.ts";
 import { routes } from "./routes.ts";
 
-const {
-  PORT = "8080",
-  HOST = "127.0.0.1",
-  DATA,
-  PEERS,
-  SECRET,
-  LISTEN,
-  BOOTSTRAP_UNTIL,
-} = process.env;
+const { PORT = "8080", HOST = "127.0.0.1" } = process.env;
 if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
   exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
 
-// `start` checks its options, and its errors name the remedy.
-const node = await start({
-  state,
-  data: DATA,
-  peers: PEERS,
-  secret: SECRET,
-  listen: LISTEN,
-  bootstrapUntil: BOOTSTRAP_UNTIL,
-}).catch(exitWith);
+// `admin` serves the cluster page and the commands, at QUORATE_ADMIN or else at 127.0.0.1:8101.
+const node = await start({ state, admin: {} }).catch(exitWith);
 const server = createServer(routes(node)).listen(Number(PORT), HOST);
 
-// Install the handlers before waiting for anything, because a deploy also stops instances that are
+// Install the handlers before waiting for anything, because a deploy also stops nodes that are
 // not ready.
 let isStopping = false;
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void stop());
@@ -38,7 +23,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void stop()
 node.signal.addEventListener("abort", () => exitUnlessStopping(node.signal.reason));
 
 await once(server, "listening").catch(exitWith);
-console.log(`listening at http://${HOST}:${PORT}`);
+console.log(`listening at http://${HOST}:${PORT}, with the cluster page at ${node.adminUrl}`);
 await node.ready().then(() => console.log("ready"), exitUnlessStopping);
 
 async function stop(): Promise<void> {

@@ -1,4 +1,4 @@
-// The HTTP interface. Every instance answers every request, so any load balancer works.
+// The HTTP interface. Every node answers every request, so any load balancer works.
 
 import type { IncomingMessage, RequestListener } from "node:http";
 import { isQuorateError, rejectionOf, type StateNode } from "quorate";

@@ -1,4 +1,4 @@
-// The rules of the service, in ordinary Drizzle. They work on every instance.
+// The rules of the service, in ordinary Drizzle. They work on every node.
 
 import type { Database } from "@quorate/sqlite";
 import { libsql } from "@quorate/sqlite/libsql";
@@ -13,22 +13,22 @@ type Result = "BOOKED" | "SEAT_TAKEN" | "TOO_MANY_SEATS";
 const MAX_SEATS_OF_GUEST = 4;
 const MAX_ATTEMPTS = 5;
 
-/** Updates the schema. All instances may do that at the same moment: each step runs once. */
+/** Updates the schema. All nodes may do that at the same moment: each step runs once. */
 export async function prepare(db: Database): Promise<LibSQLDatabase> {
   await db.migrate(migrations);
   return drizzle({ client: libsql(db) });
 }
 
-/** Reads this instance's own file, and sees every booking that any instance has acknowledged. */
+/** Reads this node's own file, and sees every booking that any node has acknowledged. */
 export function findBooking(orm: LibSQLDatabase, seat: string) {
   return orm.select().from(bookings).where(eq(bookings.seat, seat)).get();
 }
 
-/** Resolves when a majority of the instances has the booking on disk. */
+/** Resolves when a majority of the nodes has the booking on disk. */
 export function book(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<Result> {
   return repeatIfLost(() =>
     orm.transaction(async (tx) => {
-      // No instance can write between this read and the commit.
+      // No node can write between this read and the commit.
       const seatsOfGuest = await tx.$count(bookings, eq(bookings.guest, guest));
       if (seatsOfGuest >= MAX_SEATS_OF_GUEST) return "TOO_MANY_SEATS";
       const inserted = await tx.insert(bookings).values({ seat, guest }).onConflictDoNothing();

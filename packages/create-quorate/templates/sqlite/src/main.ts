@@ -1,4 +1,4 @@
-// Starts one instance. Without PEERS it runs alone. The README lists the variables.
+// Starts one node. Without QUORATE_PEERS it runs alone. The README lists the variables.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -9,20 +9,12 @@ import { codeOf, isQuorateError } from "quorate";
 import { prepare } from "./index.ts";
 import { routes } from "./routes.ts";
 
-const {
-  PORT = "8080",
-  HOST = "127.0.0.1",
-  DATA,
-  PEERS,
-  SECRET,
-  LISTEN,
-  BOOTSTRAP_UNTIL,
-} = process.env;
+const { PORT = "8080", HOST = "127.0.0.1" } = process.env;
 if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
   exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
 
-// Install the handlers before waiting for anything, because a deploy also stops instances that are
+// Install the handlers before waiting for anything, because a deploy also stops nodes that are
 // not ready.
 const stopping = new AbortController();
 const stopped = once(stopping.signal, "abort");
@@ -34,18 +26,11 @@ await run().catch((error: unknown) => {
 });
 
 async function run(): Promise<void> {
-  // This waits until the instance has caught up with its cluster. Its errors name the remedy.
-  const db = await openDatabase({
-    data: DATA,
-    peers: PEERS,
-    secret: SECRET,
-    listen: LISTEN,
-    bootstrapUntil: BOOTSTRAP_UNTIL,
-    signal: stopping.signal,
-  });
-  console.log("starting");
+  // `admin` serves the cluster page and the commands, at QUORATE_ADMIN or else at 127.0.0.1:8101.
+  const db = await openDatabase({ admin: {}, signal: stopping.signal });
+  console.log(`starting, with the cluster page at ${db.node.adminUrl}`);
   await db.ready();
-  // An instance that has failed does not recover. Exit, so that the platform restarts the process.
+  // A node that has failed does not recover. Exit, so that the platform restarts the process.
   const onFailure = (): void => exitWith(db.node.signal.reason);
   db.node.signal.addEventListener("abort", onFailure);
   try {

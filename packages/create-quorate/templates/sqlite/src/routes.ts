@@ -1,4 +1,4 @@
-// The HTTP interface. Every instance answers every request, so any load balancer works.
+// The HTTP interface. Every node answers every request, so any load balancer works.
 
 import type { Database } from "@quorate/sqlite";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";
@@ -23,7 +23,7 @@ export function routes(db: Database, orm: LibSQLDatabase): Hono {
   app.use(bodyLimit({ maxSize: 4096 }));
 
   app.get("/readyz", async (c) => {
-    await db.node.ready({ timeoutMs: 1000 });
+    await db.ready({ timeoutMs: 1000 });
     return c.json({});
   });
 

@@ -1,15 +1,11 @@
-// Tests the migrations and the rules, with one instance in a temporary directory.
+// Tests the migrations and the rules, with one node in memory.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { test } from "node:test";
 import { openDatabase } from "@quorate/sqlite";
 import { book, findBooking, prepare } from "../src/index.ts";
 
-const data = mkdtempSync(join(tmpdir(), "bookings-"));
-const db = await openDatabase({ data });
+const db = await openDatabase({ data: ":memory:" });
 const orm = await prepare(db);
 
 await test("a free seat has no booking", async () => {
@@ -29,4 +25,3 @@ await test("a guest gets four seats, even if more bookings arrive at once", asyn
 });
 
 await db.close();
-rmSync(data, { recursive: true });
