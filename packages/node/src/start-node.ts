@@ -143,6 +143,7 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     ? await startInWorker(setup, options, address)
     : await startHere(setup, options, address);
   const { id, configuration } = raft.currentStatus();
+  monitor.setNodeId(id);
   monitor.names.follow(configuration);
   const stateNode = new StateNode(state, {
     id,

@@ -100,5 +100,5 @@ export async function serveAdmin<S extends State>(node: StateNode<S>, admin: Adm
   // Requests in flight still need the node. But a node that stops at once runs no hooks.
   node.beforeClose(() => service.stopServing());
   node.afterClose(() => service.stopServing());
-  node.admformatHost = service.url;
+  node.adminUrl = service.url;
 }

@@ -2,7 +2,7 @@
 // those nodes list. `health.ts` draws conclusions from the reports.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import type { LeaderView } from "@quorate/node";
+import type { Health } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { askNode, openResponse } from "./requests.ts";
@@ -50,8 +50,7 @@ export async function collectReports(
 }
 
 /** The part of a leader's status that describes the other members. */
-export type LeaderReport = Pick<LeaderView, "id" | "commitIndex" | "members" | "conditions"> &
-  Pick<NodeStatus, "tolerates">;
+export type LeaderReport = Health & { readonly id: string };
 
 /** Requests the leader's report through a follower. Resolves with undefined if that fails. */
 export async function relayedReport(
@@ -67,7 +66,7 @@ export async function relayedReport(
       timeoutMs: RELAY_TIMEOUT_MS,
     });
     // This endpoint has just responded as a node.
-    const { leader } = (await response.json()) as { leader: LeaderView | null };
+    const { leader } = (await response.json()) as { leader: LeaderReport | null };
     return leader ?? undefined;
   } catch {
     return undefined;

@@ -13,7 +13,7 @@ const seats = defineState({
   queries: {},
 });
 
-type Cinema = CliOptions<{ seats: typeof seats }>;
+type Cinema = CliOptions<{ seats: typeof seats }> & { state: { seats: typeof seats } };
 
 const cinema: Cinema = {
   name: "cinema",

@@ -310,6 +310,7 @@ export class NodeMonitor {
     Object.assign(this.links, links);
     Object.assign(this.#commits, commits);
     Object.assign(this.elections, elections);
+    this.names.ownId = this.elections.id;
   }
 
   #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {
