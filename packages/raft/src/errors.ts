@@ -91,12 +91,7 @@ export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number })
   return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 
-/** Returns the error for a call whose signal has aborted. */
-export function aborted(reason: unknown, outcome: Outcome): QuorateError {
-  const message =
-    outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";
-  return new QuorateError({ code: "QUORATE_ABORTED", message, outcome, cause: reason });
-}
+export { aborted } from "@quorate/contracts/internal";
 
 /** Returns the error for calls to a node that was closed, or that has failed because of `cause`. */
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError): QuorateError {

@@ -7,7 +7,8 @@ import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
-import type { WorkerResponse, WorkerRequest, WorkerStart } from "./worker.ts";
+import { Channel } from "@quorate/contracts/internal";
+import type { WorkerMethods, WorkerRequest, WorkerStart } from "./worker.ts";
 
 const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite only with a flag.";
 
@@ -16,20 +17,28 @@ type Method = (...parameters: never[]) => unknown;
 /** Calls the methods of an engine that runs in a worker. */
 export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   readonly #worker: Worker;
-  readonly #waiting: Omit<PromiseWithResolvers<unknown>, "promise">[] = [];
+  readonly #channel: Channel<WorkerMethods>;
   readonly #ended: Promise<unknown>;
-  #end: QuorateError | undefined;
+  #pendingCount = 0;
 
   constructor(start: WorkerStart) {
     checkPlatform();
     this.#worker = new Worker(workerFile(), { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
-    this.#worker.on("message", (response: WorkerResponse) => this.#onResponse(response));
     const onEnd = (cause: unknown): void => {
       const remedy = codeOf(cause) === "ERR_UNKNOWN_BUILTIN_MODULE" ? nodeTooOld : undefined;
-      this.#end ??= storageFailed({ action: "use", path: start.file, cause, remedy });
-      for (const { reject } of this.#waiting.splice(0)) reject(this.#end);
+      const failure = storageFailed({ action: "use", path: start.file, cause, remedy });
+      this.#channel.close(() => failure);
     };
+    this.#channel = new Channel({
+      port: {
+        post: (batch, transfer) => this.#worker.postMessage(batch, transfer),
+        listen: (onBatch) => void this.#worker.on("message", onBatch),
+      },
+      clock: { defer: (flush) => queueMicrotask(flush) },
+      methods: {},
+      onError: onEnd,
+    });
     this.#worker.on("error", onEnd);
     this.#worker.on("exit", () => onEnd(new Error("its thread ended")));
     this.#ended = new Promise((resolve) => this.#worker.on("exit", resolve));
@@ -61,23 +70,20 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     await this.#ended;
   }
 
-  #request<Result>(request: WorkerRequest, transfer: readonly ArrayBuffer[] = []): Promise<Result> {
-    if (this.#end !== undefined) return Promise.reject(this.#end);
+  async #request<Result>(
+    request: WorkerRequest,
+    transfer: readonly ArrayBuffer[] = [],
+  ): Promise<Result> {
+    this.#pendingCount += 1;
     this.#worker.ref();
-    // The cast holds because the worker responds with the result of the requested method.
-    return new Promise<unknown>((resolve, reject) => {
-      this.#waiting.push({ resolve, reject });
-      this.#worker.postMessage(request, transfer);
-    }) as Promise<Result>;
-  }
-
-  #onResponse(response: WorkerResponse): void {
-    const waiting = this.#waiting.shift();
-    if (this.#waiting.length === 0) this.#worker.unref();
-    if ("result" in response) {
-      waiting?.resolve(response.result);
-    } else {
-      waiting?.reject(new QuorateError(response.error));
+    try {
+      const response = this.#channel.call("callEngine", request);
+      this.#channel.flush(transfer);
+      // The cast holds because the worker responds with the result of the requested method.
+      return (await response) as Result;
+    } finally {
+      this.#pendingCount -= 1;
+      if (this.#pendingCount === 0) this.#worker.unref();
     }
   }
 }

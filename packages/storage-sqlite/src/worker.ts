@@ -2,7 +2,7 @@
 // they must not run on the thread that sends heartbeats. Requests are processed in order.
 
 import { parentPort, workerData } from "node:worker_threads";
-import type { ErrorFields } from "@quorate/contracts";
+import { Channel, type ChannelMessage } from "@quorate/contracts/internal";
 import type { DatabasePlace } from "./database/database.ts";
 import { logDatabase, snapshotDatabase } from "./database/formats.ts";
 import { LogEngine } from "./log/log-engine.ts";
@@ -21,7 +21,7 @@ export type WorkerRequest = {
   readonly parameters: readonly unknown[];
 };
 
-export type WorkerResponse = { readonly result: unknown } | { readonly error: ErrorFields };
+export type WorkerMethods = { readonly callEngine: (request: WorkerRequest) => unknown };
 
 // The cast holds because only `WorkerLink` starts this worker.
 const start = workerData as WorkerStart;
@@ -29,41 +29,41 @@ const Engine = start.engine === "log" ? LogEngine : SnapshotEngine;
 const kind = start.engine === "log" ? logDatabase : snapshotDatabase;
 let engine: object | undefined;
 
-parentPort?.on("message", (request: WorkerRequest) => {
-  try {
-    const result = callEngine(request);
-    parentPort?.postMessage({ result }, buffersOf(result));
-  } catch (error) {
-    parentPort?.postMessage({ error: detailsOf(error, request) }, []);
-  }
-  if (request.method === "close") parentPort?.close();
+void new Channel({
+  port: {
+    post: (batch) => parentPort?.postMessage(batch, batch.flatMap(buffersOf)),
+    listen: (onBatch) => void parentPort?.on("message", onBatch),
+  },
+  // A response must not wait for the next request, which may block on the disk.
+  clock: { defer: (flush) => queueMicrotask(flush) },
+  methods: { callEngine } satisfies WorkerMethods,
+  onError: (error) => {
+    throw error;
+  },
 });
 
 function callEngine({ method, parameters }: WorkerRequest): unknown {
-  if (method === "load") engine = new Engine(start);
-  // After a failed `load`, `close` has no engine to close.
-  if (engine === undefined) return undefined;
-  return Reflect.apply(Reflect.get(engine, method), engine, parameters);
-}
-
-/** Returns the error as plain data, because `postMessage` drops the custom fields of an Error. */
-function detailsOf(error: unknown, { method }: WorkerRequest): ErrorFields {
-  const { file } = start;
-  const action = method === "load" ? "open" : "read or write";
-  const corrupted = (found: string) =>
-    kind.corrupted({ file, expected: "a sound database", found });
-  const { code, message, hint, details, cause } = translateError(error, {
-    action,
-    file,
-    corrupted,
-  });
-  return { code, message, hint, details, cause };
+  // The thread ends after it has sent the response.
+  if (method === "close") setImmediate(() => parentPort?.close());
+  try {
+    if (method === "load") engine = new Engine(start);
+    // After a failed `load`, `close` has no engine to close.
+    if (engine === undefined) return undefined;
+    return Reflect.apply(Reflect.get(engine, method), engine, parameters);
+  } catch (error) {
+    const { file } = start;
+    const action = method === "load" ? "open" : "read or write";
+    const corrupted = (found: string) =>
+      kind.corrupted({ file, expected: "a sound database", found });
+    throw translateError(error, { action, file, corrupted });
+  }
 }
 
 /**
  * Returns the buffers of a result. They can be transferred, because each read allocates its own.
  */
-function buffersOf(result: unknown): ArrayBuffer[] {
+function buffersOf(message: ChannelMessage): ArrayBuffer[] {
+  const result = message[0] === "result" ? message[2] : undefined;
   if (result instanceof Uint8Array) return [result.buffer as ArrayBuffer];
   if (typeof result !== "object" || result === null || !("reads" in result)) return [];
   return (result as ReturnType<LogEngine["run"]>).reads.map(({ bytes }) => bytes.buffer);

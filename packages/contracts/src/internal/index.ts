@@ -32,6 +32,11 @@ export { BytePool } from "./byte-pool.ts";
 export { concatBytes, hex } from "./bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
+// Calls between threads
+export { aborted } from "./aborted.ts";
+export { Channel, type ChannelMessage, type Port } from "./channel.ts";
+export { decodeError, type EncodedError, encodeError } from "./thrown.ts";
+
 // Stores that wrap other stores
 export { outOfRange } from "../adapter-kit/store-errors.ts";
 export { serialQueue } from "./serial-queue.ts";

@@ -10,6 +10,7 @@
 // proposals. All of them use one channel (channel.ts), which keeps that order.
 
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
+import type { EncodedError } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type {
   ElectionCompleted,
@@ -22,7 +23,6 @@ import type { AnyNodeOptions, Readings } from "@quorate/raft/internal";
 import type * as api from "@quorate/raft";
 import type { SharedLongWork } from "./long-work.ts";
 import type { StoreMethods } from "./remote-store.ts";
-import type { EncodedError } from "./thrown.ts";
 
 /** The options of `RaftNode.start` that are plain data, and those of the worker. */
 export type HostSettings = Pick<

@@ -8,15 +8,20 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { needsLeader } from "@quorate/contracts/internal";
+import {
+  Channel,
+  type ChannelMessage,
+  decodeError,
+  needsLeader,
+  type Port,
+} from "@quorate/contracts/internal";
 import { type QueryOptions, RaftNode } from "@quorate/raft";
 import { failureOf, peerAddressIn } from "@quorate/raft/internal";
-import { Channel, type Message, type Port, withOwnBuffer } from "./channel.ts";
 import type * as protocol from "./protocol.ts";
+import { withOwnBuffer } from "./port-values.ts";
 import { RemoteMachine } from "./remote-machine.ts";
 import { storeMethods } from "./remote-store.ts";
 import { Reporter } from "./reporter.ts";
-import { decodeError } from "./thrown.ts";
 import { rejectingTransfers, Watchdog } from "./watchdog.ts";
 
 export type Adapters = {
@@ -158,7 +163,7 @@ export class RaftHost {
     return operation.finally(() => this.#running?.reporter.report());
   }
 
-  #withDueReport(batch: readonly Message[]): readonly Message[] {
+  #withDueReport(batch: readonly ChannelMessage[]): readonly ChannelMessage[] {
     if (this.#running === undefined) return batch;
     const { raft, reporter } = this.#running;
     const due = reporter.takeDueReport();
@@ -172,7 +177,7 @@ export class RaftHost {
       readings: reporter.readings(),
       hasEvents: due.hasEvents,
     };
-    const completed: Message[] = [["notify", "report", report], ...batch];
+    const completed: ChannelMessage[] = [["notify", "report", report], ...batch];
     // Repetitions would pile up behind an entry that waits for days on a full disk.
     const { lastApplied } = status;
     if (lastApplied !== this.#reportedIndex) completed.push(["notify", "sentUpTo", lastApplied]);

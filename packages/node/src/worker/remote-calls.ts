@@ -5,6 +5,7 @@
 // ends before its batch is applied for a skipped batch, and report that its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
+import type { Channel } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed, Queried, QueryOptions } from "@quorate/raft";
 import {
   aborted,
@@ -15,8 +16,8 @@ import {
   Waiting,
 } from "@quorate/raft/internal";
 import { type Call, emptyQuery } from "@quorate/state/internal";
-import { type Channel, scalarsOf, withOwnBuffer } from "./channel.ts";
 import type { LocalReplica, Task } from "./local-replica.ts";
+import { scalarsOf, withOwnBuffer } from "./port-values.ts";
 import type { Confirmed, WorkerMethods } from "./protocol.ts";
 
 type CallsParts = {

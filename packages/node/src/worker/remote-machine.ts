@@ -14,7 +14,8 @@ import type {
   SnapshotStore,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { type Channel, withOwnBuffer } from "./channel.ts";
+import type { Channel } from "@quorate/contracts/internal";
+import { withOwnBuffer } from "./port-values.ts";
 import type { ApplicationMethods } from "./protocol.ts";
 
 /** Without a limit, the channel of a blocked application would grow with every write. */

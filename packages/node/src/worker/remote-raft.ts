@@ -2,7 +2,13 @@
 // documents the methods.
 
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import {
+  Channel,
+  checkArgument,
+  encodeError,
+  type Port,
+  schema,
+} from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving, NodeLimits } from "@quorate/raft";
 import {
@@ -21,13 +27,12 @@ import type { Call } from "@quorate/state/internal";
 import type * as api from "@quorate/raft";
 import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";
-import { Channel, type Port, scalarsOf, withOwnBuffer } from "./channel.ts";
 import { LocalReplica } from "./local-replica.ts";
 import { Mirror } from "./mirror.ts";
 import type * as protocol from "./protocol.ts";
+import { scalarsOf, withOwnBuffer } from "./port-values.ts";
 import { RemoteCalls } from "./remote-calls.ts";
 import { remoteStore } from "./remote-store.ts";
-import { encodeError } from "./thrown.ts";
 
 /** A thread in which a `RaftHost` runs. */
 export type Thread = Port & {

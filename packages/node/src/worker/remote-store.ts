@@ -9,7 +9,8 @@ import {
   type SnapshotWriter,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { type Channel, withOwnBuffer } from "./channel.ts";
+import type { Channel } from "@quorate/contracts/internal";
+import { withOwnBuffer } from "./port-values.ts";
 
 type Expected = Parameters<SnapshotWriter["commit"]>[0];
 type Range = { readonly offsetBytes: number; readonly lengthBytes: number };

@@ -5,9 +5,9 @@
 // and each ping, and follows a moment after the log has changed.
 
 import type { Clock } from "@quorate/contracts";
+import type { Channel } from "@quorate/contracts/internal";
 import { type ElectionCompleted, type NodeEvent, NodeMonitor } from "@quorate/raft";
 import type { Input } from "@quorate/raft/internal";
-import type { Channel } from "./channel.ts";
 import type { ApplicationMethods, TimedEvent } from "./protocol.ts";
 
 /** The most events that wait for a blocked application. Later events are dropped. */

@@ -2,16 +2,16 @@
 // application's side while the worker's side continues.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
+import type { ChannelMessage } from "@quorate/contracts/internal";
 import { memorySnapshotStore } from "@quorate/memory";
 import type { CommonSetup, RaftSetup } from "../../src/state/state-raft.ts";
 import type { StartNodeOptions } from "../../src/index.ts";
-import type { Message } from "../../src/worker/channel.ts";
 import { RaftHost } from "../../src/worker/raft-host.ts";
 import { RemoteRaft, type Thread } from "../../src/worker/remote-raft.ts";
 import { Cluster, counters, members, type Node } from "./state-cluster.ts";
 
 type Options = Partial<StartNodeOptions<{ readonly counters: typeof counters }>>;
-type Listener = (batch: readonly Message[]) => void;
+type Listener = (batch: readonly ChannelMessage[]) => void;
 
 /** The event loop of one thread. While it is blocked, its timers and messages wait. */
 export class Loop implements Clock {
@@ -63,7 +63,7 @@ export class VirtualThread implements Thread {
   readonly application: Loop;
   readonly worker: Loop;
   /** The batches of both directions. */
-  readonly batches: (readonly Message[])[] = [];
+  readonly batches: (readonly ChannelMessage[])[] = [];
   keepsProcessAlive = true;
   hasEnded = false;
   #toApplication: Listener = () => {};
@@ -91,7 +91,7 @@ export class VirtualThread implements Thread {
     return RemoteRaft.start({ ...(setup as CommonSetup), snapshots, hangMs: 5000 }, this);
   }
 
-  post(batch: readonly Message[]): void {
+  post(batch: readonly ChannelMessage[]): void {
     this.#deliver(batch, this.worker, this.#toWorker);
   }
 
@@ -116,7 +116,7 @@ export class VirtualThread implements Thread {
     this.#onCrash(new QuorateError({ code: "QUORATE_WORKER_FAILED", message: "it has crashed" }));
   }
 
-  #deliver(batch: readonly Message[], loop: Loop, listener: Listener): void {
+  #deliver(batch: readonly ChannelMessage[], loop: Loop, listener: Listener): void {
     const copy = structuredClone(batch);
     this.batches.push(copy);
     loop.defer(() => listener(copy));

@@ -1,11 +1,11 @@
 // A node behaves the same whether or not its Raft is behind a port.
 
 import { QuorateError } from "@quorate/contracts";
+import { decodeError, encodeError } from "@quorate/contracts/internal";
 import { memoryLogStorage } from "@quorate/memory";
 import { healthOf, metricsOf } from "@quorate/raft";
 import { expect, test, vi } from "vitest";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
-import { decodeError, encodeError } from "../../src/worker/thrown.ts";
 import { counters, hit, members } from "../support/state-cluster.ts";
 import { ThreadedCluster } from "../support/threads.ts";
 

@@ -1,7 +1,7 @@
 // Converts errors to plain data and back. A port copies only the message and the stack of an error,
 // but callers need its code and outcome to decide whether to repeat a call.
 
-import { messageOf, QuorateError } from "@quorate/contracts";
+import { messageOf, QuorateError } from "../errors.ts";
 
 export type EncodedError = {
   readonly isQuorateError: boolean;

@@ -1,18 +1,20 @@
 // Calls between two threads. The messages of one turn travel as one batch, and the other thread
 // handles them in the order in which they were sent.
 
-import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/internal";
-import { Waiting } from "@quorate/raft/internal";
+import type { Clock } from "../clock.ts";
+import type { Outcome } from "../error-catalogue.ts";
+import type { QuorateError } from "../errors.ts";
+import { aborted } from "./aborted.ts";
+import { RecentMap } from "./recent-map.ts";
 import { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 
 /** One end of the boundary between two threads. It delivers copies, in order and without loss. */
 export type Port = {
-  post(batch: readonly Message[]): void;
-  listen(onBatch: (batch: readonly Message[]) => void): void;
+  post(batch: readonly ChannelMessage[], transfer?: readonly ArrayBuffer[]): void;
+  listen(onBatch: (batch: readonly ChannelMessage[]) => void): void;
 };
 
-export type Message =
+export type ChannelMessage =
   | readonly [type: "notify", method: string, argument: unknown]
   | readonly [type: "call", method: string, argument: unknown, id: number, hasSignal: boolean]
   | readonly [type: "abort", id: number]
@@ -20,28 +22,31 @@ export type Message =
   | readonly [type: "error", id: number, error: EncodedError];
 
 /** The functions that a thread offers. Arguments and results are plain data. */
-export type Methods = Readonly<Record<string, (argument: never, signal?: AbortSignal) => unknown>>;
+type Methods = Readonly<Record<string, (argument: never, signal?: AbortSignal) => unknown>>;
 
 type ChannelParts = {
   readonly port: Port;
-  readonly clock: Clock;
+  readonly clock: Pick<Clock, "defer">;
   readonly methods: Methods;
   /** Called if a method fails on a notification, which has no caller to receive the error. */
   readonly onError: (error: unknown) => void;
   /** May add messages to a batch that is leaving. */
-  readonly completeBatch?: (batch: readonly Message[]) => readonly Message[];
+  readonly completeBatch?: (batch: readonly ChannelMessage[]) => readonly ChannelMessage[];
 };
 
-/** `outcome` is reported if the call is aborted, or if the channel closes. Default `none`. */
+/** `outcome` is reported if the call is aborted, or if the channel closes. Default `unknown`. */
 type Bounds = { readonly signal?: AbortSignal | undefined; readonly outcome?: Outcome };
+
+type Caller = PromiseWithResolvers<unknown>;
+type PendingCall = { readonly caller: Caller; readonly outcome: Outcome };
 
 /** One thread's end of the channel. `Remote` has the methods of the other thread. */
 export class Channel<Remote extends Methods> {
   readonly #parts: ChannelParts;
-  readonly #calls = new RecentMap<{ caller: Waiting<unknown>; outcome: Outcome }>();
+  readonly #calls = new RecentMap<PendingCall>();
   /** The calls of the other thread that are in progress, and that it may abort. */
   readonly #abortable = new Map<number, AbortController>();
-  #unsent: Message[] = [];
+  #unsent: ChannelMessage[] = [];
   #nextId = 0;
   #isDeferred = false;
   #closedError: ((outcome: Outcome) => QuorateError) | undefined;
@@ -63,14 +68,10 @@ export class Channel<Remote extends Methods> {
   ): Promise<Awaited<ReturnType<Remote[Name]>>> {
     if (this.#closedError !== undefined) return Promise.reject(this.#closedError("none"));
     const id = this.#nextId++;
-    const caller = new Waiting<unknown>(0, signal && { signal }, outcome);
+    const caller = Promise.withResolvers<unknown>();
     this.#calls.set(id, { caller, outcome });
     this.#send(["call", method, argument, id, signal !== undefined]);
-    if (signal !== undefined) {
-      caller.promise.catch(() => {
-        if (signal.aborted) this.#send(["abort", id]);
-      });
-    }
+    if (signal !== undefined) this.#abortOn(signal, id, { caller, outcome });
     // Both threads run the same version of this package.
     return caller.promise as Promise<Awaited<ReturnType<Remote[Name]>>>;
   }
@@ -90,11 +91,13 @@ export class Channel<Remote extends Methods> {
     this.#unsent.push(["notify", method, argument]);
   }
 
-  /** Sends the waiting messages now. */
-  flush(): void {
+  /** Sends the waiting messages now. The buffers in `transfer` move to the other thread. */
+  flush(transfer?: readonly ArrayBuffer[]): void {
     const batch = this.#parts.completeBatch?.(this.#unsent) ?? this.#unsent;
     this.#unsent = [];
-    if (batch.length > 0 && this.#closedError === undefined) this.#parts.port.post(batch);
+    if (batch.length > 0 && this.#closedError === undefined) {
+      this.#parts.port.post(batch, transfer);
+    }
   }
 
   /** Sends the waiting messages at the end of this turn. */
@@ -116,12 +119,22 @@ export class Channel<Remote extends Methods> {
     this.#calls.clear();
   }
 
-  #send(message: Message): void {
+  #abortOn(signal: AbortSignal, id: number, { caller, outcome }: PendingCall): void {
+    const onAbort = (): void => {
+      caller.reject(aborted(signal.reason, outcome));
+      this.#send(["abort", id]);
+    };
+    const stopListening = (): void => signal.removeEventListener("abort", onAbort);
+    signal.addEventListener("abort", onAbort);
+    caller.promise.then(stopListening, stopListening);
+  }
+
+  #send(message: ChannelMessage): void {
     this.#unsent.push(message);
     this.flushSoon();
   }
 
-  #receive(message: Message): void {
+  #receive(message: ChannelMessage): void {
     if (this.#closedError !== undefined) return;
     switch (message[0]) {
       case "notify":
@@ -142,7 +155,7 @@ export class Channel<Remote extends Methods> {
     }
   }
 
-  #onNotify([, method, argument]: Extract<Message, { 0: "notify" }>): void {
+  #onNotify([, method, argument]: Extract<ChannelMessage, { 0: "notify" }>): void {
     try {
       const result = this.#invoke(method, argument);
       if (result instanceof Promise) result.catch(this.#parts.onError);
@@ -151,10 +164,10 @@ export class Channel<Remote extends Methods> {
     }
   }
 
-  #onCall([, method, argument, id, hasSignal]: Extract<Message, { 0: "call" }>): void {
+  #onCall([, method, argument, id, hasSignal]: Extract<ChannelMessage, { 0: "call" }>): void {
     const controller = hasSignal ? new AbortController() : undefined;
     if (controller !== undefined) this.#abortable.set(id, controller);
-    const respond = (response: Message): void => {
+    const respond = (response: ChannelMessage): void => {
       this.#abortable.delete(id);
       this.#send(response);
     };
@@ -172,27 +185,9 @@ export class Channel<Remote extends Methods> {
     return this.#parts.methods[method]?.(argument as never, signal);
   }
 
-  #takeCaller(id: number): Waiting<unknown> | undefined {
+  #takeCaller(id: number): Caller | undefined {
     const call = this.#calls.get(id);
     this.#calls.delete(id);
     return call?.caller;
   }
-}
-
-/** Returns the bytes in a buffer of their own. A port would copy the whole buffer of a view. */
-export function withOwnBuffer(bytes: Uint8Array): Uint8Array {
-  return bytes.byteLength === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes);
-}
-
-/**
- * Returns a copy with only strings, numbers and booleans. A port rejects a signal or a function.
- */
-export function scalarsOf<Value extends object>(value: Value): Value {
-  const scalars: Record<string, unknown> = {};
-  // `for…in` includes inherited properties, which a port would omit.
-  for (const key in value) {
-    if (["string", "number", "boolean"].includes(typeof value[key])) scalars[key] = value[key];
-  }
-  // Besides the optional signal, options of calls and membership changes have only scalars.
-  return scalars as Value;
 }
