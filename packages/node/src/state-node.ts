@@ -26,7 +26,6 @@ import {
   DEFAULT_TIMEOUT_MS,
   LeaderChanges,
   optionsOf,
-  repeat,
   untilInPlace,
 } from "@quorate/raft/internal";
 import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/state";
@@ -51,6 +50,7 @@ import {
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
+import { repeat } from "./calls/callers/repeat.ts";
 import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";

@@ -23,7 +23,6 @@ export {
   tuningFields,
 } from "./driver/options.ts";
 export { ask, callTypes, type PeerCalls } from "./driver/peer-calls.ts";
-export { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS, pauseMsAfter, repeat } from "./driver/repeat.ts";
 export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {

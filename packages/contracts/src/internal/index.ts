@@ -23,10 +23,6 @@ export { applyBatch } from "./apply-batch.ts";
 export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 
-// Driving the core
-export { isRaftMessage } from "./raft-message.ts";
-export { LeaseClock } from "./lease-clock.ts";
-
 // Bytes, and containers that reduce garbage collection under load
 export { BytePool } from "./byte-pool.ts";
 export { concatBytes, hex } from "./bytes.ts";

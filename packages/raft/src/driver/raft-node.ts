@@ -16,7 +16,7 @@ import {
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, isRaftMessage, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/internal";
 import {
   type Entry,
   type EntryId,
@@ -71,6 +71,7 @@ import { checkNodeOptions, type RaftNodeOptions } from "./options.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
 import { callTypes, PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
+import { isRaftMessage } from "./raft-message.ts";
 import { PendingReads } from "./reads.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";

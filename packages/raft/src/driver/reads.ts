@@ -5,10 +5,11 @@
 // committed at its arrival. Lease reads and stale reads skip the first wait, and often the second.
 
 import { QuorateError } from "@quorate/contracts";
-import { LeaseClock, RecentMap } from "@quorate/contracts/internal";
+import { RecentMap } from "@quorate/contracts/internal";
 import type { Ready } from "@quorate/core";
 import type { Consistency, Condition, Queried, QueryOptions } from "../api.ts";
 import { busy, notLeader, readTimeout, tooOld } from "../errors.ts";
+import { LeaseClock } from "./lease-clock.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
 import { Waiting } from "./waiting.ts";

@@ -51,7 +51,7 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       {
         package: "contracts",
-        file: "internal/lease-clock.ts",
+        file: "driver/lease-clock.ts",
         find: "const missedMs = this.#clock.wallTime() - nowMs - this.#offsetMs;",
         replace: "const missedMs = 0;",
       },

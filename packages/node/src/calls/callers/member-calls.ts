@@ -14,7 +14,6 @@ import {
   failureOf,
   type Operation,
   outcomeUnknown,
-  pauseMsAfter,
 } from "@quorate/raft/internal";
 import {
   answerOf,
@@ -32,6 +31,7 @@ import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
 import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
+import { pauseMsAfter } from "./repeat.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 export type MemberCallOptions = CallOptions & {

@@ -2,7 +2,7 @@
 // member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import { aborted, FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS, outcomeUnknown } from "@quorate/raft/internal";
+import { aborted, outcomeUnknown } from "@quorate/raft/internal";
 import {
   Attempts,
   type CallerSession,
@@ -14,6 +14,7 @@ import {
 } from "@quorate/state/internal";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
+import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "./repeat.ts";
 import type { Wakeable } from "./shared-timer.ts";
 
 /** The request of a call, before it has a session and a number. */

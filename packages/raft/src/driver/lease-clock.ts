@@ -4,8 +4,8 @@
 // restored. The other servers continue and may elect a new leader. If the old leader trusted its
 // monotonic clock, it would then serve stale reads. The wall clock reveals the missing time.
 
+import type { Clock } from "@quorate/contracts";
 import type { CompleteOptions } from "@quorate/core";
-import type { Clock } from "../clock.ts";
 
 /** The smallest margin. Wall clocks count whole milliseconds, so a smaller difference is noise. */
 const MIN_MARGIN_MS = 2;

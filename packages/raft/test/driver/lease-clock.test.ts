@@ -1,9 +1,9 @@
 // P87: a machine that was suspended must not rely on its earlier leases, and setting the wall clock
 // must do no harm.
 
+import type { Clock } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import type { Clock } from "../../src/index.ts";
-import { LeaseClock } from "../../src/internal/index.ts";
+import { LeaseClock } from "../../src/driver/lease-clock.ts";
 
 /** A monotonic clock and a wall clock, which a test can move even between two readings. */
 class TwoClocks implements Clock {

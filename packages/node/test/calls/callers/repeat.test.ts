@@ -1,9 +1,9 @@
 // The timeouts of repeated attempts, and the error that their caller gets.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { LeaderChanges } from "@quorate/raft/internal";
 import { expect, test } from "vitest";
-import { LeaderChanges } from "../../src/driver/leader-changes.ts";
-import { repeat } from "../../src/driver/repeat.ts";
+import { repeat } from "../../../src/calls/callers/repeat.ts";
 import { rejectionOf } from "../support/cluster.ts";
 
 const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };

@@ -2,10 +2,13 @@
 // `repeat`. The call layer has a loop of its own, with the same timing.
 
 import { type Clock, isQuorateError } from "@quorate/contracts";
-import type { CallOptions } from "../api.ts";
-import { aborted, outcomeUnknown } from "../errors.ts";
-import type { LeaderChanges } from "./leader-changes.ts";
-import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
+import type { CallOptions } from "@quorate/raft";
+import {
+  aborted,
+  DEFAULT_TIMEOUT_MS,
+  type LeaderChanges,
+  outcomeUnknown,
+} from "@quorate/raft/internal";
 
 /** The time for the first attempt. It doubles after each attempt that has used all of it. */
 export const FIRST_ATTEMPT_MS = 500;
