@@ -1,5 +1,5 @@
 // What Quorate's server and command line share with the client: the protocol, and HTTP requests
-// with credentials. These exports trust their types, and may change in any release.
+// with credentials. These exports trust their types, and follow semantic versioning.
 
 export { searchLeader } from "./leader-search.ts";
 export { fetchWith } from "./links/credentials.ts";

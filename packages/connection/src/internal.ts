@@ -1,5 +1,5 @@
 // What Quorate's client, server and TCP transport share. Browsers can load this entry point.
-// These exports trust their types, and may change in any release.
+// These exports trust their types, and follow semantic versioning.
 
 export { Backoff, backoffMs } from "./backoff.ts";
 export type { PauseBounds } from "./backoff.ts";

@@ -1,5 +1,5 @@
-// The parts of the core that other Quorate packages share. They check no arguments and may change
-// in any release. This entry point loads only `data/`, and none of the rules of Raft.
+// The parts of the core that other Quorate packages share. They check no arguments and follow
+// semantic versioning. This entry point loads only `data/`, and none of the rules of Raft.
 
 export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export { maxEntriesPerMessage } from "./data/message.ts";

@@ -1,5 +1,5 @@
 // The parts of the cluster page that the demo uses to build its own `Picture`. They are not public:
-// they check no arguments and may change in any release.
+// they check no arguments and follow semantic versioning.
 
 export { demoPageResponse } from "./document.ts";
 export { describeElection } from "./explain.ts";

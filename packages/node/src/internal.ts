@@ -1,5 +1,5 @@
-// The parts that only Quorate's own packages use. They trust their arguments, and may change in any
-// release.
+// The parts that only Quorate's own packages use. They trust their arguments, and follow semantic
+// versioning.
 
 export { optionRules } from "@quorate/core/internal";
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";

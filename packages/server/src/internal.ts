@@ -1,5 +1,5 @@
 // Helpers that other Quorate packages share with the server, above all the command line. They do
-// not check their arguments and may change in any release. This module does not load the server.
+// not check their arguments and follow semantic versioning. This module does not load the server.
 
 export { accessMistake, checkAccess, createToken, roles } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";

@@ -1,5 +1,5 @@
-// The parts that only Quorate's own packages use. They trust their arguments, and may change in any
-// release.
+// The parts that only Quorate's own packages use. They trust their arguments, and follow semantic
+// versioning.
 
 // The caller's side, for nodes and clients.
 export { Attempts } from "./callers/attempts.ts";

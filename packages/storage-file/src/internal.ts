@@ -1,5 +1,5 @@
 // Inspection of a directory, for the command line, and file operations, for `@quorate/sqlite`.
-// These functions do not check their arguments, and may change in any release.
+// These functions do not check their arguments, and follow semantic versioning.
 
 export {
   checkNoDatabaseIn,

@@ -1,4 +1,4 @@
-// Code that only Quorate's own packages share. It trusts its types and may change in any release.
+// Code that only Quorate's own packages share. It trusts its types and follows semantic versioning.
 
 // Validation of options and arguments
 export { check, checkArgument } from "./schema.ts";

@@ -1,5 +1,5 @@
-// Helpers for the routes of other Quorate packages. They do not check their arguments and may
-// change in any release.
+// Helpers for the routes of other Quorate packages. They do not check their arguments and follow
+// semantic versioning.
 
 export { isDeeperThan } from "../json/json-value.ts";
 export { scopeOf } from "./context.ts";

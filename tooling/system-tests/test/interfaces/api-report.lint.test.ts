@@ -1,4 +1,4 @@
-// The public interface of each package equals its report. After an intended change of an interface,
+// The interface of each package equals its report. After an intended change of an interface,
 // run `pnpm api-report` and commit the result.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,7 +20,7 @@ test("comments and the order of declarations do not change a report", () => {
   expect(normalize(before)).toBe(normalize(after));
 });
 
-test("a report leaves out internal members, and the types that only they refer to", async () => {
+test("a report has only the internal members that other packages use", async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorate-api-report-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const config = { compilerOptions: { declaration: true, isolatedDeclarations: true } };
@@ -38,6 +38,8 @@ test("a report leaves out internal members, and the types that only they refer t
       /** @internal */
       constructor(wiring: Wiring) {}
       close(): void {}
+      /** @internal */
+      fail(): void {}
       /**
        * Has a description too.
        *
@@ -47,9 +49,10 @@ test("a report leaves out internal members, and the types that only they refer t
     }`;
   writeFileSync(join(folder, "index.ts"), source);
 
-  const report = normalize(await bundleDeclarations(folder, "./index.ts"));
+  const report = normalize(await bundleDeclarations(folder, "./index.ts", new Set(["fail"])));
 
   expect(report).toContain("readonly id: string;");
   expect(report).toContain("close(): void;");
+  expect(report).toMatch(/@internal \*\/\s+fail\(\): void;/);
   expect(report).not.toMatch(/wiring/i);
 });
