@@ -50,7 +50,7 @@ import {
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
-import { repeat } from "./calls/callers/repeat.ts";
+import { repeat } from "./repeat.ts";
 import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";

@@ -50,7 +50,7 @@ export const leaseMutants: readonly Mutant[] = [
     faults: { suspend: 60 },
     edits: [
       {
-        package: "contracts",
+        package: "raft",
         file: "driver/lease-clock.ts",
         find: "const missedMs = this.#clock.wallTime() - nowMs - this.#offsetMs;",
         replace: "const missedMs = 0;",

@@ -31,7 +31,7 @@ import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
 import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
-import { pauseMsAfter } from "./repeat.ts";
+import { pauseMsAfter } from "../../repeat.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 export type MemberCallOptions = CallOptions & {

@@ -14,7 +14,7 @@ import {
 } from "@quorate/state/internal";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
-import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "./repeat.ts";
+import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../repeat.ts";
 import type { Wakeable } from "./shared-timer.ts";
 
 /** The request of a call, before it has a session and a number. */

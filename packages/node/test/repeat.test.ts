@@ -3,8 +3,7 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { LeaderChanges } from "@quorate/raft/internal";
 import { expect, test } from "vitest";
-import { repeat } from "../../../src/calls/callers/repeat.ts";
-import { rejectionOf } from "../support/cluster.ts";
+import { repeat } from "../src/repeat.ts";
 
 const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };
 
@@ -80,3 +79,10 @@ test("an abort ends the pause between two attempts", async () => {
   controller.abort();
   expect(await ended).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown" });
 });
+
+function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
+  return promise.then(
+    () => Promise.reject(new Error("resolved, but a rejection was expected")),
+    (error: unknown) => error,
+  );
+}
