@@ -66,7 +66,8 @@ test("names and values that HTTP could not express are rejected", async () => {
   const { call } = (await start()).client;
   for (const name of ["", "ü".repeat(129)]) {
     expect(await rejectedWith(call.counters.add({ name, by: 1 }))).toMatchObject({
-      code: "QUORATE_NAME_INVALID",
+      code: "QUORATE_REQUEST_INVALID",
+      details: { reason: "name" },
     });
   }
   await call.counters.add({ name: "ü".repeat(128), by: 1 });

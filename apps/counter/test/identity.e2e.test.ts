@@ -171,9 +171,11 @@ test("a cluster grows from one node to five if the first lists the others", {
     operator.run(["n1"], `members add ${id} ${operator.flagsOf(id)} --wait`, expected);
   await operator.form(["n1"], 7);
   await operator.start(["n2", "n3"], three);
-  expect(await add("n2", /QUORATE_MEMBERS_OUTDATED/)).toContain("Restart n1, one node at a time");
+  expect(await add("n2", /QUORATE_CHANGE_REJECTED\/listsTooFew/)).toContain(
+    "Restart n1, one node at a time",
+  );
   await operator.prints(["n1"], "doctor", "To do: restart n1 with all members in its list");
-  await operator.prints(["n1"], "members promote n2", "QUORATE_MEMBERS_OUTDATED");
+  await operator.prints(["n1"], "members promote n2", "QUORATE_CHANGE_REJECTED/listsTooFew");
   const replace = `members replace n1 n2 ${operator.flagsOf("n2")}`;
   await operator.prints(["n1"], replace, "Afterwards, run this command again");
 

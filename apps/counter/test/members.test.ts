@@ -191,7 +191,10 @@ test("a change that would leave no responsive majority is rejected unless it is 
     return (silent?.lastContactMs ?? 0) > 2800 ? true : undefined;
   });
   const rejected = await cluster.request(leader, "DELETE", `${members}/${alive}`);
-  expect(rejected).toMatchObject({ status: 422, json: { code: "QUORATE_WOULD_LOSE_QUORUM" } });
+  expect(rejected).toMatchObject({
+    status: 422,
+    json: { code: "QUORATE_CHANGE_REJECTED", reason: "wouldLoseQuorum" },
+  });
   expect(await cluster.request(leader, "DELETE", `${members}/${dead}`)).toMatchObject({
     status: 200,
   });

@@ -120,7 +120,8 @@ const everyPort = { peer: "127.0.0.1:0", http: "127.0.0.1:0", client: "127.0.0.1
 test("a client port's certificate that cannot be read is named, and nothing stays open", async () => {
   const tls = { cert: join(directory, "missing.pem"), key: "k.pem" };
   await expect(start({ listen: everyPort, client: { tls } })).rejects.toMatchObject({
-    code: "QUORATE_TLS_UNUSABLE",
+    code: "QUORATE_TLS_FAILED",
+    details: { reason: "unusable" },
     message: expect.stringContaining(
       `client.tls.cert (${tls.cert}) cannot be used: it cannot be read: ENOENT`,
     ),
@@ -196,7 +197,8 @@ describe("the client port's certificate", () => {
     );
     expect(told).toMatchObject({
       level: "warn",
-      code: "QUORATE_CERTIFICATE_REJECTED",
+      code: "QUORATE_TLS_FAILED",
+      details: { reason: "certificateRejected" },
       client: expect.any(String),
     });
     await expect(client.call.counters.add(hit)).rejects.toMatchObject({

@@ -81,7 +81,7 @@ test("a repetition whose body arrives after its key was deleted does not run aga
   const headers = { "content-type": "application/json", "idempotency-key": "order-17" };
   const init = { method: "POST", headers, body, duplex: "half" } as const;
   const response = await fetchIn(cluster, "http://n1.test/v1/counters/paid/increments", init);
-  const problem = { code: "QUORATE_ANSWER_DISCARDED", outcome: "unknown" };
+  const problem = { code: "QUORATE_RESULT_DISCARDED", outcome: "unknown" };
   expect(await response.json()).toMatchObject(problem);
 });
 

@@ -1,6 +1,7 @@
 // The errors with which the client itself ends a call. `ERRORS.md` describes their codes.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { maxContentBytes } from "./protocol/frames.ts";
 
 /** Returns the error for a caller that starts calls faster than they end. */
@@ -22,7 +23,7 @@ export function tooLarge(callName: string, sizeBytes: number): QuorateError {
 
 export function unreadableAnswer(endpoint: string, cause: unknown): QuorateError {
   return new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
+    code: "QUORATE_RESPONSE_INVALID",
     message: `the answer of ${endpoint} cannot be read`,
     hint: "use a client and servers of compatible versions",
     outcome: "unknown",
@@ -32,7 +33,7 @@ export function unreadableAnswer(endpoint: string, cause: unknown): QuorateError
 
 export function missingClusterId(endpoint: string): QuorateError {
   return new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
+    code: "QUORATE_RESPONSE_INVALID",
     message: `the answer of ${endpoint} does not contain the id of its cluster`,
     hint: "let proxies pass the header Raft-Cluster-Id of requests and responses",
     retryable: false,
@@ -46,8 +47,7 @@ export function missingClusterId(endpoint: string): QuorateError {
  */
 export function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
   if (cause.outcome === outcome) return cause;
-  const { code, hint, retryable, details } = cause;
   const doubt = "; an earlier attempt of the same call may have taken effect";
   const message = outcome === "none" ? cause.message : cause.message + doubt;
-  return new QuorateError({ code, message, hint, retryable, outcome, details, cause });
+  return copyError(cause, { message, outcome, cause });
 }

@@ -252,8 +252,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
       } = options;
       const { timeoutMs = this.#timeoutMs } = options;
       // The node waits no longer than its client. It waits only half as long for `minIndex`, so
-      // that QUORATE_INDEX_NOT_REACHED arrives before the client gives up. The client then asks
-      // again.
+      // that QUORATE_MEMBER_BEHIND/minIndex arrives before the client gives up. The client then
+      // asks again.
       const conditions = {
         consistency,
         forward,

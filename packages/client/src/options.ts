@@ -168,7 +168,8 @@ export const argumentSchemas: Readonly<
 };
 
 /**
- * Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_TLS_REQUIRED`.
+ * Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or
+ * `QUORATE_TLS_FAILED/required`.
  */
 export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
   check(connectOptions, { name: "", value: options, hint: "correct this option of connect" });

@@ -85,12 +85,7 @@ const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 /** Errors of a node that responds but is not the leader. */
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
 /** Errors of an overloaded node. The call pauses, because no other node could take it. */
-const overloaded = new Set([
-  "QUORATE_BUSY",
-  "QUORATE_RATE_LIMITED",
-  "QUORATE_STORAGE_FULL",
-  "QUORATE_SESSION_WINDOW",
-]);
+const overloaded = new Set(["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE_FULL"]);
 
 export class PendingCall {
   /** Rejects with the final error of a node, or with an error that describes all attempts. */
@@ -260,7 +255,7 @@ export class PendingCall {
       this.#onSessionEnded(attempt, rejection);
       return;
     }
-    const isDiscarded = rejection?.code === "QUORATE_ANSWER_DISCARDED";
+    const isDiscarded = rejection?.code === "QUORATE_RESULT_DISCARDED";
     if (isDiscarded && this.#retriesLateKey(attempt, result, rejection)) return;
     // This leader's release lacks the command, but a later leader may have it. The rejection is
     // recorded under the current identity, so the retry needs a new identity.

@@ -183,7 +183,7 @@ describe("over HTTP", () => {
   test("a response that is not from a node ends the call, with an unknown outcome if its status is a success", async () => {
     const { client, requests } = answering(() => new Response("<h1>Log in</h1>"));
     const error = {
-      code: "QUORATE_ANSWER_INVALID",
+      code: "QUORATE_RESPONSE_INVALID",
       outcome: "unknown",
       details: { endpoint: "http://a", status: 200 },
     };
@@ -193,7 +193,7 @@ describe("over HTTP", () => {
 
   test("a rejecting status guarantees that the call had no effect", async () => {
     const { client } = answering(() => new Response("", { status: 403 }));
-    const error = { code: "QUORATE_ANSWER_INVALID", outcome: "none" };
+    const error = { code: "QUORATE_RESPONSE_INVALID", outcome: "none" };
     await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject(error);
   });
 
@@ -212,7 +212,7 @@ describe("over HTTP", () => {
   test("a first command that was never sent has no effect, whatever a proxy responds", async () => {
     const { client, clock } = answering(() => new Response("", { status: 502 }), null);
     const call = clock.settle(client.call.counters.add({ name: "hits", by: 1 }));
-    await expect(call).rejects.toMatchObject({ code: "QUORATE_ANSWER_INVALID", outcome: "none" });
+    await expect(call).rejects.toMatchObject({ code: "QUORATE_RESPONSE_INVALID", outcome: "none" });
   });
 
   test("no command is sent through a proxy that removes the cluster id", async () => {

@@ -1,7 +1,7 @@
 // A token follows the client to the leader, but never over an unencrypted connection to another
 // machine.
 
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
@@ -35,7 +35,7 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
   return [
     await client.transferLeadership().then(
       () => "ok",
-      (error: QuorateError) => error.code,
+      (error: unknown) => fullCodeOf(error),
     ),
     received,
   ];
@@ -44,7 +44,7 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
 test.each([
   [{ endpoints: ["https://follower"] }, ["ok", "Bearer secret"]],
   [{ endpoints: ["http://follower"], insecure: true }, ["ok", "Bearer secret"]],
-  [{ endpoints: ["http://127.0.0.1"] }, ["QUORATE_TLS_REQUIRED", null]],
+  [{ endpoints: ["http://127.0.0.1"] }, ["QUORATE_TLS_FAILED/required", null]],
 ])("a redirect from %j ends with %j", async (options, expected) => {
   expect(await askFollower(options)).toEqual(expected);
 });

@@ -27,8 +27,8 @@ const tables: Readonly<Record<string, Fields>> = messageFields;
  * Creates a codec that writes each message as one line of JSON, with the bytes of entries as
  * base64.
  *
- * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes`, and `QUORATE_ENCODE_FAILED`
- * for an id that cannot be written.
+ * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes`, and
+ * `QUORATE_ARGUMENT_INVALID/notEncodable` for an id that cannot be written.
  *
  * `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
  * `details.field` names the wrong field, if there is one. The entries of a decoded message are

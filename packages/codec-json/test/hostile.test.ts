@@ -166,7 +166,12 @@ test.each([["\ud800"], ["x".repeat(257)]])("does not write the name %j", (from) 
   };
   const attempt = () =>
     codec.encode({ ...envelope, message: { ...envelope.message, type: "timeoutNow", from } });
-  expect(attempt).toThrow(expect.objectContaining({ code: "QUORATE_ENCODE_FAILED" }));
+  expect(attempt).toThrow(
+    expect.objectContaining({
+      code: "QUORATE_ARGUMENT_INVALID",
+      details: { reason: "notEncodable" },
+    }),
+  );
 });
 
 test.each([[0], [1023], [1e9 + 0.5], [Number.NaN]])("does not take %j for a limit", (maxBytes) => {

@@ -4,7 +4,7 @@
 // A law is one test of a suite, which every implementation of the port must pass. A session is the
 // fixture of one law, such as an open store.
 
-import { codeOf, messageOf } from "@quorate/contracts";
+import { codeOf, fullCodeOf, messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/internal";
 import { type TestFramework, TestPlan } from "./test-plan.ts";
 
@@ -123,10 +123,15 @@ export function assertThrows(call: () => unknown, code: string, what: string): v
   throw new Error(`Expected: ${what} throws ${code}, but it returned`);
 }
 
+/** Accepts any reason, unless `code` has the form `CODE/reason`. */
+export function hasCode(error: unknown, code: string): boolean {
+  return codeOf(error) === code || fullCodeOf(error) === code;
+}
+
 /** Fails unless the error has this code. */
 export function assertCode(cause: unknown, code: string, what: string): void {
-  if (codeOf(cause) === code) return;
-  const actual = codeOf(cause) ?? `without a code: ${String(cause)}`;
+  if (hasCode(cause, code)) return;
+  const actual = fullCodeOf(cause) || `without a code: ${String(cause)}`;
   throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual}`, { cause });
 }
 

@@ -1,13 +1,14 @@
 // The parts that the suites for log storages and snapshot stores share: the setup, the session, and
 // the tests of closing, corrupted files, read-only disks and a second process.
 
-import { codeOf, messageOf } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts";
 import {
   assertEqual,
   assertRejects,
   assertThat,
   type Check,
   failureOf,
+  hasCode,
   SeededRandom,
   type Suite,
   withDeadline,
@@ -148,7 +149,7 @@ export function declareFileLaws(
   content: StoredContent,
 ): void {
   const law = lawWith(options.files, "the test setup has no access to the files (files)");
-  const codes = [content.corrupt, "QUORATE_FORMAT_UNSUPPORTED"];
+  const codes = [content.corrupt, "QUORATE_VERSION_MISMATCH/files"];
 
   /**
    * Corrupts one file at a time, in a copy of the store. Fails unless each corruption is rejected
@@ -169,7 +170,7 @@ export function declareFileLaws(
         if (failure === undefined) continue;
         const expectation = `${what} is rejected with ${codes.join(" or ")}, or harmless`;
         assertThat(
-          codes.includes(codeOf(failure.reason) ?? ""),
+          codes.some((code) => hasCode(failure.reason, code)),
           `${expectation}; but: ${messageOf(failure.reason)}`,
         );
         rejected += 1;

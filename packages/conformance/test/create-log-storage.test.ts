@@ -62,7 +62,8 @@ test("rejects a write before load, which would replace the stored log with an em
     store: async (_changes, content) => void stored.push(content),
   });
   await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({
-    code: "QUORATE_NOT_LOADED",
+    code: "QUORATE_STORAGE_REJECTED",
+    details: { reason: "notLoaded" },
   });
   expect(stored).toEqual([]);
 });

@@ -57,8 +57,8 @@ type Mistake =
   | "resolves a compaction late"
   | "takes a compaction's base for an entry of term 0";
 
-const reject = (code: string): QuorateError =>
-  new QuorateError({ code, message: code, hint: code });
+const reject = (code: string, reason?: string): QuorateError =>
+  new QuorateError({ code, reason, message: code, hint: code });
 
 class ArrayStorage implements LogStorage {
   readonly supports: { readonly durable: boolean };
@@ -103,7 +103,7 @@ class ArrayStorage implements LogStorage {
   async initialise(identity: StoreIdentity): Promise<void> {
     this.#checkOpen();
     const isAllowed = this.#disk.identity === undefined || this.#mistake === "initialises twice";
-    if (!isAllowed) throw reject("QUORATE_ALREADY_INITIALISED");
+    if (!isAllowed) throw reject("QUORATE_STORAGE_REJECTED", "alreadyInitialised");
     this.#disk.identity = identity;
   }
 
@@ -130,14 +130,15 @@ class ArrayStorage implements LogStorage {
     if (this.#mistake === "takes a hard state although it rejects the entries") {
       this.#takeHardState(write.hardState);
     }
-    if (kept < 0 || kept > disk.entries.length) throw reject("QUORATE_WRITE_REJECTED");
+    if (kept < 0 || kept > disk.entries.length)
+      throw reject("QUORATE_STORAGE_REJECTED", "invalidWrite");
     const isGap = log.some(
       (entry, position) =>
         entry.index !== disk.base.index + position + 1 ||
         entry.term < (log[position - 1] ?? disk.base).term,
     );
     if (isGap && this.#mistake !== "takes entries that leave a gap") {
-      throw reject("QUORATE_WRITE_REJECTED");
+      throw reject("QUORATE_STORAGE_REJECTED", "invalidWrite");
     }
     this.#takeHardState(write.hardState);
     disk.entries = log;

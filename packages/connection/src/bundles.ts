@@ -36,7 +36,8 @@ export class CertificateBundles {
   #latest: { readonly validity: string; readonly arranged: ArrangedBundles } | undefined;
 
   /**
-   * `sources` names the strings in errors. Throws `QUORATE_TLS_UNUSABLE` if a string is unreadable.
+   * `sources` names the strings in errors. Throws `QUORATE_TLS_FAILED/unusable` if a string is
+   * unreadable.
    */
   constructor(texts: PemStrings, sources: PemStrings = {}) {
     const { ca, cert, key } = texts;

@@ -4,7 +4,7 @@
 // All three are JSON of at most 1 KiB, so that a packet capture is readable. Each protocol defines
 // its own fields. Unknown fields are ignored, so later versions can add some.
 
-import { QuorateError } from "@quorate/contracts";
+import { QuorateError, reasonOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { schema } from "@quorate/contracts/internal";
 import { encodeFrame, protocolVersion } from "./frame.ts";
@@ -18,7 +18,8 @@ type HandshakeType = "hello" | "welcome" | "rejection";
 /** The last frame before a server closes a connection. It may also be sent after the handshake. */
 export type Rejection = {
   readonly code: string;
-  /** The reason, as a sentence. */
+  readonly reason?: string | undefined;
+  /** The cause, as a sentence. */
   readonly detail: string;
   /** The server that rejects. */
   readonly clusterName: string;
@@ -76,14 +77,24 @@ export function readHandshake<Content>(
 
 /** Reads a rejection, and makes its strings safe to log. Throws `QUORATE_DECODE_FAILED`. */
 export function readRejection(payload: Uint8Array): Rejection {
-  const { code, detail, clusterName, nodeId } = readHandshake<Rejection>("rejection", payload, {
-    code: schema.string,
-    detail: schema.string,
-    clusterName: schema.string,
-    nodeId: schema.string,
-  });
+  const { code, reason, detail, clusterName, nodeId } = readHandshake<Rejection>(
+    "rejection",
+    payload,
+    {
+      code: schema.string,
+      reason: schema.optional(schema.string),
+      detail: schema.string,
+      clusterName: schema.string,
+      nodeId: schema.string,
+    },
+  );
   const sender = { clusterName: printable(clusterName), nodeId: printable(nodeId) };
-  return { code: printable(code), detail: printable(detail), ...sender };
+  return {
+    code: printable(code),
+    reason: reasonOf({ code, reason }),
+    detail: printable(detail),
+    ...sender,
+  };
 }
 
 /** Returns the only version that this side supports, or undefined if the peer lacks it. */

@@ -4,8 +4,8 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { formatHostPort, type HostPort } from "@quorate/contracts/internal";
 
 /**
- * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`.
- * `option` names the setting that contains the address.
+ * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or
+ * `QUORATE_OPTIONS_INVALID/address`. `option` names the setting that contains the address.
  */
 export function listenError(cause: unknown, address: HostPort, option: string): QuorateError {
   const at = `Cannot listen on ${formatHostPort(address)} (${option})`;
@@ -25,7 +25,8 @@ export function listenError(cause: unknown, address: HostPort, option: string): 
   }
   const unusable = (problem: string, hint = `Check ${option}.`) =>
     new QuorateError({
-      code: "QUORATE_ADDRESS_UNUSABLE",
+      code: "QUORATE_OPTIONS_INVALID",
+      reason: "address",
       message: `${at}: ${problem}.`,
       hint,
       cause,

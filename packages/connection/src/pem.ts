@@ -17,7 +17,8 @@ type Block = { readonly label: string; readonly pem: string };
  * Returns each certificate of a PEM string as a string of its own. `source` names the input in
  * errors.
  *
- * @throws QuorateError `QUORATE_TLS_UNUSABLE` if the input has no certificate, or a part of it
+ * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if the input has no certificate, or a part of
+ * it
  *   cannot be read.
  */
 export function certificatesIn(text: string, source: string): readonly string[] {
@@ -36,7 +37,8 @@ export function certificatesIn(text: string, source: string): readonly string[] 
 /**
  * Returns the private key of a PEM string, which may also contain certificates.
  *
- * @throws QuorateError `QUORATE_TLS_UNUSABLE` if there is no key, the key is encrypted, or a part
+ * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if there is no key, the key is encrypted, or a
+ * part
  *   of the input cannot be read.
  */
 export function privateKeyIn(text: string, source: string): string {
@@ -51,7 +53,8 @@ export function privateKeyIn(text: string, source: string): string {
 /** Returns the error for a PEM file or string that cannot be used. */
 export function unusable(source: string, reason: string, cause?: unknown): QuorateError {
   return new QuorateError({
-    code: "QUORATE_TLS_UNUSABLE",
+    code: "QUORATE_TLS_FAILED",
+    reason: "unusable",
     message: `${source} cannot be used: ${reason}.`,
     hint: "Give PEM files that belong together; `quorate tls init` makes a set for development.",
     details: { source },

@@ -42,7 +42,7 @@ test.each([
 });
 
 test("unknown fields of a rejection are skipped", () => {
-  const rejection = { ...node, code: "QUORATE_PEER_MISMATCH", detail: "" };
+  const rejection = { ...node, code: "QUORATE_NODE_MISMATCH", reason: "peer", detail: "" };
   expect(readRejection(encode(JSON.stringify({ ...rejection, later: 1 })))).toStrictEqual(
     rejection,
   );

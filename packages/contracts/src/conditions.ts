@@ -1,5 +1,9 @@
 // A node has two kinds of diagnostics: an event has happened, and a condition lasts.
 
+import { conditionCatalogue } from "./condition-catalogue.ts";
+import { descriptionOf } from "./error-catalogue.ts";
+import { fullCodeOf, type QuorateError, reasonOf } from "./errors.ts";
+
 /** A state of a node that needs attention, such as a slow disk or a missing leader. */
 export type Condition = {
   /** A `QUORATE_…` code. A condition that also makes calls fail has the code of their error. */
@@ -20,3 +24,16 @@ export type Condition = {
 
 /** A condition has begun. The node continues to run. */
 export type ConditionEvent = { readonly type: "condition" } & Condition;
+
+/** Returns the condition of a node on which this error recurs. */
+export function conditionOf(error: QuorateError): Condition {
+  const { code, message: detail, hint } = error;
+  return { code, reason: reasonOf(error), detail, hint };
+}
+
+/** Returns the remedy of a condition: its own, or else that of its code. */
+export function remedyOf(condition: Condition): string | undefined {
+  const fullCode = fullCodeOf(condition);
+  const description = descriptionOf(fullCode, conditionCatalogue) ?? descriptionOf(fullCode);
+  return condition.hint ?? description?.hint;
+}

@@ -1,5 +1,8 @@
 // Every error code of the published packages, with its title and its default remedy. The code that
 // throws an error may replace the remedy with a more specific one.
+//
+// A failure has a code of its own only if a caller would handle it differently. Otherwise it is a
+// reason of an existing code.
 
 /**
  * Whether a failed operation may have taken effect. With `none`, it has not taken effect and never
@@ -16,6 +19,8 @@ export type ErrorDescription = {
   readonly retryable?: boolean;
   /** Default `unknown`. */
   readonly outcome?: Outcome;
+  /** The values of `details.reason` that have a description of their own. */
+  readonly reasons?: Readonly<Record<string, ErrorDescription>>;
 };
 
 // The outcome `none` is a promise, so a code has it only as a rejection. Any other error may
@@ -43,33 +48,54 @@ function rejectionForNow(title: string, hint: string): ErrorDescription {
 
 const descriptions = {
   // Arguments and options
-  QUORATE_OPTIONS_INVALID: rejection("The options are not valid", "Use the values in the message."),
-  QUORATE_ARGUMENT_INVALID: rejection(
-    "An argument of a call has the wrong type",
-    "Correct the argument in the message. The call had no effect.",
-  ),
+  QUORATE_OPTIONS_INVALID: {
+    ...rejection("The options are not valid", "Use the values in the message."),
+    reasons: {
+      timeouts: rejection("The timeouts are not valid", "Use the values in the message."),
+      address: rejection("An address cannot be used", "Listen on an address of this machine."),
+    },
+  },
+  QUORATE_ARGUMENT_INVALID: {
+    ...rejection(
+      "An argument of a call has the wrong type",
+      "Correct the argument in the message. The call had no effect.",
+    ),
+    reasons: {
+      notEncodable: rejection(
+        "A message cannot be encoded",
+        "Choose short names for clusters and servers, and send only messages that the core created.",
+      ),
+    },
+  },
   QUORATE_RUNTIME_UNSUPPORTED: rejection("The runtime is too old", "Use Node 22.12 or later."),
-  QUORATE_RUNS_ALONE: permanent(
-    "An instance with a secret runs alone",
-    "In a cluster, set peers, and move the data directories of all instances but one aside. " +
-      "On a laptop, unset the secret.",
-  ),
-  QUORATE_TIMEOUTS_UNSAFE: rejection(
-    "The timeouts are not valid",
-    "Use the values in the message.",
-  ),
   QUORATE_CLOSED: permanent(
     "The node, client, store or transport is closed",
     "Create a new instance. A closed instance cannot be used again.",
   ),
-  QUORATE_BUSY: rejectionForNow(
-    "Too many operations are waiting",
-    "Retry after a moment, with fewer concurrent calls.",
-  ),
-  QUORATE_TOO_LARGE: rejection(
-    "The data is too large",
-    "Split the data, or raise the limit in the message on every server.",
-  ),
+  QUORATE_BUSY: {
+    ...rejectionForNow(
+      "Too many operations are waiting",
+      "Retry after a moment, with fewer concurrent calls.",
+    ),
+    reasons: {
+      sessionWindow: rejectionForNow(
+        "Too many calls of the session are waiting for its oldest call",
+        "Repeat the call when older calls of the session have ended.",
+      ),
+    },
+  },
+  QUORATE_TOO_LARGE: {
+    ...rejection(
+      "The data is too large",
+      "Split the data, or raise the limit in the message on every server.",
+    ),
+    reasons: {
+      batch: rejection(
+        "The results of the batch are too large",
+        "Send this call again in another batch.",
+      ),
+    },
+  },
   QUORATE_CLUSTER_CHANGED: permanent(
     "The caller's cluster was replaced by another cluster",
     "Connect again and read the state again: sessions, locks and indexes of the old cluster are " +
@@ -81,40 +107,57 @@ const descriptions = {
     "The client is not identified",
     "Use a token or certificate that is listed in the nodes' option access.",
   ),
-  QUORATE_FORBIDDEN: rejection(
-    "The role does not allow this request",
-    "Use a token or certificate with the required role.",
-  ),
-  QUORATE_AUTHORIZATION_FAILED: rejectionForNow(
-    "The service could not decide whether the request is allowed",
-    "Retry. If the error persists, read the node's log to see why its function authorize fails.",
-  ),
+  QUORATE_FORBIDDEN: {
+    ...rejection(
+      "The role does not allow this request",
+      "Use a token or certificate with the required role.",
+    ),
+    reasons: {
+      host: rejection(
+        "The host name is not allowed",
+        "Use an address of the node, or add the name to http.hosts in its configuration.",
+      ),
+      origin: rejection(
+        "Pages of other sites cannot change data",
+        "Add the host name of the page to http.hosts in the configuration of each node.",
+      ),
+    },
+  },
   QUORATE_RATE_LIMITED: rejectionForNow(
     "The client has reached its limit",
     "Retry after a moment, or raise the client's limits in the option access.",
   ),
 
   // Messages and connections
-  QUORATE_DECODE_FAILED: permanent(
-    "The data cannot be decoded",
-    "Check that all servers and clients use compatible versions and the same codec, " +
-      "and that no other program connects to their ports.",
-  ),
-  QUORATE_ENCODE_FAILED: rejection(
-    "A message cannot be encoded",
-    "Choose short names for clusters and servers, and send only messages that the core created.",
-  ),
-  QUORATE_VERSION_MISMATCH: rejection(
-    "The versions are not compatible",
-    "Install compatible versions on both sides.",
-  ),
+  QUORATE_DECODE_FAILED: {
+    ...permanent(
+      "The data cannot be decoded",
+      "Check that all servers and clients use compatible versions and the same codec, " +
+        "and that no other program connects to their ports.",
+    ),
+    reasons: {
+      senderForged: permanent(
+        "A message names another sender",
+        "Check which programs may send messages to the cluster through the broker.",
+      ),
+    },
+  },
+  QUORATE_VERSION_MISMATCH: {
+    ...rejection("The versions are not compatible", "Install compatible versions on both sides."),
+    reasons: {
+      files: rejection(
+        "The files were written by another version",
+        "Use the version that wrote them, or a later one.",
+      ),
+      log: permanent(
+        "A later version of Quorate has written the log or the snapshot",
+        "Start this server with that version of Quorate; it continues where it stopped.",
+      ),
+    },
+  },
   QUORATE_ADDRESS_IN_USE: rejectionForNow(
     "An address is in use",
     "Stop the other process, or choose another port.",
-  ),
-  QUORATE_ADDRESS_UNUSABLE: rejection(
-    "An address cannot be used",
-    "Listen on an address of this machine.",
   ),
   QUORATE_PEER_UNREACHABLE: retryable(
     "A peer does not respond",
@@ -124,75 +167,64 @@ const descriptions = {
     "A DNS lookup has failed",
     "Check the name, and that the DNS servers of this machine respond.",
   ),
-  QUORATE_PEER_MISMATCH: permanent(
-    "Another node uses the address of a peer",
-    "Check the volume of that node, because an empty directory gives it a new id. " +
-      "If the volume is right, check the addresses of the members.",
-  ),
   QUORATE_DUPLICATE_ID: permanent(
     "Two nodes have the same id",
     "Give each node an id of its own, and stop the second process.",
-  ),
-  QUORATE_SENDER_FORGED: permanent(
-    "A message names another sender",
-    "Check which programs may send messages to the cluster through the broker.",
   ),
   QUORATE_UNREACHABLE: retryable(
     "No node responds",
     "Check that the nodes are running and that the endpoints are correct.",
   ),
-  QUORATE_ANSWER_INVALID: permanent(
+  QUORATE_RESPONSE_INVALID: permanent(
     "The response is not from a Quorate node",
     "Check the endpoint and any proxy in front of it.",
   ),
-  QUORATE_TLS_UNUSABLE: rejection(
-    "The certificates are unusable",
-    "Use a PEM certificate and the key that belongs to it.",
-  ),
-  QUORATE_TLS_REQUIRED: rejection(
-    "The connection would not be encrypted",
-    "Configure a secret or certificates for all nodes.",
-  ),
-  QUORATE_PLAIN_TEXT: permanent(
-    "Connections are not encrypted",
-    "Configure certificates, unless the network is trusted.",
-  ),
-  QUORATE_SECRET_MISMATCH: rejection(
-    "Two nodes have different secrets",
-    "Give all nodes the same secret. Rotate it in three deploys: [old, new], [new, old], [new].",
-  ),
-  QUORATE_CERTIFICATE_MISMATCH: rejection(
-    "The certificate belongs to another node",
-    "Use a separate certificate for each node.",
-  ),
-  QUORATE_CERTIFICATE_REJECTED: rejection(
-    "A certificate was rejected",
-    "Use certificates of the cluster's own authority.",
-  ),
-  QUORATE_CERTIFICATE_EXPIRED: rejection(
-    "The certificate has expired",
-    "Replace the certificate. Running nodes load the new file.",
-  ),
-  QUORATE_CERTIFICATE_EXPIRING: permanent(
-    "The certificate expires soon",
-    "Replace the certificate. Running nodes load the new file.",
-  ),
-  QUORATE_BROKER_UNAVAILABLE: retryable(
-    "The message broker does not respond",
-    "Check that the broker is running and that its address is correct.",
-  ),
-  QUORATE_BROKER_REJECTED: permanent(
-    "The message broker denies access",
-    "Correct the credentials and permissions.",
-  ),
-  QUORATE_BROKER_PAYLOAD_LIMIT: permanent(
-    "The message broker accepts only small messages",
-    "Raise the broker's limit for the size of a message, or lower maxMessageBytes on all servers.",
-  ),
-  QUORATE_BROKER_MISSING: permanent(
-    "The program of the message broker cannot be started",
-    "Install the program, or set its path.",
-  ),
+  QUORATE_TLS_FAILED: {
+    ...rejection("A connection cannot be secured", "Check the secret or the certificates."),
+    reasons: {
+      unusable: rejection(
+        "The certificates are unusable",
+        "Use a PEM certificate and the key that belongs to it.",
+      ),
+      required: rejection(
+        "The connection would not be encrypted",
+        "Configure a secret or certificates for all nodes.",
+      ),
+      secretMismatch: rejection(
+        "Two nodes have different secrets",
+        "Give all nodes the same secret. Rotate it in three deploys: [old, new], [new, old], [new].",
+      ),
+      certificateMismatch: rejection(
+        "The certificate belongs to another node",
+        "Use a separate certificate for each node.",
+      ),
+      certificateRejected: rejection(
+        "A certificate was rejected",
+        "Use certificates of the cluster's own authority.",
+      ),
+    },
+  },
+  QUORATE_BROKER_FAILED: {
+    ...permanent("The message broker cannot be used", "Read the log of the broker."),
+    reasons: {
+      unavailable: retryable(
+        "The message broker does not respond",
+        "Check that the broker is running and that its address is correct.",
+      ),
+      rejected: permanent(
+        "The message broker denies access",
+        "Correct the credentials and permissions.",
+      ),
+      payloadLimit: permanent(
+        "The message broker accepts only small messages",
+        "Raise the broker's limit for the size of a message, or lower maxMessageBytes on all servers.",
+      ),
+      notStarted: permanent(
+        "The program of the message broker cannot be started",
+        "Install the program, or set its path.",
+      ),
+    },
+  },
 
   // Storage
   QUORATE_STORAGE_FAILED: permanent("The storage failed", "Check the disk, then restart the node."),
@@ -200,39 +232,44 @@ const descriptions = {
     "The disk is almost full",
     "Free space on the disk; a restart is not necessary.",
   ),
-  QUORATE_STORAGE_MISMATCH: rejection(
-    "The data belongs to another storage",
-    "Use the storage that wrote the directory, or move the directory aside.",
-  ),
-  QUORATE_DATABASE_FOUND: permanent(
-    "The cluster has a SQLite database, but this node was started without it",
-    "Start this member with openDatabase of @quorate/sqlite, and keep its data directory. " +
-      "Pass tables and locks in the option state.",
-  ),
+  QUORATE_STORAGE_MISMATCH: {
+    ...rejection(
+      "The data belongs to another storage",
+      "Use the storage that wrote the directory, or move the directory aside.",
+    ),
+    reasons: {
+      database: permanent(
+        "The cluster has a SQLite database, but this node was started without it",
+        "Start this member with openDatabase of @quorate/sqlite, and keep its data directory. " +
+          "Pass tables and locks in the option state.",
+      ),
+    },
+  },
   QUORATE_DATA_LOCKED: rejectionForNow(
     "The data directory is in use",
     "Stop the other process, or give each server a directory of its own.",
   ),
-  QUORATE_ALREADY_INITIALISED: rejection(
-    "The store already belongs to a server",
-    "Use the store only for that server. Give each other server its own store.",
-  ),
-  QUORATE_NOT_LOADED: rejection(
-    "The store is not loaded",
-    "Call load once, and wait for it before calling other methods.",
-  ),
-  QUORATE_WRITE_REJECTED: rejection(
-    "The write does not match the stored data",
-    "Nothing was changed. This is a bug in the caller: " +
-      "open and load the store again, and report the bug.",
-  ),
+  QUORATE_STORAGE_REJECTED: {
+    ...rejection("The store rejects a call", "Correct the call. Nothing was changed."),
+    reasons: {
+      alreadyInitialised: rejection(
+        "The store already belongs to a server",
+        "Use the store only for that server. Give each other server its own store.",
+      ),
+      notLoaded: rejection(
+        "The store is not loaded",
+        "Call load once, and wait for it before calling other methods.",
+      ),
+      invalidWrite: rejection(
+        "The write does not match the stored data",
+        "Nothing was changed. This is a bug in the caller: " +
+          "open and load the store again, and report the bug.",
+      ),
+    },
+  },
   QUORATE_OUT_OF_RANGE: rejection(
     "The requested data is not stored",
     "Read only stored data. A log has entries from `base.index + 1` to `lastIndex`.",
-  ),
-  QUORATE_FORMAT_UNSUPPORTED: rejection(
-    "The files were written by another version",
-    "Use the version that wrote them, or a later one.",
   ),
   QUORATE_LOG_CORRUPT: permanent(
     "The log is corrupted",
@@ -277,10 +314,6 @@ const descriptions = {
     "The read was not confirmed in time",
     "Retry, or request a stale read.",
   ),
-  QUORATE_INDEX_NOT_REACHED: rejectionForNow(
-    "The node has not applied the requested index",
-    "Use another node, or wait longer. If no node reaches the index, it is from another cluster.",
-  ),
   QUORATE_STALE_TOO_OLD: rejectionForNow(
     "The node's state may be too old",
     "Read from the leader, or accept an older state.",
@@ -297,86 +330,82 @@ const descriptions = {
     "The chosen node did not take over in time",
     "Check which node leads now. Check that the chosen node is running, or choose another one.",
   ),
-  QUORATE_CHANGE_IN_PROGRESS: rejectionForNow(
-    "Another change of the members is in progress",
-    "Wait until the other change is committed.",
-  ),
-  QUORATE_CHANGE_REJECTED: rejection(
-    "This change of the members is not possible",
-    "Compare the change with the list of members.",
-  ),
-  QUORATE_WOULD_LOSE_QUORUM: rejection(
-    "The remaining voters that respond would not be a majority",
-    "Start the other nodes first, or force the change if they are lost for good.",
-  ),
-  QUORATE_COMMIT_STALLED: retryable(
-    "No majority stores new entries",
-    "Check the disks and the network of the voters.",
-  ),
-  QUORATE_DISK_SLOW: retryable(
-    "Many writes to a disk are slow",
-    "Check whether the volume is throttled or shared, or move the data to a faster disk.",
-  ),
-  QUORATE_LINK_SLOW: retryable(
-    "A round trip to a member takes longer than the election timeout",
-    "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
-  ),
-  QUORATE_WORKER_MISSING: rejection(
-    "The worker thread cannot be started",
-    "Keep @quorate/node and the packages of the adapters external in your bundler, for example " +
-      "with --external:@quorate/* of esbuild, and install them beside the bundle.",
-  ),
-  QUORATE_WORKER_FAILED: permanent(
-    "The worker thread has ended",
-    "Correct the cause in the message, then start the node again.",
-  ),
-  QUORATE_LOOP_SLOW: retryable(
-    "The event loop of a node is blocked, or stalls repeatedly",
-    "Check the CPU limit, the memory, and long synchronous work in the process.",
-  ),
-  QUORATE_ELECTION_SLOW: retryable(
-    "Votes take longer than the election timeout",
-    "Wait: the timeouts grow until a leader is elected. Check disks, network and CPU load.",
-  ),
-  QUORATE_MEMBER_BEHIND: rejectionForNow(
-    "A member has not caught up",
-    "Wait. If this lasts, check the member's disk and network.",
-  ),
-  QUORATE_MEMBER_REPLACED: retryable(
-    "A member has lost or replaced its disk",
-    "Wait until the member is readmitted. If readmission is manual, readmit the member.",
-  ),
-  QUORATE_NOT_BOOTSTRAPPED: permanent(
-    "The node has no data and bootstraps no cluster",
-    "Start the members that have the data. After a restore, run quorate members add. " +
-      "For a new cluster, give all initial voters the same members.",
-  ),
+  QUORATE_CHANGE_REJECTED: {
+    ...rejection(
+      "This change of the members is not possible",
+      "Compare the change with the list of members.",
+    ),
+    reasons: {
+      listsTooFew: rejection(
+        "A member lists too few of the voters",
+        "Restart that member with all members in its list, or with a bootstrapUntil that has passed.",
+      ),
+      changeInProgress: rejectionForNow(
+        "Another change of the members is in progress",
+        "Wait until the other change is committed.",
+      ),
+      wouldLoseQuorum: rejection(
+        "The remaining voters that respond would not be a majority",
+        "Start the other nodes first, or force the change if they are lost for good.",
+      ),
+    },
+  },
+  QUORATE_WORKER_FAILED: {
+    ...permanent(
+      "The worker thread has ended",
+      "Correct the cause in the message, then start the node again.",
+    ),
+    reasons: {
+      notStarted: rejection(
+        "The worker thread cannot be started",
+        "Keep @quorate/node and the packages of the adapters external in your bundler, for example " +
+          "with --external:@quorate/* of esbuild, and install them beside the bundle.",
+      ),
+    },
+  },
+  QUORATE_MEMBER_BEHIND: {
+    ...rejectionForNow(
+      "A member has not caught up",
+      "Wait. If this lasts, check the member's disk and network.",
+    ),
+    reasons: {
+      minIndex: rejectionForNow(
+        "The node has not applied the requested index",
+        "Use another node, or wait longer. If no node reaches the index, it is from another cluster.",
+      ),
+    },
+  },
   QUORATE_CLUSTER_MISMATCH: rejection(
     "The data belongs to another cluster",
     "Use each directory and address only with its own cluster.",
   ),
-  QUORATE_EPHEMERAL_MISMATCH: permanent(
-    "Ephemeral nodes and nodes with disks are mixed",
-    "Set the option ephemeral on all instances or on none.",
-  ),
-  QUORATE_NODE_MISMATCH: rejection(
-    "The data belongs to another node",
-    "Give each node its own data directory and transport.",
-  ),
-  QUORATE_MEMBERS_OUTDATED: rejection(
-    "A member lists too few of the voters",
-    "Restart that member with all members in its list, or with a bootstrapUntil that has passed.",
-  ),
-  QUORATE_NO_SNAPSHOTS: permanent("The log grows without limit", "Configure a snapshot store."),
-  QUORATE_CLOSE_HOOK_FAILED: permanent(
-    "A hook of beforeClose failed",
-    "Handle the error in the hook. The node closes anyway.",
-  ),
+  QUORATE_NODE_MISMATCH: {
+    ...rejection(
+      "The data belongs to another node",
+      "Give each node its own data directory and transport.",
+    ),
+    reasons: {
+      peer: permanent(
+        "Another node uses the address of a peer",
+        "Check the volume of that node, because an empty directory gives it a new id. " +
+          "If the volume is right, check the addresses of the members.",
+      ),
+    },
+  },
   QUORATE_APPLY_FAILED: permanent(
     "The state machine failed",
     "Every server stops at this command, even after a restart. Deploy a state machine " +
       "to all servers that returns a result for the command, for example an error value.",
   ),
+  QUORATE_INTERNAL: {
+    ...permanent("Internal error", "Read the log of the node that ran the call for the cause."),
+    reasons: {
+      authorize: rejectionForNow(
+        "The service could not decide whether the request is allowed",
+        "Retry. If the error persists, read the node's log to see why its function authorize fails.",
+      ),
+    },
+  },
   QUORATE_INVARIANT_VIOLATED: permanent(
     "An invariant of the protocol is broken",
     "This is a defect in Quorate. The node stopped to protect the data. " +
@@ -397,14 +426,31 @@ const descriptions = {
   ),
 
   // Replicated state
-  QUORATE_COMMAND_FAILED: rejection(
-    "The command threw an error, and its changes were undone",
-    "The node that was the leader reports the error. Correct the command or its input.",
-  ),
-  QUORATE_COMMAND_UNKNOWN: rejection(
-    "The release of the leader has no such command",
-    "Use a command of the state's definition. During a rolling update, retry when it is complete.",
-  ),
+  QUORATE_COMMAND_FAILED: {
+    ...rejection(
+      "The command threw an error, and its changes were undone",
+      "The node that was the leader reports the error. Correct the command or its input.",
+    ),
+    reasons: {
+      onRestore: rejection(
+        "The restored cluster rejects writes, because onRestore threw an error",
+        "Correct onRestore and deploy the correction. The next leader runs it again.",
+      ),
+    },
+  },
+  QUORATE_NOT_DEFINED: {
+    ...rejection("The state has no such command or query", "Check the name."),
+    reasons: {
+      command: rejection(
+        "The release of the leader has no such command",
+        "Use a command of the state's definition. During a rolling update, retry when it is complete.",
+      ),
+      query: rejection(
+        "There is no such query",
+        "Use a query of the state's definition. Start the latest release on all servers.",
+      ),
+    },
+  },
   QUORATE_COMMAND_ABANDONED: rejection(
     "The command did not finish on a leader, and is not run again",
     "The call had no effect. If this repeats, look for an endless loop or a large allocation.",
@@ -417,69 +463,42 @@ const descriptions = {
     "A migration cannot begin",
     "Give every member all steps and tables under their first names, and migrate again.",
   ),
-  QUORATE_RESTORE_FAILED: rejection(
-    "The restored cluster rejects writes, because onRestore threw an error",
-    "Correct onRestore and deploy the correction. The next leader runs it again.",
-  ),
   QUORATE_CURSOR_EXPIRED: rejection(
     "The change feed no longer has the changes after this cursor",
     "Follow the feed without a cursor: it begins with a copy of the table.",
   ),
-  QUORATE_QUERY_UNKNOWN: rejection(
-    "There is no such query",
-    "Use a query of the state's definition. Start the latest release on all servers.",
-  ),
-  QUORATE_INPUT_INVALID: rejection(
-    "The input is not valid",
-    "Correct the input. Nothing was changed.",
-  ),
-  QUORATE_DATA_INVALID: rejection(
-    "A value is not plain data",
-    "Use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes.",
-  ),
-  QUORATE_BYTES_MALFORMED: rejection(
-    "The bytes were not written by this package",
-    "Propose and decode only bytes that this package returned.",
-  ),
-  QUORATE_STATE_INVALID: rejection(
-    "The definition of the state is not valid",
-    "Correct the definition as described in the message.",
-  ),
-  QUORATE_BATCH_FULL: rejection(
-    "The results of the batch are too large",
-    "Send this call again in another batch.",
-  ),
+  QUORATE_INPUT_INVALID: {
+    ...rejection("The input is not valid", "Correct the input. Nothing was changed."),
+    reasons: {
+      notPlainData: rejection(
+        "A value is not plain data",
+        "Use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes.",
+      ),
+      malformedBytes: rejection(
+        "The bytes were not written by this package",
+        "Propose and decode only bytes that this package returned.",
+      ),
+    },
+  },
+  QUORATE_STATE_INVALID: {
+    ...rejection(
+      "The definition of the state is not valid",
+      "Correct the definition as described in the message.",
+    ),
+    reasons: {
+      writeOutsideCommand: rejection(
+        "A table was written outside of a command",
+        "Write tables in commands only, and before the command returns.",
+      ),
+    },
+  },
   QUORATE_STATE_FULL: rejection(
     "The state has reached its maximum size",
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",
   ),
-  QUORATE_VERSION_UNKNOWN: permanent(
-    "A later version of Quorate has written the log or the snapshot",
-    "Start this server with that version of Quorate; it continues where it stopped.",
-  ),
-  QUORATE_STATE_DIVERGED: permanent(
-    "The checksum of the state differs from that of the leader",
-    "Start all voters. The member that differs from a majority then stops, and names the remedy.",
-  ),
   QUORATE_STATE_CORRUPT: permanent(
     "A record or a database page of this member does not match its checksum",
     "Check the memory and the disk of the machine, and start the member again.",
-  ),
-  QUORATE_PAGE_CORRUPT: rejectionForNow(
-    "A page of the database is corrupted, and is being repaired",
-    "Check the disk of this member.",
-  ),
-  QUORATE_PAGE_REPAIRED: permanent(
-    "Corrupted pages of the database were repaired",
-    "Check the disk of this member, and replace it if the corruption returns.",
-  ),
-  QUORATE_WRITE_OUTSIDE_COMMAND: rejection(
-    "A table was written outside of a command",
-    "Write tables in commands only, and before the command returns.",
-  ),
-  QUORATE_CALL_FAILED: permanent(
-    "The call failed on another server",
-    "Read the log of that server for the cause.",
   ),
   QUORATE_LOCK_LOST: permanent(
     "The lock is no longer held",
@@ -505,12 +524,8 @@ const descriptions = {
     "The session was closed, or was not used for too long",
     "Open a new session. Read the state to see whether the call took effect.",
   ),
-  QUORATE_SESSION_WINDOW: rejectionForNow(
-    "Too many calls of the session are waiting for its oldest call",
-    "Repeat the call when older calls of the session have ended.",
-  ),
-  QUORATE_ANSWER_DISCARDED: permanent(
-    "The answer to an earlier attempt is no longer kept",
+  QUORATE_RESULT_DISCARDED: permanent(
+    "The result of an earlier attempt is no longer kept",
     "Read the state to see whether the call took effect. " +
       "If calls with an idempotency key wait for long, raise keyWindowMs.",
   ),
@@ -529,5 +544,24 @@ const descriptions = {
 /** The error codes of Quorate. */
 export type ErrorCode = keyof typeof descriptions;
 
+/** The reasons that the catalogue lists for a code. Other codes may have any reason. */
+export type ErrorReason<Code extends string> = Code extends ErrorCode
+  ? (typeof descriptions)[Code] extends { reasons: infer Reasons }
+    ? keyof Reasons & string
+    : string
+  : string;
+
 /** The description of each `ErrorCode`. */
 export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = descriptions;
+
+/** Describes a result of `fullCodeOf`. A reason that is not listed has its code's description. */
+export function descriptionOf(
+  fullCode: string,
+  catalogue: typeof errorCatalogue = errorCatalogue,
+): ErrorDescription | undefined {
+  const [code = "", reason = ""] = fullCode.split("/");
+  // Peers send codes and reasons, which could be names such as "constructor".
+  const description = Object.hasOwn(catalogue, code) ? catalogue[code] : undefined;
+  const reasons = description?.reasons ?? {};
+  return Object.hasOwn(reasons, reason) ? reasons[reason] : description;
+}

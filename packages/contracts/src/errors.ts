@@ -1,6 +1,11 @@
 // The error class of all packages, and functions that inspect any thrown value.
 
-import { errorCatalogue, type ErrorCode, type Outcome } from "./error-catalogue.ts";
+import {
+  descriptionOf,
+  type ErrorCode,
+  type ErrorReason,
+  type Outcome,
+} from "./error-catalogue.ts";
 import { errorPage, siteAddress } from "./site.ts";
 
 /** The argument of the constructor of `QuorateError`. */
@@ -13,6 +18,8 @@ export type ErrorFields<Code extends string = string> = {
    * catalogue, write `new QuorateError<string>(…)`.
    */
   readonly code: Code extends `QUORATE_${string}` ? ErrorCode : Code;
+  /** Distinguishes the causes of one code. It becomes `details.reason`. */
+  readonly reason?: ErrorReason<Code> | undefined;
   /** Describes the failure, with names and numbers. */
   readonly message: string;
   /** The remedy. Default: the hint in `errorCatalogue`. */
@@ -41,7 +48,7 @@ export class QuorateError<Code extends string = string> extends Error {
   readonly retryable: boolean;
   /** Whether the failed operation may have taken effect. */
   readonly outcome: Outcome;
-  /** Further details for programs, for example `{ leaderId: "n2" }`. */
+  /** Further details for programs, such as `leaderId`. `reason` names one cause of the code. */
   readonly details: Readonly<Record<string, unknown>>;
   /** The address of the page that explains the code. Absent if there is no public page. */
   declare readonly docs?: string;
@@ -50,13 +57,12 @@ export class QuorateError<Code extends string = string> extends Error {
     super(fields.message, fields.cause === undefined ? undefined : { cause: fields.cause });
     this.name = "QuorateError";
     this.code = fields.code;
-    const description = Object.hasOwn(errorCatalogue, fields.code)
-      ? errorCatalogue[fields.code]
-      : undefined;
+    const { reason, details = {} } = fields;
+    this.details = reason === undefined ? details : { ...details, reason };
+    const description = descriptionOf(fullCodeOf(fields));
     this.hint = fields.hint ?? description?.hint ?? "";
     this.retryable = fields.retryable ?? description?.retryable ?? false;
     this.outcome = fields.outcome ?? description?.outcome ?? "unknown";
-    this.details = fields.details ?? {};
     const docs = errorPage(fields.code, siteAddress);
     if (docs !== undefined) this.docs = docs;
   }
@@ -74,6 +80,26 @@ export function rootCauseOf(error: Error): Error {
 export function codeOf(error: unknown): string | undefined {
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
   return typeof error.code === "string" ? error.code : undefined;
+}
+
+/**
+ * Returns `details.reason` of an error of Quorate, or `reason` of a condition, an event or an HTTP
+ * problem. Returns undefined unless that is one word, such as `secretMismatch`.
+ */
+export function reasonOf(failure: unknown): string | undefined {
+  if (!isQuorateError(failure)) return undefined;
+  const { details, reason = Object(details).reason }: Record<string, unknown> = Object(failure);
+  return typeof reason === "string" && /^[a-z][A-Za-z]{0,39}$/.test(reason) ? reason : undefined;
+}
+
+/**
+ * Returns the code with its reason, as logs and guides write them: for example
+ * `QUORATE_TLS_FAILED/required`. Returns only the code without a reason, and "" without a code.
+ */
+export function fullCodeOf(failure: unknown): string {
+  const code = codeOf(failure) ?? "";
+  const reason = reasonOf(failure);
+  return reason === undefined ? code : `${code}/${reason}`;
 }
 
 /** Returns the message of an error, or any other thrown value as a string. */

@@ -15,15 +15,24 @@ export type {
 } from "@quorate/core";
 export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
+export { conditionCatalogue } from "./condition-catalogue.ts";
 export type { Condition, ConditionEvent } from "./conditions.ts";
 export type * from "./durable-state-machine.ts";
 export type * from "./engine.ts";
-export * from "./error-catalogue.ts";
+export {
+  errorCatalogue,
+  type ErrorCode,
+  type ErrorDescription,
+  type ErrorReason,
+  type Outcome,
+} from "./error-catalogue.ts";
 export {
   codeOf,
+  fullCodeOf,
   isQuorateError,
   messageOf,
   QuorateError,
+  reasonOf,
   rootCauseOf,
   type ErrorFields,
 } from "./errors.ts";

@@ -116,15 +116,15 @@ export type LogStorage = {
   load(): Promise<StoredState>;
   /**
    * Persists the identity of a new store, before or after the first writes. Rejects with
-   * `QUORATE_ALREADY_INITIALISED` if the store already has an identity.
+   * `QUORATE_STORAGE_REJECTED/alreadyInitialised` if the store already has an identity.
    */
   initialise(identity: StoreIdentity): Promise<void>;
   /**
    * Resolves when this write **and all earlier writes** are durable. A store may combine waiting
    * writes into one disk operation (group commit).
    *
-   * Rejects with `QUORATE_WRITE_REJECTED`, changes nothing, and leaves the store usable if the
-   * write does not continue the log that the earlier writes produce:
+   * Rejects with `QUORATE_STORAGE_REJECTED/invalidWrite`, changes nothing, and leaves the store
+   * usable if the write does not continue the log that the earlier writes produce:
    *
    * - The indexes of the entries are not consecutive.
    * - An entry has a lower term than the entry or the base before it.

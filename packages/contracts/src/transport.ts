@@ -45,6 +45,7 @@ export type TransportIdentity = {
 export type PeerFailure = {
   readonly peer: string;
   readonly code: string;
+  readonly reason?: string | undefined;
   readonly detail: string;
   /**
    * True if the settings of the two servers do not permit a connection: their secrets,
@@ -89,6 +90,7 @@ export type TransportEvent =
       readonly type: "brokerDisconnected";
       readonly broker: string;
       readonly code: string;
+      readonly reason?: string | undefined;
       readonly detail: string;
     }
   /** A connection attempt to the broker failed, or the broker denied a required permission. */
@@ -96,6 +98,7 @@ export type TransportEvent =
       readonly type: "brokerUnreachable";
       readonly broker: string;
       readonly code: string;
+      readonly reason?: string | undefined;
       readonly detail: string;
     }
   /**
@@ -106,6 +109,7 @@ export type TransportEvent =
       readonly type: "garbageReceived";
       readonly from: string;
       readonly code: string;
+      readonly reason?: string | undefined;
       readonly detail: string;
     }
   /**
@@ -119,6 +123,7 @@ export type TransportEvent =
       /** The origin of the connection, for example an address. */
       readonly from: string;
       readonly code: string;
+      readonly reason?: string | undefined;
       readonly detail: string;
     }
   /**

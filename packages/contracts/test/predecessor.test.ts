@@ -7,7 +7,11 @@ import { afterPredecessor } from "../src/internal/index.ts";
 
 const locked = dataLocked({ directory: "/data", holder: "process 0" });
 const corrupt = new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: "corrupted" });
-const notLoaded = new QuorateError({ code: "QUORATE_NOT_LOADED", message: "loaded twice" });
+const notLoaded = new QuorateError({
+  code: "QUORATE_STORAGE_REJECTED",
+  reason: "notLoaded",
+  message: "loaded twice",
+});
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });

@@ -2,7 +2,7 @@
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { type Logger, QuorateError, systemClock } from "@quorate/contracts";
-import { check, inEmptyContext } from "@quorate/contracts/internal";
+import { check, inEmptyContext, remedyOf } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import {
   encodeAddress,
@@ -55,7 +55,7 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  *
  * The node then owns `storage` and `transport`: `close()` closes them, and so does a failed start.
  * Rejects like `RaftNode.start`. With the option `worker`, it may also reject with
- * `QUORATE_WORKER_MISSING` or `QUORATE_WORKER_FAILED`.
+ * `QUORATE_WORKER_FAILED/notStarted` or `QUORATE_WORKER_FAILED`.
  *
  * @example
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
@@ -229,8 +229,8 @@ function newMachine<S extends State>(
     around: host.around,
     onCommandFailed:
       options.onCommandFailed ?? ((failure) => logCommandFailure(failure, options.monitor?.logger)),
-    onCondition: ({ code, message, hint }) =>
-      onCondition({ type: "condition", code, detail: message, hint }),
+    onCondition: (condition) =>
+      onCondition({ type: "condition", ...condition, hint: remedyOf(condition) }),
   });
 }
 

@@ -4,11 +4,17 @@
 
 import {
   type ChecksummedSnapshot,
+  type Condition,
   isQuorateError,
-  type QuorateError,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
+import {
+  checkArgument,
+  concatBytes,
+  conditionOf,
+  remedyOf,
+  schema,
+} from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,
@@ -331,8 +337,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * @internal
    */
-  warn({ code, message, hint }: QuorateError): void {
-    this.#parts.onCondition({ type: "condition", code, detail: message, hint });
+  warn(condition: Condition): void {
+    this.#parts.onCondition({ type: "condition", ...condition, hint: remedyOf(condition) });
   }
 
   /**
@@ -350,7 +356,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * leader. Other programs use `call`, which works on every member.
    *
    * Resolves when the result is committed; `answerOf` decodes it. The bytes must not change until
-   * then. Rejects like `RaftNode.propose`, or with `QUORATE_BYTES_MALFORMED`.
+   * then. Rejects like `RaftNode.propose`, or with `QUORATE_INPUT_INVALID/malformedBytes`.
    *
    * @internal
    */
@@ -389,7 +395,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       await reader.close();
       // The operator must learn of the corruption, and the condition makes a database repair its
       // pages.
-      if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") this.warn(error);
+      if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT")
+        this.warn(conditionOf(error));
       throw error;
     }
   }
@@ -469,7 +476,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const suspicion = this.#wasReady ? undefined : this.machine.tables.suspectedRename;
     if (suspicion?.isEvident === true) throw suspicion.error;
     this.#wasReady = true;
-    if (suspicion !== undefined) this.warn(suspicion.error);
+    if (suspicion !== undefined) this.warn(conditionOf(suspicion.error));
   }
 
   #callCommand(call: Call, options: StateCallOptions): Promise<unknown> {

@@ -1,6 +1,6 @@
 // Whole nodes on slow disks and links, with different settings, and with leaders that vanish
 // without closing connections.
-import type { LogStorage } from "@quorate/contracts";
+import { fullCodeOf, type LogStorage } from "@quorate/contracts";
 import { faultyNetwork, memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { healthOf, type RaftTuning } from "@quorate/raft";
 import { expect, onTestFinished, test } from "vitest";
@@ -58,11 +58,13 @@ class SlowCluster extends Cluster {
   warningsOf(id: string): readonly string[] {
     const events = this.node(id).monitor.history.after();
     const warnings = events.filter((event) => event.type === "condition");
-    return warnings.map(({ code, peer = id }) => `${code} ${peer}`);
+    return warnings.map((each) => `${fullCodeOf(each)} ${each.peer ?? id}`);
   }
 
   conditionsOf(id: string): readonly string[] {
-    return healthOf(this.node(id)).conditions.map(({ code, peer = id }) => `${code} ${peer}`);
+    return healthOf(this.node(id)).conditions.map(
+      (each) => `${fullCodeOf(each)} ${each.peer ?? id}`,
+    );
   }
 }
 
@@ -70,7 +72,7 @@ test("slow disks are named, a successor is elected, and fast timeouts return", a
   const cluster = await SlowCluster.start();
   for (const id of members) cluster.writeMs.set(id, 400);
   for (let count = 0; count < 4; count += 1) await cluster.write("a");
-  expect(cluster.conditionsOf("a")).toEqual(members.map((id) => `QUORATE_DISK_SLOW ${id}`));
+  expect(cluster.conditionsOf("a")).toEqual(members.map((id) => `QUORATE_SLOW/disk ${id}`));
   cluster.silence("a");
   expect(await cluster.write("b")).toBeLessThan(30 * 400);
   cluster.writeMs.clear();
@@ -104,8 +106,8 @@ test("slow links are named, and a follower still answers linearizable reads", as
   const follower = cluster.leader === "b" ? "c" : "b";
   const read = cluster.node(follower).read.counters.get("hits", { timeoutMs: 20_000 });
   expect(await cluster.settle(read)).toBe(1);
-  expect(cluster.conditionsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
-  expect(cluster.warningsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
+  expect(cluster.conditionsOf(cluster.leader)).toContain(`QUORATE_SLOW/link ${follower}`);
+  expect(cluster.warningsOf(cluster.leader)).toContain(`QUORATE_SLOW/link ${follower}`);
 });
 
 test.each([160, 400, 900])("a transfer succeeds on links of %i ms", async (delayMs) => {
@@ -129,10 +131,10 @@ test.each([400, 650, 900])("a transfer succeeds on disks of %i ms", async (write
 test("an event loop that stalls repeatedly is named until that ends", async () => {
   const cluster = await SlowCluster.start();
   for (let count = 0; count < 3; count += 1) await cluster.clock.jump(600);
-  expect(cluster.conditionsOf("a")).toContain("QUORATE_LOOP_SLOW a");
+  expect(cluster.conditionsOf("a")).toContain("QUORATE_SLOW/eventLoop a");
   await cluster.clock.run(10_000);
   expect(cluster.conditionsOf("a")).toEqual([]);
-  expect(cluster.warningsOf("a")).toContain("QUORATE_LOOP_SLOW a");
+  expect(cluster.warningsOf("a")).toContain("QUORATE_SLOW/eventLoop a");
 });
 
 test("a slow disk causes a warning when it begins, at most once a minute", async () => {
@@ -145,7 +147,7 @@ test("a slow disk causes a warning when it begins, at most once a minute", async
     }
     return cluster.warningsOf("c");
   };
-  const warning = "QUORATE_DISK_SLOW c";
+  const warning = "QUORATE_SLOW/disk c";
   expect(await warningsAfter(400, 6)).toEqual([warning]);
   await warningsAfter(0, 10);
   expect(await warningsAfter(400, 6), "it returns within a minute").toEqual([warning]);
@@ -173,7 +175,7 @@ test.each([[[900, 900, 0]], [[900, 0]], [[900, 0, 0]]])(
       await cluster.clock.run(1000);
     }
     expect(cluster.leader).not.toBe("a");
-    expect(cluster.conditionsOf("a")).toContain("QUORATE_DISK_SLOW a");
+    expect(cluster.conditionsOf("a")).toContain("QUORATE_SLOW/disk a");
   },
 );
 

@@ -44,7 +44,7 @@ test("only the leader accepts an encoded request, and returns its position", asy
   expect(await cluster.settle(failureOf(follower.runRequest(entry)))).toMatchObject(rejected);
   const unknown = cluster.node(leader).runRequest(encodeCall({ path: "counters.subtract" }));
   expect(await cluster.settle(unknown)).toMatchObject({
-    result: { type: "rejected", code: "QUORATE_COMMAND_UNKNOWN" },
+    result: { type: "rejected", code: "QUORATE_NOT_DEFINED", details: { reason: "command" } },
   });
 });
 

@@ -1,6 +1,6 @@
 // `start`, which calls `startNode` with the default adapters, for a node alone or in a cluster.
 
-import { QuorateError } from "@quorate/contracts";
+import type { Condition } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
 import { checkOptionNames } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
@@ -81,7 +81,7 @@ function clusterOptionsOf<S extends State>(options: StartOptions<S>) {
 }
 
 /** The deploy has probably forgotten `QUORATE_PEERS`, and each node would then run every job. */
-function meantForCluster(): QuorateError {
-  const message = "this instance has a secret but no peers, so it shares no state and no locks";
-  return new QuorateError({ code: "QUORATE_RUNS_ALONE", message });
+function meantForCluster(): Condition {
+  const detail = "this instance has a secret but no peers, so it shares no state and no locks";
+  return { code: "QUORATE_RUNS_ALONE", detail };
 }

@@ -8,8 +8,10 @@ import {
   messageOf,
   type Outcome,
   QuorateError,
+  reasonOf,
   rootCauseOf,
 } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { NodeId, RaftStatus } from "@quorate/core";
 import type { NodeFailed, NodeStatus } from "./api.ts";
 
@@ -100,14 +102,8 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError):
     const message = `${nodeId} was closed`;
     return new QuorateError({ code: "QUORATE_CLOSED", message, hint, retryable: true, outcome });
   }
-  const { code, message, hint } = cause;
-  return new QuorateError({
-    code,
-    message: `${nodeId} has stopped: ${message}`,
-    hint,
-    outcome,
-    cause,
-  });
+  const message = `${nodeId} has stopped: ${cause.message}`;
+  return copyError(cause, { message, outcome, cause });
 }
 
 /** Like {@link stopped}. It takes the cause from the node's `signal`. */
@@ -184,6 +180,7 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
   const hint = hasHint ? error.hint : (errorCatalogue[fallback]?.hint ?? "");
   return new QuorateError({
     code: codeOf(error) ?? fallback,
+    reason: reasonOf(error),
     message: messageOf(error),
     hint,
     // A familiar code proves nothing about an error that is not ours.
@@ -228,7 +225,8 @@ export function readTimeout(
     `${id} has applied up to index ${lastApplied}; ` +
     `index ${minIndex} was not reached within ${timeoutMs} ms`;
   return new QuorateError({
-    code: "QUORATE_INDEX_NOT_REACHED",
+    code: "QUORATE_MEMBER_BEHIND",
+    reason: "minIndex",
     message,
     details: { minIndex, lastApplied },
   });

@@ -1,7 +1,7 @@
 // `serve` opens the HTTP port and the client port of a running node, and closes them in order.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { type Logger, QuorateError } from "@quorate/contracts";
+import type { Logger } from "@quorate/contracts";
 import {
   afterPredecessor,
   check,
@@ -50,13 +50,13 @@ export type RunningService = AsyncDisposable & {
    */
   setAccess(access: Access | undefined): void;
   /**
-   * Replaces the certificate and the authorities of the HTTP port. Throws `QUORATE_TLS_UNUSABLE`,
-   * and then changes nothing.
+   * Replaces the certificate and the authorities of the HTTP port. Throws
+   * `QUORATE_TLS_FAILED/unusable`, and then changes nothing.
    */
   setHttpTls(tls: CertificateSet): void;
   /**
-   * Replaces the certificate and the authorities of the client port. Throws `QUORATE_TLS_UNUSABLE`,
-   * and then changes nothing.
+   * Replaces the certificate and the authorities of the client port. Throws
+   * `QUORATE_TLS_FAILED/unusable`, and then changes nothing.
    *
    * A connection stays open unless the authority of its client's certificate was removed. This
    * method cannot change whether clients need certificates.
@@ -89,8 +89,9 @@ const GRACE_MS = 3000;
  * Serves a node over HTTP and to clients, and resolves when it listens. Closing the service closes
  * the node. It waits up to 30 s for a port that is in use.
  *
- * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or
- * `QUORATE_TLS_UNUSABLE`; then nothing listens, and the node goes on.
+ * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`,
+ * `QUORATE_OPTIONS_INVALID/address` or `QUORATE_TLS_FAILED/unusable`; then nothing listens, and the
+ * node goes on.
  *
  * @example
  * await using service = await serve(node, { http: 8080, client: 8201 });
@@ -204,8 +205,7 @@ function whenFree<S extends State, Listener>(
 ): Promise<Listener> {
   return afterPredecessor(open, {
     signal: node.signal,
-    onWaiting: ({ code, detail, hint }) =>
-      node.warn(new QuorateError({ code, message: detail, hint })),
+    onWaiting: (condition) => node.warn(condition),
   });
 }
 

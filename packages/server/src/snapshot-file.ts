@@ -110,7 +110,7 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
       `${file} has format version ${String(saved.version)}, ` +
       `but this program reads version ${version}`;
     const hint = "Use the version of Quorate that wrote it, or a later one.";
-    throw new QuorateError({ code: "QUORATE_FORMAT_UNSUPPORTED", message, hint });
+    throw new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message, hint });
   }
   const numbers = [saved.index, saved.term, saved.sizeBytes, saved.checksum];
   const isComplete = numbers.every((number) => Number.isSafeInteger(number) && number >= 0);

@@ -125,7 +125,12 @@ test("an exception rejects the request, and only the service learns its text", a
   const authorize = { allow: () => Promise.reject(new Error("private")) };
   const { ask } = await start({ authorize, onDefect });
   const text = await (await ask("ann", "POST /v1/call/counters/add", addTo("ann"))).text();
-  const problem = { code: "QUORATE_AUTHORIZATION_FAILED", status: 503, outcome: "none" };
+  const problem = {
+    code: "QUORATE_INTERNAL",
+    details: { reason: "authorize" },
+    status: 503,
+    outcome: "none",
+  };
   expect(JSON.parse(text)).toMatchObject(problem);
   expect(text).not.toContain("private");
   expect(onDefect).toHaveBeenCalledWith(new Error("private"));

@@ -180,7 +180,8 @@ describe.each(wires)("over %s", (wire) => {
     >;
     const subtract = cluster.settle(failureOf(call["counters"]?.["subtract"]?.(hit)));
     expect(await subtract).toMatchObject({
-      code: "QUORATE_COMMAND_UNKNOWN",
+      code: "QUORATE_NOT_DEFINED",
+      details: { reason: "command" },
       message: expect.stringContaining("counters.add"),
     });
     const options = { consistency: "eventual" };

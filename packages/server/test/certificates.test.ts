@@ -6,6 +6,7 @@ import { helloFrame } from "@quorate/client/internal";
 import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import { readRejection, type Rejection } from "@quorate/connection/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
+import { fullCodeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import { Authority, type CertificateAndKey } from "@quorate/testkit/certificates";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -111,7 +112,8 @@ describe("a server that asks for certificates", () => {
     ];
     await Promise.all([without.closed, other.closed]);
     expect(without.rejection).toMatchObject({
-      code: "QUORATE_CERTIFICATE_REJECTED",
+      code: "QUORATE_TLS_FAILED",
+      reason: "certificateRejected",
       detail: "the client is not served: it presented no certificate",
     });
     expect(other.rejection?.detail).toMatch(
@@ -130,7 +132,7 @@ describe("a server that asks for certificates", () => {
     const rejected = {
       code: "QUORATE_UNREACHABLE",
       outcome: "none",
-      message: expect.stringContaining("QUORATE_CERTIFICATE_REJECTED"),
+      message: expect.stringContaining("QUORATE_TLS_FAILED/certificateRejected"),
     };
     await expect(client.call.counters.add(hit)).rejects.toMatchObject(rejected);
   });
@@ -142,7 +144,11 @@ describe("a server that asks for certificates", () => {
     await Promise.all([leaving.receives("welcome"), staying.receives("welcome")]);
     served.listener.setTls({ ...server, ca: newer.pem });
     await leaving.closed;
-    const rejection = { code: "QUORATE_CERTIFICATE_REJECTED", detail: untrusted };
+    const rejection = {
+      code: "QUORATE_TLS_FAILED",
+      reason: "certificateRejected",
+      detail: untrusted,
+    };
     expect(leaving.rejection).toMatchObject(rejection);
     expect(served.disconnected).toEqual([
       { client: expect.stringMatching(/^127\.0\.0\.1:\d+$/), ...rejection },
@@ -159,7 +165,7 @@ describe("a server that asks for certificates", () => {
     await leaving.receives("welcome");
     served.listener.setTls({ ...server, ca: newer.pem });
     await leaving.closed;
-    expect(leaving.rejection?.code).toBe("QUORATE_CERTIFICATE_REJECTED");
+    expect(fullCodeOf(leaving.rejection)).toBe("QUORATE_TLS_FAILED/certificateRejected");
   });
 
   test("keeps all clients connected while the authorities are replaced step by step", async () => {

@@ -201,5 +201,5 @@ test("a watch whose query cannot be read fails alone, and keeps no place", async
   await cluster.clock.run(10);
   client.send(watch);
   await cluster.clock.run(10);
-  expect([client.codes, client.answers]).toEqual([["QUORATE_BYTES_MALFORMED"], 2]);
+  expect([client.codes, client.answers]).toEqual([["QUORATE_INPUT_INVALID/malformedBytes"], 2]);
 });

@@ -66,7 +66,7 @@ for (const access of ["open", { tokens }] as const) {
         return page.evaluate(`tryEndpoint("${origin}/a")`);
       };
       expect(await tryFrom("shop.localhost")).toEqual(["ok", "ok"]);
-      const rejected = "QUORATE_ORIGIN_REJECTED";
+      const rejected = "QUORATE_FORBIDDEN/origin";
       expect(await tryFrom("other.localhost")).toEqual([rejected, rejected]);
       expect(notices.filter(({ type }) => type === "originRejected")).toMatchObject([
         { detail: expect.stringContaining("http://other.localhost:") },

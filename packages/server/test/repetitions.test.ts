@@ -36,10 +36,12 @@ function intercept(id: string, ...script: ((run: () => ReturnType<RunRequest>) =
   return calls;
 }
 
-function reject(code: string) {
+function reject(fullCode: string) {
+  const [code = "", reason] = fullCode.split("/");
+  const details = reason === undefined ? {} : { reason };
   return () => ({
     ...place,
-    result: { ...rejectedOutcome(code, "rejected"), ...place, replayed: false },
+    result: { ...rejectedOutcome(code, "rejected", details), ...place, replayed: false },
   });
 }
 
@@ -86,7 +88,7 @@ describe.each(wires)("over %s", (wire) => {
     intercept(cluster.leader, (run) => delay.promise.then(run));
     cluster.clock.schedule(cluster.clock.now() + 2600, delay.resolve);
     const error = await errorOf(client.call.counters.add(hit, keyed));
-    expect(error).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED", outcome: "unknown" });
+    expect(error).toMatchObject({ code: "QUORATE_RESULT_DISCARDED", outcome: "unknown" });
     // This client does not know the time of the cluster yet.
     const fresh = cluster.connect(wire);
     expect(await cluster.settle(fresh.call.counters.add(hit, { idempotencyKey: "new" }))).toBe(2);
@@ -103,7 +105,7 @@ describe.each(wires)("over %s", (wire) => {
   test("a call that the leader's release lacks is repeated under new names", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);
-    const rejections = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"].map(reject);
+    const rejections = ["QUORATE_NOT_DEFINED/command", "QUORATE_RELEASE_OUTDATED"].map(reject);
     const calls = intercept(cluster.leader, ...rejections);
     expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
     expect(namesOf(calls).size).toBe(3);
@@ -115,13 +117,14 @@ describe.each(wires)("over %s", (wire) => {
     const startMs = cluster.clock.now();
     const unknown = () => [{ path: "counters.subtract" }] as never;
     expect(await errorOf(client.batch(unknown, { timeoutMs: 3000 }))).toMatchObject({
-      code: "QUORATE_COMMAND_UNKNOWN",
+      code: "QUORATE_NOT_DEFINED",
+      details: { reason: "command" },
       outcome: "none",
     });
     expect(cluster.clock.now() - startMs).toBeGreaterThan(2000);
   });
 
-  test.each(["QUORATE_BUSY", "QUORATE_SESSION_WINDOW"])(
+  test.each(["QUORATE_BUSY", "QUORATE_BUSY/sessionWindow"])(
     "%s says nothing about an earlier attempt",
     async (code) => {
       cluster = await Cluster.start();
@@ -165,7 +168,7 @@ test("a retry takes effect although its leader hands over between its start and 
 test("with a session, an unknown command gets a new number and keeps the caller's key", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");
-  const calls = intercept(cluster.leader, reject("QUORATE_COMMAND_UNKNOWN"));
+  const calls = intercept(cluster.leader, reject("QUORATE_NOT_DEFINED/command"));
   await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "k" }));
   expect(calls).toMatchObject([2, 3].map((sequence) => ({ key: "k", numbered: { sequence } })));
 });
@@ -173,9 +176,12 @@ test("with a session, an unknown command gets a new number and keeps the caller'
 test("without a session, an unknown command with the caller's key is not repeated", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("http");
-  const calls = intercept(cluster.leader, reject("QUORATE_COMMAND_UNKNOWN"));
+  const calls = intercept(cluster.leader, reject("QUORATE_NOT_DEFINED/command"));
   const call = client.call.counters.add(hit, { idempotencyKey: "k" });
-  expect(await errorOf(call)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(await errorOf(call)).toMatchObject({
+    code: "QUORATE_NOT_DEFINED",
+    details: { reason: "command" },
+  });
   expect(calls).toHaveLength(1);
 });
 

@@ -245,7 +245,11 @@ test("over HTTP, a call that is too large and a host that is not allowed are rep
   await expect(large).rejects.toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });
   const fetch = async (address: string, init: RequestInit) => handle(new Request(address, init));
   await using proxied = connect<Shop>({ endpoints: ["http://proxy.example"], fetch });
-  const rejected = { code: "QUORATE_HOST_REJECTED", hint: expect.stringContaining("http.hosts") };
+  const rejected = {
+    code: "QUORATE_FORBIDDEN",
+    reason: "host",
+    hint: expect.stringContaining("http.hosts"),
+  };
   await expect(proxied.read.counters.all()).rejects.toMatchObject(rejected);
 });
 

@@ -1,6 +1,6 @@
 // A few bytes of a request can become a large input, which a waiting query or a watch would keep.
 
-import { codeOf } from "@quorate/contracts";
+import { fullCodeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { NodeAnswers } from "../src/node/node-answers.ts";
@@ -25,7 +25,7 @@ function endOf(bytes: Uint8Array): string | undefined {
   try {
     return decodeResult(bytes).type;
   } catch (error) {
-    return codeOf(error);
+    return fullCodeOf(error);
   }
 }
 
@@ -53,6 +53,6 @@ test("queries that wait with large inputs are limited in total", async () => {
     return answers.answer({ type: "query", call: large, conditions }).then(endOf);
   };
   const ends = await cluster.settle(Promise.all(Array.from({ length: 20 }, () => query(1e9))));
-  expect([ends[0], ends.at(-1)]).toEqual(["QUORATE_INDEX_NOT_REACHED", "QUORATE_BUSY"]);
+  expect([ends[0], ends.at(-1)]).toEqual(["QUORATE_MEMBER_BEHIND/minIndex", "QUORATE_BUSY"]);
   expect(await cluster.settle(query(0))).toBe("answered");
 });

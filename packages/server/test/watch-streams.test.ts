@@ -139,7 +139,7 @@ test("a watch whose input or query is rejected ends alone", async () => {
   const large = client.watch.counters.get("x".repeat(1024 * 1024));
   const results = Promise.allSettled([unknown().next(), large.next(), good.next()]);
   expect(await cluster.settle(results)).toMatchObject([
-    { reason: { code: "QUORATE_QUERY_UNKNOWN" } },
+    { reason: { code: "QUORATE_NOT_DEFINED", details: { reason: "query" } } },
     { reason: { code: "QUORATE_TOO_LARGE" } },
     { value: { done: false } },
   ]);

@@ -172,7 +172,7 @@ describe.each(wires)("over %s", (wire) => {
       () => AsyncIterator<unknown>
     >;
     const unknown = await cluster.settle(rejectionOf(sum?.().next() ?? Promise.resolve()));
-    expect(unknown).toMatchObject({ code: "QUORATE_QUERY_UNKNOWN" });
+    expect(unknown).toMatchObject({ code: "QUORATE_NOT_DEFINED", details: { reason: "query" } });
     const values = client.watch.counters.get("hits", { timeoutMs: 1000 });
     await cluster.settle(values.next());
     await cluster.kill("a");
@@ -245,7 +245,9 @@ test("a node rejects a watch whose client has seen a later index than the leader
   );
   await cluster.clock.run(100);
   expect(onAnswer).not.toHaveBeenCalled();
-  expect(new TextDecoder().decode(onEnd.mock.lastCall?.[0])).toContain("QUORATE_INDEX_NOT_REACHED");
+  expect(new TextDecoder().decode(onEnd.mock.lastCall?.[0])).toMatch(
+    /QUORATE_MEMBER_BEHIND.*reason.*minIndex/s,
+  );
 });
 
 /** Returns a watch over HTTP whose first answer has been read, and whose network is down. */

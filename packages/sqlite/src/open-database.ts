@@ -4,6 +4,7 @@
 import { existsSync, rmSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
+import { conditionOf } from "@quorate/contracts/internal";
 import type { AdapterModule } from "@quorate/node";
 import { secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
@@ -128,7 +129,7 @@ async function openIn<S extends State>(
   } else {
     opened.catch((error: unknown) => {
       // A program that awaits nothing of the database would otherwise stop without any output.
-      if (error === node.signal.reason && isQuorateError(error)) node.warn(error);
+      if (error === node.signal.reason && isQuorateError(error)) node.warn(conditionOf(error));
     });
   }
   return database;
@@ -155,7 +156,8 @@ function storesInWorker(options: unknown): AdapterModule {
     return { module, export: "storesWithDatabase", options };
   }
   throw new QuorateError({
-    code: "QUORATE_WORKER_MISSING",
+    code: "QUORATE_WORKER_FAILED",
+    reason: "notStarted",
     message: "the files of the worker thread are missing, probably because of a bundler",
     hint: "keep the package external, as with --external:@quorate/sqlite of esbuild",
   });

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import { batchCaller } from "../src/callers/batch.ts";
 import { checked, type Data, defineState, localState, rejection, table } from "../src/index.ts";
+import { coded } from "./coded.ts";
 import { Member } from "./member.ts";
 import { counters } from "./service-state.ts";
 
@@ -73,13 +74,13 @@ test("calls after 1 MiB of results do not run", async () => {
   const results = await batch((call) => [call.notes.repeat(2 ** 20), call.counters.add(hit)]);
   expect(results).toMatchObject([
     { status: "fulfilled" },
-    { reason: { code: "QUORATE_BATCH_FULL", outcome: "none" } },
+    { reason: { code: "QUORATE_TOO_LARGE", details: { reason: "batch" }, outcome: "none" } },
   ]);
   expect(await read.counters.get("hits")).toBeUndefined();
 });
 
 test.each([
-  ["an unknown command", [add, { path: "counters.subtract" }], "QUORATE_COMMAND_UNKNOWN"],
+  ["an unknown command", [add, { path: "counters.subtract" }], "QUORATE_NOT_DEFINED/command"],
   [
     "input that fails its schema",
     [add, { path: "notes.repeat", input: "3" }],
@@ -88,20 +89,25 @@ test.each([
   [
     "input that is not plain data",
     [add, { path: "notes.write", input: new Date() }],
-    "QUORATE_DATA_INVALID",
+    "QUORATE_INPUT_INVALID/notPlainData",
   ],
   ["a promise instead of a call", [add, Promise.resolve()], "QUORATE_ARGUMENT_INVALID"],
   ["no array", add, "QUORATE_ARGUMENT_INVALID"],
   ["1,001 calls", Array.from({ length: 1001 }, () => add), "QUORATE_ARGUMENT_INVALID"],
 ])("a batch with %s is rejected as a whole", async (_what, calls, code) => {
   const { batch, read } = localState(state);
-  await expect(batch(() => calls as never)).rejects.toMatchObject({ code, outcome: "none" });
+  const sent = batch(() => calls as never);
+  await expect(sent).rejects.toEqual(coded(code));
+  await expect(sent).rejects.toMatchObject({ outcome: "none" });
   expect(await read.counters.get("hits")).toBeUndefined();
 });
 
 test("the leader rejects more than 1,000 calls from a client that does not check", () => {
   const outcome = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
-  expect(outcome).toMatchObject({ code: "QUORATE_BYTES_MALFORMED" });
+  expect(outcome).toMatchObject({
+    code: "QUORATE_INPUT_INVALID",
+    details: { reason: "malformedBytes" },
+  });
 });
 
 test.each([
@@ -111,7 +117,7 @@ test.each([
   const result = { type: "answered", answer, index: 1, term: 1, replayed: false } as const;
   const batch = batchCaller<object, never>({}, () => Promise.resolve(result));
   await expect(batch(() => [{ path: "counters.add" }])).rejects.toMatchObject({
-    code: "QUORATE_ANSWER_INVALID",
+    code: "QUORATE_RESPONSE_INVALID",
     outcome: "unknown",
   });
 });

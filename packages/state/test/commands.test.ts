@@ -14,6 +14,7 @@ import {
   type WritableTable,
 } from "../src/index.ts";
 import { decodeOutcome, encodeBody, encodeCall } from "../src/internal.ts";
+import { coded } from "./coded.ts";
 import { answered, Member, type MemberOptions } from "./member.ts";
 import { counters, service } from "./service-state.ts";
 
@@ -57,7 +58,6 @@ function revokedProxy(): object {
 }
 
 const FAILED = "QUORATE_COMMAND_FAILED";
-const coded = (code: string): unknown => expect.objectContaining({ code });
 
 test.each<[string, Body, string]>([
   ["returns a rejection", () => rejection("NO"), "NO"],
@@ -78,7 +78,7 @@ test.each<[string, Body, string]>([
   [
     "uses a key that is too long",
     (items) => items.set("k".repeat(4097), 1),
-    "QUORATE_DATA_INVALID",
+    "QUORATE_INPUT_INVALID/notPlainData",
   ],
   ["passes a negative ttlMs", (items) => items.set("c", 1, { ttlMs: -1 }), FAILED],
   ["passes NaN as ttlMs", (items) => items.set("c", 1, { ttlMs: Number.NaN }), FAILED],
@@ -92,7 +92,7 @@ test.each<[string, Body, string]>([
     return end(items, context);
   });
   const { hash } = member.engine;
-  expect(member.call("own.run")).toMatchObject({ type: "rejected", code });
+  expect(member.call("own.run")).toEqual(coded(code));
   expect([member.read("own.all"), member.engine.hash, member.revision]).toEqual([filled, hash, 2]);
 });
 
@@ -187,9 +187,9 @@ test.each<[string, (items: Items, walk: Iterator<unknown>) => unknown]>([
 });
 
 test.each<[string, Body, string]>([
-  ["write", (items) => items.set("a", 2), "QUORATE_WRITE_OUTSIDE_COMMAND"],
+  ["write", (items) => items.set("a", 2), "QUORATE_STATE_INVALID/writeOutsideCommand"],
   ["be asynchronous", () => Promise.reject(new Error("late")), "QUORATE_STATE_INVALID"],
-  ["answer with a map", () => new Map(), "QUORATE_DATA_INVALID"],
+  ["answer with a map", () => new Map(), "QUORATE_INPUT_INVALID/notPlainData"],
 ])("a query cannot %s", (_what, body, code) => {
   expect(() => memberWith(body).read("own.run")).toThrow(coded(code));
 });
@@ -245,10 +245,16 @@ test("a command that catches an overflow of the stack inside of set leaves a sou
 test("an unknown command depends on the release, and malformed bytes do not", () => {
   const { engine, context } = new Member(service);
   const unknown = engine.run(encodeBody({ path: "counters.subtract" }), context);
-  expect(decodeOutcome(unknown.outcome)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(decodeOutcome(unknown.outcome)).toMatchObject({
+    code: "QUORATE_NOT_DEFINED",
+    details: { reason: "command" },
+  });
   expect(unknown.dependsOnRelease).toBe(true);
   const malformed = engine.run(Uint8Array.of(1, 2, 3), context);
-  expect(decodeOutcome(malformed.outcome)).toMatchObject({ code: "QUORATE_BYTES_MALFORMED" });
+  expect(decodeOutcome(malformed.outcome)).toMatchObject({
+    code: "QUORATE_INPUT_INVALID",
+    details: { reason: "malformedBytes" },
+  });
   expect(malformed.dependsOnRelease).toBe(false);
 });
 

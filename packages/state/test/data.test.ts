@@ -1,5 +1,6 @@
 // Plain data: what is accepted, and that its bytes reproduce it.
 import { deserialize, serialize } from "node:v8";
+import { fullCodeOf } from "@quorate/contracts";
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { type Data, isSameData, maxDataDepth, copyData } from "../src/data/plain-data.ts";
@@ -59,7 +60,7 @@ test("bytes that are not data are rejected with a code, and never read beyond th
       decode(bytes);
       return true;
     } catch (error) {
-      return Object(error).code === "QUORATE_BYTES_MALFORMED";
+      return fullCodeOf(Object(error)) === "QUORATE_INPUT_INVALID/malformedBytes";
     }
   };
   fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), isRejected));
@@ -109,7 +110,8 @@ test.each([
   ["data that is referred to too often", repeated(), "bytes"],
 ])("%s is not plain data", (_kind, value, reason) => {
   const expected = expect.objectContaining({
-    code: "QUORATE_DATA_INVALID",
+    code: "QUORATE_INPUT_INVALID",
+    details: { reason: "notPlainData" },
     message: expect.stringContaining(reason),
   });
   expect(() => copyData(value)).toThrow(expected);
@@ -163,7 +165,10 @@ test("a call is read from its bytes, and no other request is", () => {
   const call = { path: "counters.get", input: "hits" };
   expect(decodeCall(encodeCall(call))).toEqual(call);
   expect(decodeCall(encodeCall(call, { key: "payment-1" }))).toEqual(call);
-  const malformed = expect.objectContaining({ code: "QUORATE_BYTES_MALFORMED" });
+  const malformed = expect.objectContaining({
+    code: "QUORATE_INPUT_INVALID",
+    details: { reason: "malformedBytes" },
+  });
   expect(() => decodeCall(encodeRequest({ type: "openSession" }))).toThrow(malformed);
   expect(() => decodeCall(Uint8Array.of(...encodeCall(call), 0))).toThrow(malformed);
 });

@@ -1,6 +1,7 @@
 // Random histories of a leader and a follower, against a model that copies whole maps: calls,
 // expiry, seal, confirm, undo, changes of the leader, and snapshots.
 import { deepStrictEqual as assertSame } from "node:assert";
+import type { Condition } from "@quorate/contracts";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Data, defineState, rejection, table } from "../src/index.ts";
@@ -163,7 +164,7 @@ test("a command reads a record correctly after a commit to another table has mov
 });
 
 function newMember(): Member {
-  const onAlarm = (error: Error) => expect.unreachable(error.message);
+  const onAlarm = ({ detail }: Condition) => expect.unreachable(detail);
   return new Member({ scripted }, { limits: { feedBytes: 200 }, onAlarm });
 }
 

@@ -1,5 +1,6 @@
 // Effects and snapshots between members, which may run different releases.
 import { expect, test, vi } from "vitest";
+import { coded } from "./coded.ts";
 import { Member } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 
@@ -67,12 +68,16 @@ test.each<[string, (chunks: Uint8Array[]) => Uint8Array[], string]>([
   ["a lost end", (chunks) => chunks.slice(0, -1), "QUORATE_SNAPSHOT_CORRUPT"],
   ["two ends", (chunks) => [...chunks, ...chunks.slice(-1)], "QUORATE_SNAPSHOT_CORRUPT"],
   ["an empty chunk", (chunks) => [new Uint8Array(), ...chunks], "QUORATE_SNAPSHOT_CORRUPT"],
-  ["a new kind of chunk", (chunks) => [Uint8Array.of(99), ...chunks], "QUORATE_VERSION_UNKNOWN"],
+  [
+    "a new kind of chunk",
+    (chunks) => [Uint8Array.of(99), ...chunks],
+    "QUORATE_VERSION_MISMATCH/log",
+  ],
 ])("a snapshot with %s is rejected", async (_what, corruption, code) => {
   const leader = new Member({ notes });
   leader.call("notes.edit", { set: manyKeys(200), value: "x".repeat(1000) });
   const chunks = corruption([...leader.engine.snapshot()]);
-  await expect(new Member({ notes }).restore(chunks)).rejects.toMatchObject({ code });
+  await expect(new Member({ notes }).restore(chunks)).rejects.toEqual(coded(code));
 });
 
 function hexOf({ engine }: Member): string[] {

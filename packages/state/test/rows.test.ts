@@ -1,6 +1,7 @@
 // The built-in query with which the cluster page reads any table.
 import { expect, test } from "vitest";
 import { type Data, defineState, table } from "../src/index.ts";
+import { coded } from "./coded.ts";
 import { Member } from "./member.ts";
 
 type Write = { readonly key: string; readonly value: Data; readonly ttlMs?: number };
@@ -63,10 +64,10 @@ test("rows have their remaining time, and never a write that is not committed", 
 });
 
 test.each([
-  [{ table: "quorate.migrations" }, "QUORATE_QUERY_UNKNOWN"],
-  [{ table: "stored-items" }, "QUORATE_QUERY_UNKNOWN"],
+  [{ table: "quorate.migrations" }, "QUORATE_NOT_DEFINED/query"],
+  [{ table: "stored-items" }, "QUORATE_NOT_DEFINED/query"],
   [{ prefix: 1 }, "QUORATE_INPUT_INVALID"],
   [{ limit: 1000 }, "QUORATE_INPUT_INVALID"],
 ])("the input %j is rejected with %s", (input, code) => {
-  expect(() => memberWith([]).rows(input)).toThrow(expect.objectContaining({ code }));
+  expect(() => memberWith([]).rows(input)).toThrow(coded(code));
 });

@@ -29,11 +29,12 @@ export function hasDatabaseMark(data: string): boolean {
   return existsSync(markPath(data));
 }
 
-/** Throws `QUORATE_DATABASE_FOUND` if the data directory has the mark. */
+/** Throws `QUORATE_STORAGE_MISMATCH/database` if the data directory has the mark. */
 export function checkNoDatabaseIn(data: string): void {
   if (!hasDatabaseMark(data)) return;
   throw new QuorateError({
-    code: "QUORATE_DATABASE_FOUND",
+    code: "QUORATE_STORAGE_MISMATCH",
+    reason: "database",
     message: `${data} contains a SQLite database, but this node was started without it`,
   });
 }

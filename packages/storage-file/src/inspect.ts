@@ -4,11 +4,12 @@
 
 import { resolve } from "node:path";
 import {
+  type ChecksummedSnapshot,
   type Entry,
   type EntryId,
+  fullCodeOf,
   type HardState,
   isQuorateError,
-  type ChecksummedSnapshot,
   type StoreIdentity,
 } from "@quorate/contracts";
 import { asStorageFailure, dataLocked } from "@quorate/contracts/adapter-kit";
@@ -32,7 +33,7 @@ import {
 
 /** Data in a directory that differs from what was written. */
 export type Corruption = {
-  /** `QUORATE_LOG_CORRUPT`, `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_FORMAT_UNSUPPORTED`. */
+  /** `QUORATE_LOG_CORRUPT`, `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH`. */
   readonly code: string;
   readonly file: string;
   /** Offset in the file, in bytes. */
@@ -129,7 +130,7 @@ const meanings: Readonly<Record<string, string>> = {
   QUORATE_SNAPSHOT_CORRUPT:
     "The log entries that the snapshot includes have been deleted, " +
     "so the state cannot be rebuilt from this directory.",
-  QUORATE_FORMAT_UNSUPPORTED:
+  "QUORATE_VERSION_MISMATCH/files":
     "The file was written by a later version of the program, or its version number is corrupted.",
 };
 
@@ -265,7 +266,7 @@ async function orCorruption<Value>(
     return [await read()];
   } catch (error) {
     if (!isQuorateError(error)) throw error;
-    const means = meanings[error.code];
+    const means = meanings[fullCodeOf(error)];
     if (means === undefined) throw error;
     const { file, offset, expected, found, version } = error.details;
     const corruption = {

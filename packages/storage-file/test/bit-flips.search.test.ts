@@ -1,7 +1,7 @@
 // Flips every bit of a store, one at a time. The store must name the corrupted file, or return the
 // same data as before.
 
-import type { Entry } from "@quorate/contracts";
+import { type Entry, fullCodeOf } from "@quorate/contracts";
 import { byDepth } from "@quorate/repo/depth";
 import { beforeAll, describe, expect, test } from "vitest";
 import { command, commands, findOn, storageOn } from "./logs.ts";
@@ -101,7 +101,7 @@ function codeOfCorruption(error: unknown): { readonly code: string } {
     "hint" in error &&
     /\/disk\/\S+/.test(error.message)
   ) {
-    return { code: String(error.code) };
+    return { code: fullCodeOf(error) };
   }
   throw error;
 }
@@ -137,7 +137,7 @@ describe("a flipped bit is detected or harmless", () => {
   test("wherever it is in the identity", async () => {
     const { detected } = await flipEveryBit("raft-log.file", findOn, 8);
     expect(new Set(detected.keys())).toEqual(
-      new Set(["QUORATE_FORMAT_UNSUPPORTED", "QUORATE_LOG_CORRUPT"]),
+      new Set(["QUORATE_VERSION_MISMATCH/files", "QUORATE_LOG_CORRUPT"]),
     );
   });
 

@@ -134,10 +134,10 @@ describe("a compacted log", () => {
     const storage = storageOn(new TestDisk());
     await storage.load();
     expect(await codeOfRejection(storage.compact({ index: 1.5, term: 1 }))).toBe(
-      "QUORATE_WRITE_REJECTED",
+      "QUORATE_STORAGE_REJECTED/invalidWrite",
     );
     expect(await codeOfRejection(storage.compact({ index: 1, term: -1 }))).toBe(
-      "QUORATE_WRITE_REJECTED",
+      "QUORATE_STORAGE_REJECTED/invalidWrite",
     );
     await storage.close();
   });

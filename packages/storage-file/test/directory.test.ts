@@ -126,8 +126,10 @@ test("a log that is compacted as it grows takes a bounded number of real segment
 
 test("a store is used after load, and loaded once", async () => {
   const storage = fileLogStorage({ directory: temporaryDirectory(), segmentBytes: 64 * 1024 });
-  expect(await codeOfRejection(storage.write({ entries: [] }))).toBe("QUORATE_NOT_LOADED");
+  expect(await codeOfRejection(storage.write({ entries: [] }))).toBe(
+    "QUORATE_STORAGE_REJECTED/notLoaded",
+  );
   await storage.load();
-  expect(await codeOfRejection(storage.load())).toBe("QUORATE_NOT_LOADED");
+  expect(await codeOfRejection(storage.load())).toBe("QUORATE_STORAGE_REJECTED/notLoaded");
   await storage.close();
 });

@@ -294,7 +294,7 @@ describe("limits", () => {
     await storage.load();
     const hardState = { term: 1, votedFor: "n".repeat(513) };
     expect(await codeOfRejection(storage.write({ hardState, entries: [] }))).toBe(
-      "QUORATE_WRITE_REJECTED",
+      "QUORATE_STORAGE_REJECTED/invalidWrite",
     );
     await storage.close();
   });

@@ -176,7 +176,7 @@ test("a log of a later version is rejected as such", async () => {
     logId,
   });
   const storage = storageOn(diskWith(bytes, new Uint8Array(0)));
-  expect(await codeOfRejection(findIn(storage))).toBe("QUORATE_FORMAT_UNSUPPORTED");
+  expect(await codeOfRejection(findIn(storage))).toBe("QUORATE_VERSION_MISMATCH/files");
   await storage.close();
 });
 

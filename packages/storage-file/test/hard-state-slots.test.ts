@@ -160,7 +160,7 @@ describe("the slots", () => {
       view.setUint32(at + 8, 2, true);
       view.setUint32(at + 584, crc32(disk.bytesOf(slots).subarray(at, at + 584)), true);
     }
-    expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_FORMAT_UNSUPPORTED");
+    expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_VERSION_MISMATCH/files");
   });
 
   test("cost a sync of their own when term or vote change, and none otherwise", async () => {

@@ -1,6 +1,13 @@
 // Helpers that build small logs on a test disk and read them back.
 
-import type { Entry, EntryId, HardState, LogStorage, StoreIdentity } from "@quorate/contracts";
+import {
+  type Entry,
+  type EntryId,
+  fullCodeOf,
+  type HardState,
+  type LogStorage,
+  type StoreIdentity,
+} from "@quorate/contracts";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { viewOf } from "../src/bytes.ts";
 import { BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
@@ -84,6 +91,6 @@ export function commands(range: {
 export async function codeOfRejection(promise: Promise<unknown>): Promise<unknown> {
   return promise.then(
     () => undefined,
-    (error: unknown) => (error instanceof Error && "code" in error ? error.code : error),
+    (error: unknown) => fullCodeOf(error) || error,
   );
 }

@@ -56,5 +56,7 @@ test("a snapshot of a later version is rejected as such", async () => {
   view.setUint32(8, 2, true);
   const headerBytes = view.getUint32(12, true);
   view.setUint32(headerBytes - 4, crc32(bytes.subarray(0, headerBytes - 4)), true);
-  expect(await codeOfRejection(findSnapshotOn(diskWith(bytes)))).toBe("QUORATE_FORMAT_UNSUPPORTED");
+  expect(await codeOfRejection(findSnapshotOn(diskWith(bytes)))).toBe(
+    "QUORATE_VERSION_MISMATCH/files",
+  );
 });

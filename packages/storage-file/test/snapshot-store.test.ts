@@ -300,10 +300,12 @@ describe("a directory", () => {
 describe("a store", () => {
   test("is used after load, and loaded once", async () => {
     const store = snapshotsOn(new TestDisk());
-    expect(await codeOfRejection(store.create(positionAt(1)))).toBe("QUORATE_NOT_LOADED");
-    expect(await codeOfRejection(store.openLatest())).toBe("QUORATE_NOT_LOADED");
+    expect(await codeOfRejection(store.create(positionAt(1)))).toBe(
+      "QUORATE_STORAGE_REJECTED/notLoaded",
+    );
+    expect(await codeOfRejection(store.openLatest())).toBe("QUORATE_STORAGE_REJECTED/notLoaded");
     await store.load();
-    expect(await codeOfRejection(store.load())).toBe("QUORATE_NOT_LOADED");
+    expect(await codeOfRejection(store.load())).toBe("QUORATE_STORAGE_REJECTED/notLoaded");
     await store.close();
   });
 
@@ -322,7 +324,9 @@ describe("a store", () => {
   test.each([1.5, Number.NaN, 2 ** 53])("rejects a snapshot at index %d", async (index) => {
     const store = snapshotsOn(new TestDisk());
     await store.load();
-    expect(await codeOfRejection(store.create(positionAt(index)))).toBe("QUORATE_WRITE_REJECTED");
+    expect(await codeOfRejection(store.create(positionAt(index)))).toBe(
+      "QUORATE_STORAGE_REJECTED/invalidWrite",
+    );
     await store.close();
   });
 

@@ -100,7 +100,7 @@ function checkPlatform(): void {
 
 /**
  * Returns the worker's file, which lies beside this file both in the sources and in the build.
- * Throws `QUORATE_WORKER_MISSING` if a bundler has left it behind.
+ * Throws `QUORATE_WORKER_FAILED/notStarted` if a bundler has left it behind.
  */
 function workerFile(): URL {
   // A bundle for CommonJS may have no URL.
@@ -108,7 +108,8 @@ function workerFile(): URL {
   const file = URL.parse(url.endsWith(".ts") ? "./worker.ts" : "./worker.js", url);
   if (file !== null && existsSync(file)) return file;
   throw new QuorateError({
-    code: "QUORATE_WORKER_MISSING",
+    code: "QUORATE_WORKER_FAILED",
+    reason: "notStarted",
     message: "the file of SQLite's thread is missing, probably because of a bundler",
     hint: "keep the package external, as with --external:@quorate/storage-sqlite of esbuild",
   });

@@ -1,5 +1,6 @@
 // Corruption to durable data is never mistaken for a torn write, and never returned as data.
 
+import { fullCodeOf } from "@quorate/contracts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -60,7 +61,7 @@ function look(directory: string): string {
   } catch (error) {
     const file = join(directory, "raft-log.sqlite");
     const corrupted = (found: string) => logCorrupt({ file, expected: "a sound database", found });
-    return translateError(error, { action: "open", file, corrupted }).code;
+    return fullCodeOf(translateError(error, { action: "open", file, corrupted }));
   } finally {
     engine?.close();
   }
@@ -83,7 +84,7 @@ describe("a flipped bit", () => {
     const allowed = new Set([
       look(copyOf(closedLog)),
       "QUORATE_LOG_CORRUPT",
-      "QUORATE_FORMAT_UNSUPPORTED",
+      "QUORATE_VERSION_MISMATCH/files",
     ]);
     expect([...outcomes.keys()].filter((outcome) => !allowed.has(outcome))).toEqual([]);
     expect(outcomes.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(20);
@@ -93,9 +94,10 @@ describe("a flipped bit", () => {
     const whole = look(copyOf(closedLog));
     for (let bit = 0; bit < 800; bit += 3) {
       const outcome = look(copyWith(closedLog, "raft-log.sqlite", (bytes) => flipped(bytes, bit)));
-      expect([whole, "QUORATE_LOG_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"], `bit ${bit}`).toContain(
-        outcome,
-      );
+      expect(
+        [whole, "QUORATE_LOG_CORRUPT", "QUORATE_VERSION_MISMATCH/files"],
+        `bit ${bit}`,
+      ).toContain(outcome);
     }
   });
 

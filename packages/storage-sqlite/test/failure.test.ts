@@ -172,7 +172,8 @@ describe("a file that is not ours", () => {
     database.exec("PRAGMA user_version = 2");
     database.close();
     expect(await rejectionOf(sqliteLogStorage({ directory }).load())).toMatchObject({
-      code: "QUORATE_FORMAT_UNSUPPORTED",
+      code: "QUORATE_VERSION_MISMATCH",
+      details: { reason: "files" },
       message: expect.stringContaining("format version 2"),
     });
   });
@@ -205,16 +206,18 @@ describe("limits", () => {
       storage.compact({ index: -1, term: 0 }),
     ];
     expect(await Promise.all(rejected.map(codeOfRejection))).toEqual(
-      rejected.map(() => "QUORATE_WRITE_REJECTED"),
+      rejected.map(() => "QUORATE_STORAGE_REJECTED/invalidWrite"),
     );
     await storage.close();
   });
 
   test("calls before load, and a second load, are rejected", async () => {
     const storage = sqliteLogStorage({ directory: temporaryDirectory() });
-    expect(await codeOfRejection(storage.write({ entries: [] }))).toBe("QUORATE_NOT_LOADED");
+    expect(await codeOfRejection(storage.write({ entries: [] }))).toBe(
+      "QUORATE_STORAGE_REJECTED/notLoaded",
+    );
     await storage.load();
-    expect(await codeOfRejection(storage.load())).toBe("QUORATE_NOT_LOADED");
+    expect(await codeOfRejection(storage.load())).toBe("QUORATE_STORAGE_REJECTED/notLoaded");
     await storage.close();
   });
 

@@ -1,6 +1,12 @@
 // Helpers that build small logs and read them back.
 
-import type { Entry, EntryId, HardState, LogStorage } from "@quorate/contracts";
+import {
+  type Entry,
+  type EntryId,
+  fullCodeOf,
+  type HardState,
+  type LogStorage,
+} from "@quorate/contracts";
 
 /** All that a log storage holds. */
 export type Found = {
@@ -39,5 +45,5 @@ export async function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
 /** Returns the code with which a promise rejects, or undefined if it resolves. */
 export async function codeOfRejection(promise: Promise<unknown>): Promise<unknown> {
   const error = await rejectionOf(promise);
-  return error instanceof Error && "code" in error ? error.code : error;
+  return fullCodeOf(error) || error;
 }

@@ -9,7 +9,7 @@ import {
   type NatsConnection,
   type Subscription,
 } from "@nats-io/transport-node";
-import type { TransportEvent } from "@quorate/contracts";
+import { fullCodeOf, type TransportEvent } from "@quorate/contracts";
 import { isRemoteAddress } from "@quorate/contracts/internal";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
@@ -72,7 +72,11 @@ export class BrokerLink {
     this.#running =
       "connection" in connectTo ? this.#use(connectTo.connection) : this.#keepConnected(connectTo);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
-    if (obstacle === undefined || obstacle.failure.code === "QUORATE_BROKER_UNAVAILABLE") return;
+    if (
+      obstacle === undefined ||
+      fullCodeOf(obstacle.failure) === "QUORATE_BROKER_FAILED/unavailable"
+    )
+      return;
     throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
   }
 
@@ -223,7 +227,7 @@ export class BrokerLink {
     // Report only a login that is rejected during a reconnect. Other errors are followed by a
     // disconnect, which is reported.
     const failure = this.#describe(error);
-    if (failure.code === "QUORATE_BROKER_REJECTED" && !this.#isUp) {
+    if (fullCodeOf(failure) === "QUORATE_BROKER_FAILED/rejected" && !this.#isUp) {
       this.#fail({ failure, cause: error });
     }
   }
@@ -246,7 +250,7 @@ export class BrokerLink {
   #lose(reason: string): void {
     this.epoch += 1;
     const detail = `lost ${this.#broker} for ${this.#owner.inbox}: ${reason}`;
-    if (this.#isUp) this.#drop({ code: "QUORATE_BROKER_UNAVAILABLE", detail });
+    if (this.#isUp) this.#drop({ code: "QUORATE_BROKER_FAILED", reason: "unavailable", detail });
   }
 
   #drop(failure: Failure): void {
@@ -267,12 +271,13 @@ export class BrokerLink {
     const detail =
       `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), ` +
       `this server sends up to ${neededBytes}`;
-    return { failure: { code: "QUORATE_BROKER_PAYLOAD_LIMIT", detail } };
+    return { failure: { code: "QUORATE_BROKER_FAILED", reason: "payloadLimit", detail } };
   }
 
   #notPermitted(action: string): Failure {
     return {
-      code: "QUORATE_BROKER_REJECTED",
+      code: "QUORATE_BROKER_FAILED",
+      reason: "rejected",
       detail: `${this.#broker} does not permit this user to ${action}`,
     };
   }

@@ -5,7 +5,11 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 
 /** The code and the description of a failure, as events contain them. */
-export type Failure = { readonly code: string; readonly detail: string };
+export type Failure = {
+  readonly code: string;
+  readonly reason?: string | undefined;
+  readonly detail: string;
+};
 
 /** Describes why an attempt to connect to `broker` failed, or a connection was lost. */
 export function describeBrokerError(
@@ -14,25 +18,37 @@ export function describeBrokerError(
 ): Failure {
   const isRejection =
     error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
-  const problem = `for ${inbox}: ${reasonOf(error)}`;
+  const problem = `for ${inbox}: ${describeCause(error)}`;
   if (isRejection) {
-    return { code: "QUORATE_BROKER_REJECTED", detail: `${broker} rejected the login ${problem}` };
+    return {
+      code: "QUORATE_BROKER_FAILED",
+      reason: "rejected",
+      detail: `${broker} rejected the login ${problem}`,
+    };
   }
-  return { code: "QUORATE_BROKER_UNAVAILABLE", detail: `cannot reach ${broker} ${problem}` };
+  return {
+    code: "QUORATE_BROKER_FAILED",
+    reason: "unavailable",
+    detail: `cannot reach ${broker} ${problem}`,
+  };
 }
 
 /** Returns the error with which `start` rejects after a rejection or a payload limit. */
-export function startError({ code, detail }: Failure, neededBytes: number, cause: unknown): Error {
+export function startError(
+  { code, reason, detail }: Failure,
+  neededBytes: number,
+  cause: unknown,
+): Error {
   const hint =
-    code === "QUORATE_BROKER_PAYLOAD_LIMIT"
+    reason === "payloadLimit"
       ? `Set max_payload to at least ${neededBytes} in the broker's configuration, ` +
         "or lower limits.maxMessageBytes to the broker's max_payload on every server."
       : "Check user, password and permissions in the broker's configuration; " +
         "the README lists what is needed.";
-  return new QuorateError({ code, message: `${detail}.`, hint, cause });
+  return new QuorateError({ code, reason, message: `${detail}.`, hint, cause });
 }
 
-function reasonOf(error: unknown): string {
+function describeCause(error: unknown): string {
   const code = codeOf(error) ?? (error instanceof Error ? codeOf(error.cause) : undefined);
   if (code === "ECONNREFUSED") {
     return "the connection was refused, no broker listens there (ECONNREFUSED)";

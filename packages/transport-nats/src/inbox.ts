@@ -34,11 +34,13 @@ export function readMessage(
     return garbage("QUORATE_CLUSTER_MISMATCH", detail);
   }
   if (subjectToken(from) !== sender || from === nodeId) {
-    return garbage("QUORATE_SENDER_FORGED", `a message from ${from}, published as ${sender}`);
+    return forged(`a message from ${from}, published as ${sender}`);
   }
-  return to === nodeId
-    ? envelope
-    : garbage("QUORATE_SENDER_FORGED", `a message for ${to}, published for ${nodeId}`);
+  return to === nodeId ? envelope : forged(`a message for ${to}, published for ${nodeId}`);
+}
+
+function forged(detail: string): Failure {
+  return { ...garbage("QUORATE_DECODE_FAILED", detail), reason: "senderForged" };
 }
 
 function garbage(code: string, detail: string): Failure {

@@ -47,8 +47,8 @@ export type NatsTransport = Transport & {
  * `start` waits up to `timeouts.startMs` for a broker. If none responds, it emits
  * `brokerUnreachable` and resolves, and the transport connects later. `start` rejects with:
  *
- * - `QUORATE_BROKER_PAYLOAD_LIMIT` if the broker's `max_payload` is below `maxMessageBytes`,
- * - `QUORATE_BROKER_REJECTED` if the broker rejects the login or the subscription,
+ * - `QUORATE_BROKER_FAILED/payloadLimit` if the broker's `max_payload` is below `maxMessageBytes`,
+ * - `QUORATE_BROKER_FAILED/rejected` if the broker rejects the login or the subscription,
  * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
@@ -202,10 +202,10 @@ class RunningTransport implements NatsTransport {
     receiver.onMessage(found.message, found.incarnation);
   }
 
-  #reportGarbage(from: string, { code, detail }: Failure): void {
-    this.#garbageReports.add(`${from} ${code}`, (count) => {
+  #reportGarbage(from: string, { code, reason, detail }: Failure): void {
+    this.#garbageReports.add(`${from} ${code} ${reason}`, (count) => {
       const text = count === 1 ? detail : `${detail} (${count} such messages)`;
-      this.#emit({ type: "garbageReceived", from, code, detail: text });
+      this.#emit({ type: "garbageReceived", from, code, reason, detail: text });
     });
   }
 

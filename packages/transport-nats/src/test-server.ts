@@ -42,7 +42,7 @@ export class NatsServer {
   /**
    * Starts the program that the environment variable `NATS_SERVER` names, or else `nats-server`
    * from the `PATH`. Resolves when it accepts connections; rejects with
-   * `QUORATE_BROKER_MISSING` if it cannot be started.
+   * `QUORATE_BROKER_FAILED/notStarted` if it cannot be started.
    */
   static async start(options: NatsServerOptions = {}): Promise<NatsServer> {
     checkArgument(schema.object({ config: schema.optional(schema.string) }), "options", options);
@@ -208,7 +208,13 @@ const installHint =
   "macOS: brew install nats-server), or set NATS_SERVER to the path of its program.";
 
 function notStarted(message: string, hint: string, cause?: unknown): QuorateError {
-  return new QuorateError({ code: "QUORATE_BROKER_MISSING", message, hint, cause });
+  return new QuorateError({
+    code: "QUORATE_BROKER_FAILED",
+    reason: "notStarted",
+    message,
+    hint,
+    cause,
+  });
 }
 
 /**

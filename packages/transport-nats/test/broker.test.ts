@@ -19,7 +19,8 @@ test("a server starts while the broker is down, reports that once, and connects 
     {
       type: "brokerUnreachable",
       broker: stage.broker.url,
-      code: "QUORATE_BROKER_UNAVAILABLE",
+      code: "QUORATE_BROKER_FAILED",
+      reason: "unavailable",
       detail:
         `cannot reach ${stage.broker.url} for raft.c-1.n1.*: ` +
         "the connection was refused, no broker listens there (ECONNREFUSED)",
@@ -51,7 +52,8 @@ test("traffic goes on after the broker was killed and restarted, five times over
   expect(eventsOf(n1, "brokerConnected").length).toBe(6);
   expect(eventsOf(n1, "brokerDisconnected")[0]).toMatchObject({
     broker: stage.broker.url,
-    code: "QUORATE_BROKER_UNAVAILABLE",
+    code: "QUORATE_BROKER_FAILED",
+    reason: "unavailable",
   });
 });
 
@@ -140,7 +142,8 @@ test("start rejects with both sizes and the remedy if the broker's max_payload i
   await using stage = await Stage.open("max_payload: 65536");
   const n1 = stage.prepare("n1");
   await expect(n1.start()).rejects.toMatchObject({
-    code: "QUORATE_BROKER_PAYLOAD_LIMIT",
+    code: "QUORATE_BROKER_FAILED",
+    details: { reason: "payloadLimit" },
     message:
       `${stage.broker.url} carries messages of at most 65536 bytes (max_payload), ` +
       "this server sends up to 1048576.",
@@ -156,7 +159,8 @@ test("a broker that comes back with too small a limit is not used until it is co
   await stage.broker.restart();
   await eventually(() =>
     expect(eventsOf(n1, "brokerUnreachable").at(-1)).toMatchObject({
-      code: "QUORATE_BROKER_PAYLOAD_LIMIT",
+      code: "QUORATE_BROKER_FAILED",
+      reason: "payloadLimit",
     }),
   );
   n1.transport.send(beat("n1", "n2", 1));

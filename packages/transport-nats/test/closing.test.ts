@@ -116,7 +116,8 @@ test("start rejects if the max_payload of a shared connection is below a control
   await expect(
     transport.start({ identity, onMessage: () => {}, onEvent: () => {} }),
   ).rejects.toMatchObject({
-    code: "QUORATE_BROKER_PAYLOAD_LIMIT",
+    code: "QUORATE_BROKER_FAILED",
+    details: { reason: "payloadLimit" },
     message: expect.stringContaining(
       "at most 8192 bytes (max_payload), this server sends up to 16384",
     ),

@@ -37,20 +37,26 @@ test("noise is reported with its subject and code, and nothing else happens", as
 });
 
 test.each([
-  ["a forged sender", "raft.c-1.n2.n3", beat("n1", "n2", 1), "c-1", "QUORATE_SENDER_FORGED"],
+  [
+    "a forged sender",
+    "raft.c-1.n2.n3",
+    beat("n1", "n2", 1),
+    "c-1",
+    "QUORATE_DECODE_FAILED/senderForged",
+  ],
   [
     "a message from the server itself",
     "raft.c-1.n2.n2",
     beat("n2", "n2", 1),
     "c-1",
-    "QUORATE_SENDER_FORGED",
+    "QUORATE_DECODE_FAILED/senderForged",
   ],
   [
     "a message for somebody else",
     "raft.c-1.n2.n1",
     beat("n1", "n3", 1),
     "c-1",
-    "QUORATE_SENDER_FORGED",
+    "QUORATE_DECODE_FAILED/senderForged",
   ],
   [
     "P56 a message of another cluster",
@@ -59,18 +65,22 @@ test.each([
     "c-2",
     "QUORATE_CLUSTER_MISMATCH",
   ],
-])("%s is not delivered, and is reported", async (_what, subject, message, clusterName, code) => {
-  await using stage = await Stage.open();
-  const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
-  await using stranger = await strangerAt(stage);
-  stranger.publish(subject, bytesOf(message, clusterName));
-  await stranger.flush();
-  await eventually(() =>
-    expect(eventsOf(n2, "garbageReceived")).toMatchObject([{ from: subject, code }]),
-  );
-  await stage.untilDelivered(n1, n2);
-  expect(plainRoundsOf(n2)).toEqual([]);
-});
+])(
+  "%s is not delivered, and is reported",
+  async (_what, subject, message, clusterName, fullCode) => {
+    const [code = "", reason] = fullCode.split("/");
+    await using stage = await Stage.open();
+    const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
+    await using stranger = await strangerAt(stage);
+    stranger.publish(subject, bytesOf(message, clusterName));
+    await stranger.flush();
+    await eventually(() =>
+      expect(eventsOf(n2, "garbageReceived")).toMatchObject([{ from: subject, code, reason }]),
+    );
+    await stage.untilDelivered(n1, n2);
+    expect(plainRoundsOf(n2)).toEqual([]);
+  },
+);
 
 test("thousands of unknown senders do not keep a peer out", async () => {
   await using stage = await Stage.open();

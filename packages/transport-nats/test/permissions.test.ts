@@ -58,7 +58,8 @@ test("start rejects with the missing permission if a server has the login of ano
   await using stage = await Stage.open(config);
   const n1 = stage.prepare("n1", { servers: serversFor(stage, "n2") });
   await expect(n1.start()).rejects.toMatchObject({
-    code: "QUORATE_BROKER_REJECTED",
+    code: "QUORATE_BROKER_FAILED",
+    details: { reason: "rejected" },
     message: `${stage.broker.url} does not permit this user to subscribe to raft.c-1.n1.*.`,
     cause: expect.objectContaining({ name: "PermissionViolationError" }),
   });
@@ -69,7 +70,8 @@ test("a wrong password ends the start with a clear rejection that does not repea
   const n1 = stage.prepare("n1", { servers: `nats://n1:guess@127.0.0.1:${stage.broker.port}` });
   const error = await n1.start().catch((reason: unknown) => reason);
   expect(error).toMatchObject({
-    code: "QUORATE_BROKER_REJECTED",
+    code: "QUORATE_BROKER_FAILED",
+    details: { reason: "rejected" },
     message: expect.stringContaining(`${stage.broker.url} rejected the login for raft.c-1.n1.*: `),
     cause: expect.objectContaining({ name: "AuthorizationError" }),
   });
@@ -83,7 +85,9 @@ test("a login that is rejected after a restart is reported once, and retried unt
   await stage.broker.configure(config.replaceAll("secret-of-", "other-secret-of-"));
   await stage.broker.restart();
   await eventually(() =>
-    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_BROKER_REJECTED" }]),
+    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([
+      { code: "QUORATE_BROKER_FAILED", reason: "rejected" },
+    ]),
   );
   await stage.broker.configure(config);
   await stage.broker.restart();
@@ -101,7 +105,8 @@ test("a rejected publication is reported with its peer", async () => {
     expect(eventsOf(n1, "peerUnreachable")).toMatchObject([
       {
         peer: "n2",
-        code: "QUORATE_BROKER_REJECTED",
+        code: "QUORATE_BROKER_FAILED",
+        reason: "rejected",
         detail: expect.stringContaining("raft.c-1.n2.n1"),
       },
     ]),

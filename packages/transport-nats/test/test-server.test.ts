@@ -45,7 +45,8 @@ test.each(["running", "paused"])(
 test("a broker whose program is missing rejects with instructions to install it", async () => {
   vi.stubEnv("NATS_SERVER", "/nowhere/nats-server");
   await expect(NatsServer.start()).rejects.toMatchObject({
-    code: "QUORATE_BROKER_MISSING",
+    code: "QUORATE_BROKER_FAILED",
+    details: { reason: "notStarted" },
     message: expect.stringContaining("/nowhere/nats-server cannot be started"),
     hint: expect.stringContaining("apt-get install nats-server"),
   });

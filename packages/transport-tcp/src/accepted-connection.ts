@@ -103,8 +103,8 @@ export class AcceptedConnection {
   #onHello(hello: Hello): void {
     const { identity, settings, certificates, links } = this.#context;
     const { nodeId } = hello;
-    const onUntrusted = ({ code, detail }: Failure) =>
-      this.#rejectHello(hello, { code, detail: `${nodeId}: ${detail}` });
+    const onUntrusted = ({ code, reason, detail }: Failure) =>
+      this.#rejectHello(hello, { code, reason, detail: `${nodeId}: ${detail}` });
     // Check the certificate first: an unauthenticated server must not learn anything about the
     // peers.
     const untrusted = certificates?.rejectionOf(this.#socket, nodeId);
@@ -133,7 +133,7 @@ export class AcceptedConnection {
   #onMessage(envelope: Envelope): void {
     const detail = this.#findForgery(envelope);
     if (detail === undefined) this.#context.deliver(envelope);
-    else this.#rejectGarbage({ code: codes.peerMismatch, detail });
+    else this.#rejectGarbage({ code: codes.nodeMismatch, reason: "peer", detail });
   }
 
   /**

@@ -14,11 +14,12 @@ export type TcpAddress = { readonly host: string; readonly port: number };
 /** The options of `net.connect` that select the other end. */
 export type DialTarget = TcpAddress & { readonly lookup: LookupFunction };
 
-/** Throws `QUORATE_TLS_REQUIRED` unless the address is loopback, or plain TCP is allowed. */
+/** Throws `QUORATE_TLS_FAILED/required` unless the address is loopback, or plain TCP is allowed. */
 export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean): void {
   if (isAllowedAnywhere || isLoopback(address.host)) return;
   throw new QuorateError({
-    code: codes.tlsRequired,
+    code: codes.tls,
+    reason: "required",
     message: `plain TCP would send everything unprotected through ${formatHostPort(address)}`,
     hint:
       "Set `secret` (openssl rand -base64 32) or `tls`. Set `insecure: true` only if any device " +

@@ -88,17 +88,18 @@ export class Certificates {
   /** Returns why the other end of a connection is not accepted as this peer; undefined if it is. */
   rejectionOf(socket: Socket, nodeId: string): Failure | undefined {
     if (!(socket instanceof TLSSocket)) {
-      return { code: codes.certificateRejected, detail: "it is not encrypted" };
+      return { code: codes.tls, reason: "certificateRejected", detail: "it is not encrypted" };
     }
     const reason = this.#trust.rejectionOf(socket);
-    if (reason !== undefined) return { code: codes.certificateRejected, detail: printable(reason) };
+    if (reason !== undefined)
+      return { code: codes.tls, reason: "certificateRejected", detail: printable(reason) };
     const { clusterName } = this.#owner.identity;
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
     if (names.includes(certificateIdentity({ clusterName, nodeId }))) return undefined;
     const expected = `${printable(nodeId)} of ${clusterName}`;
     const detail = `its certificate names ${listed(names)}, not ${expected}`;
-    return { code: codes.certificateMismatch, detail };
+    return { code: codes.tls, reason: "certificateMismatch", detail };
   }
 
   #use(credentials: Credentials): void {
@@ -116,11 +117,15 @@ export class Certificates {
   }
 }
 
-/** Throws `QUORATE_CERTIFICATE_MISMATCH` if this server's certificate names another server. */
+/**
+ * Throws `QUORATE_TLS_FAILED/certificateMismatch` if this server's certificate names another
+ * server.
+ */
 function checkOwnName(identities: readonly string[], expected: string): void {
   if (identities.includes(expected)) return;
   throw new QuorateError({
-    code: codes.certificateMismatch,
+    code: codes.tls,
+    reason: "certificateMismatch",
     message:
       `The certificate of tls.cert names ${listed(identities)}, ` +
       `but this server is ${expected}.`,

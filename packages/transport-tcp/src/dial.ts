@@ -71,7 +71,8 @@ export class DialledConnection {
   #isFull = false;
 
   /**
-   * @throws QuorateError `QUORATE_TLS_REQUIRED` if nothing may be sent to that address in plain
+   * @throws QuorateError `QUORATE_TLS_FAILED/required` if nothing may be sent to that address in
+   * plain
    *   text.
    */
   constructor(context: Context, route: Destination, events: DialEvents) {
@@ -181,8 +182,12 @@ export class DialledConnection {
       this.#reader.push(chunk);
       this.#liveness.onData();
     } catch (error) {
-      const { code, detail } = failureOf(error);
-      this.#end({ code, detail: `${this.#attempt}, but the answer is not understood. ${detail}` });
+      const { code, reason, detail } = failureOf(error);
+      this.#end({
+        code,
+        reason,
+        detail: `${this.#attempt}, but the answer is not understood. ${detail}`,
+      });
     }
   }
 
@@ -228,12 +233,12 @@ export class DialledConnection {
     return undefined;
   }
 
-  #describeRejection({ code, clusterName, nodeId, detail: reason }: Rejection): Failure {
+  #describeRejection({ code, clusterName, nodeId, reason, detail: cause }: Rejection): Failure {
     if (code === codes.clusterMismatch) return this.#otherCluster(clusterName);
-    if (code === codes.peerMismatch) return this.#otherNode(nodeId);
-    const detail = `${this.#name} rejects this server: ${reason}`;
+    if (code === codes.nodeMismatch) return this.#otherNode(nodeId);
+    const detail = `${this.#name} rejects this server: ${cause}`;
     if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
-    return { code, detail };
+    return { code, reason, detail };
   }
 
   #otherCluster(clusterName: string): Failure {
@@ -246,20 +251,21 @@ export class DialledConnection {
   #otherNode(nodeId: string): Failure {
     const self = nodeId === this.#context.identity.nodeId ? ", this server itself," : "";
     return {
-      code: codes.peerMismatch,
+      code: codes.nodeMismatch,
+      reason: "peer",
       detail: `${this.#attempt}, but ${printable(nodeId)}${self} answered`,
     };
   }
 
-  #onUntrusted({ code, detail }: Failure): void {
-    this.#end({ code, detail: `${this.#attempt}: ${detail}` });
+  #onUntrusted({ code, reason, detail }: Failure): void {
+    this.#end({ code, reason, detail: `${this.#attempt}: ${detail}` });
   }
 
   #onSocketError(error: Error): void {
     const code = codeOf(error) ?? "unknown error";
     if (notTlsCodes.includes(code)) {
       const problem = ` does not support TLS 1.3 (${code}): it may have no secret or certificate`;
-      this.#lose(problem, { code: codes.tlsRequired });
+      this.#lose(problem, { code: codes.tls, reason: "required" });
     } else if (code === codes.lookupFailed) {
       this.#lose(`: the name was not found (${error.message})`);
     } else {

@@ -51,7 +51,8 @@ export class TcpDiscovery implements Discovery {
         resolve({ nodeId, ownAddress: ownAddressOf(bound, localHost), isCopy });
       },
       onWritable() {},
-      onEnd: ({ code, detail }) => reject(new QuorateError({ code, message: detail })),
+      onEnd: ({ code, reason, detail }) =>
+        reject(new QuorateError({ code, reason, message: detail })),
     });
     const abort = (): void => {
       connection.close();

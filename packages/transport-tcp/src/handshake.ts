@@ -7,6 +7,7 @@ import {
   type Lane,
   messageOf,
   type PeerFailure,
+  reasonOf,
   type TransportIdentity,
 } from "@quorate/contracts";
 import { lanes, printable } from "@quorate/contracts/adapter-kit";
@@ -51,28 +52,18 @@ export type Failure = Omit<PeerFailure, "peer">;
 export const codes = {
   unreachable: "QUORATE_PEER_UNREACHABLE",
   clusterMismatch: "QUORATE_CLUSTER_MISMATCH",
-  peerMismatch: "QUORATE_PEER_MISMATCH",
+  nodeMismatch: "QUORATE_NODE_MISMATCH",
   versionMismatch: "QUORATE_VERSION_MISMATCH",
   duplicateId: "QUORATE_DUPLICATE_ID",
   garbage: "QUORATE_DECODE_FAILED",
-  tlsRequired: "QUORATE_TLS_REQUIRED",
-  certificateMismatch: "QUORATE_CERTIFICATE_MISMATCH",
-  certificateRejected: "QUORATE_CERTIFICATE_REJECTED",
-  secretMismatch: "QUORATE_SECRET_MISMATCH",
+  tls: "QUORATE_TLS_FAILED",
   lookupFailed: "QUORATE_LOOKUP_FAILED",
 } as const;
 
 /**
  * A wrong node id is no rejection: the peer may be down, and another server may have its address.
  */
-const rejectionCodes: readonly string[] = [
-  codes.clusterMismatch,
-  codes.versionMismatch,
-  codes.tlsRequired,
-  codes.certificateMismatch,
-  codes.certificateRejected,
-  codes.secretMismatch,
-];
+const rejectionCodes: readonly string[] = [codes.clusterMismatch, codes.versionMismatch, codes.tls];
 
 /** Sets `isRejection` if the settings of the two servers cause the failure. */
 export function markRejection(failure: Failure): Failure {
@@ -106,5 +97,9 @@ export function readWelcome(payload: Uint8Array): Welcome {
 
 /** Describes an error that was thrown while a frame was read or written. */
 export function failureOf(error: unknown): Failure {
-  return { code: codeOf(error) ?? codes.garbage, detail: printable(messageOf(error)) };
+  return {
+    code: codeOf(error) ?? codes.garbage,
+    reason: reasonOf(error),
+    detail: printable(messageOf(error)),
+  };
 }

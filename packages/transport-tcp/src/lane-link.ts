@@ -2,7 +2,7 @@
 // turn of the event loop.
 
 import { Backoff, frameHeader } from "@quorate/connection/internal";
-import { messageOf, QuorateError } from "@quorate/contracts";
+import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
 import type { Context } from "./context.ts";
 import { DialledConnection, type Route } from "./dial.ts";
 import { codes, type Failure, markRejection } from "./handshake.ts";
@@ -75,6 +75,7 @@ export class LaneLink {
       // The user's `peers` function has thrown, or the address cannot be dialled.
       this.#retryLater({
         code: error instanceof QuorateError ? error.code : codes.unreachable,
+        reason: reasonOf(error),
         detail: `${this.#route.peer} cannot be dialled: ${messageOf(error)}`,
       });
     }

@@ -43,7 +43,7 @@ export class Listener {
 
   /**
    * Resolves with the IP address and the port in use. Rejects with `QUORATE_ADDRESS_IN_USE` or
-   * `QUORATE_ADDRESS_UNUSABLE`.
+   * `QUORATE_OPTIONS_INVALID/address`.
    */
   async listen(): Promise<TcpAddress> {
     const { host, port } = this.#context.settings.listen;
@@ -101,7 +101,8 @@ export class Listener {
     }
     if (hello.expects !== undefined && hello.expects !== nodeId) {
       return {
-        code: codes.peerMismatch,
+        code: codes.nodeMismatch,
+        reason: "peer",
         detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
       };
     }

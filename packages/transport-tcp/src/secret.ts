@@ -52,7 +52,8 @@ export class Secret {
 
 /** Both ends of the connection report this failure. */
 const secretMismatch: Failure = {
-  code: codes.secretMismatch,
+  code: codes.tls,
+  reason: "secretMismatch",
   detail: "the secrets differ: the first secret of each server must be in the list of the other",
 };
 

@@ -55,13 +55,13 @@ export type TcpTransport = Transport & {
  * be missing, but are never repeated. `start` rejects with:
  *
  * - `QUORATE_ADDRESS_IN_USE` if another process keeps the port for 30 s,
- * - `QUORATE_ADDRESS_UNUSABLE` if it cannot listen,
- * - `QUORATE_TLS_UNUSABLE` or `QUORATE_CERTIFICATE_MISMATCH` if this server's certificate is
- *   unusable,
+ * - `QUORATE_OPTIONS_INVALID/address` if it cannot listen,
+ * - `QUORATE_TLS_FAILED/unusable` or `QUORATE_TLS_FAILED/certificateMismatch` if this server's
+ *   certificate is unusable,
  * - `QUORATE_OPTIONS_INVALID` if the names are too long for a handshake.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, and
- *   `QUORATE_TLS_REQUIRED` if an address needs encryption.
+ *   `QUORATE_TLS_FAILED/required` if an address needs encryption.
  */
 export function tcpTransport(options: TcpTransportOptions): TcpTransport {
   const origin = { meta: import.meta, file: "tcp-transport", export: "tcpTransport", options };

@@ -2,6 +2,7 @@
 
 import { plainCodec } from "@quorate/conformance";
 import { encodeFrame } from "@quorate/connection";
+import { fullCodeOf } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
@@ -43,11 +44,16 @@ test("the failure for a mistyped peer address names the server that responded", 
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")).toMatchObject({
-    code: "QUORATE_PEER_MISMATCH",
+    code: "QUORATE_NODE_MISMATCH",
+    reason: "peer",
     detail: `dialled 127.0.0.1:${addressOf(n3).port} expecting n2, but n3 answered`,
   });
   expect(eventOf(n1, "peerUnreachable")).not.toHaveProperty("isRejection");
-  expect(eventOf(n3, "peerRejected")).toMatchObject({ peer: "n1", code: "QUORATE_PEER_MISMATCH" });
+  expect(eventOf(n3, "peerRejected")).toMatchObject({
+    peer: "n1",
+    code: "QUORATE_NODE_MISMATCH",
+    reason: "peer",
+  });
 });
 
 test("a server detects that a peer address is its own", async () => {
@@ -83,7 +89,7 @@ test.each([
 test.each([
   ["another protocol version", { versions: [9] }, "QUORATE_VERSION_MISMATCH"],
   ["another cluster", { clusterName: "other" }, "QUORATE_CLUSTER_MISMATCH"],
-  ["another node expected", { expects: "n7" }, "QUORATE_PEER_MISMATCH"],
+  ["another node expected", { expects: "n7" }, "QUORATE_NODE_MISMATCH/peer"],
   ["this server's own name", { nodeId: "n1" }, "QUORATE_DUPLICATE_ID"],
 ])(
   "a hello with %s gets a rejection with a code and the connection ends",
@@ -94,13 +100,14 @@ test.each([
     raw.socket.write(helloBytes(changes));
     await raw.closed;
     const [rejection = "{}"] = raw.texts("rejection");
-    expect(JSON.parse(rejection)).toMatchObject({ code, nodeId: "n1", clusterName: "c-1" });
-    expect(eventOf(n1, "peerRejected")?.code).toBe(code);
+    expect(JSON.parse(rejection)).toMatchObject({ nodeId: "n1", clusterName: "c-1" });
+    expect(fullCodeOf(JSON.parse(rejection))).toBe(code);
+    expect(fullCodeOf(eventOf(n1, "peerRejected"))).toBe(code);
   },
 );
 
 test.each([
-  ["another node", { nodeId: "n5" }, "QUORATE_PEER_MISMATCH", /expecting n2, but n5 answered/],
+  ["another node", { nodeId: "n5" }, "QUORATE_NODE_MISMATCH/peer", /expecting n2, but n5 answered/],
   [
     "another cluster",
     { clusterName: "x" },
@@ -113,19 +120,24 @@ test.each([
     "QUORATE_VERSION_MISMATCH",
     /chose protocol 2/,
   ],
-])("a peer that welcomes everybody as %s is not trusted", async (_what, changes, code, detail) => {
-  await using stage = new Stage();
-  await using peer = await RawServer.listen("n2");
-  const welcome = { clusterName: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
-  peer.answer = ({ socket }) =>
-    socket.write(encodeFrame("welcome", Buffer.from(JSON.stringify(welcome))));
-  const n1 = await stage.start("n1", { peers: { n2: peer.address } });
-  await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-  expect(eventOf(n1, "peerUnreachable")).toMatchObject({
-    code,
-    detail: expect.stringMatching(detail),
-  });
-});
+])(
+  "a peer that welcomes everybody as %s is not trusted",
+  async (_what, changes, fullCode, detail) => {
+    const [code = "", reason] = fullCode.split("/");
+    await using stage = new Stage();
+    await using peer = await RawServer.listen("n2");
+    const welcome = { clusterName: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
+    peer.answer = ({ socket }) =>
+      socket.write(encodeFrame("welcome", Buffer.from(JSON.stringify(welcome))));
+    const n1 = await stage.start("n1", { peers: { n2: peer.address } });
+    await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
+    expect(eventOf(n1, "peerUnreachable")).toMatchObject({
+      code,
+      ...(reason && { reason }),
+      detail: expect.stringMatching(detail),
+    });
+  },
+);
 
 test("a peer is reached while another process with its id is connected", async () => {
   await using stage = new Stage();

@@ -35,7 +35,7 @@ describe("outbox", () => {
 });
 
 describe("rejection log", () => {
-  const failure = { code: "QUORATE_PEER_MISMATCH", detail: "who?" };
+  const failure = { code: "QUORATE_NODE_MISMATCH", reason: "peer", detail: "who?" };
 
   test("reports a rejection once per peer and reason, and again after the peer was accepted", () => {
     const log = new RejectionLog();

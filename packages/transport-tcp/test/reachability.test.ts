@@ -94,7 +94,8 @@ describe("dialling", () => {
     const n1 = await stage.start("n1", { peers: () => ({ host: "192.0.2.1", port: 7101 }) });
     n1.transport.send(beat("n1", "n2"));
     expect(eventOf(n1, "peerUnreachable")).toMatchObject({
-      code: "QUORATE_TLS_REQUIRED",
+      code: "QUORATE_TLS_FAILED",
+      reason: "required",
       detail:
         "n2 cannot be dialled: plain TCP would send everything unprotected through 192.0.2.1:7101",
     });
@@ -194,7 +195,8 @@ describe("listening", () => {
     await expect(
       stage.start("n1", { listen: { host, port: 0 }, insecure: true }),
     ).rejects.toMatchObject({
-      code: "QUORATE_ADDRESS_UNUSABLE",
+      code: "QUORATE_OPTIONS_INVALID",
+      details: { reason: "address" },
       message: expect.stringMatching(message),
     });
   });
@@ -206,7 +208,7 @@ describe("listening", () => {
   ])("in plain text is rejected with %s", (_what, settings) => {
     const stage = new Stage();
     expect(() => stage.make(settings)).toThrow(
-      expect.objectContaining({ code: "QUORATE_TLS_REQUIRED" }),
+      expect.objectContaining({ code: "QUORATE_TLS_FAILED", details: { reason: "required" } }),
     );
   });
 

@@ -14,7 +14,7 @@ import { type Actor, addressOf, beat, discoveryOf, eventOf, Stage } from "./stag
 
 const oldSecret = "q0Jm3m0o8T1xw7cJxk3c+0y5m6v1r9/2b7u4S8d1eXA=";
 const newSecret = "5c".repeat(32);
-const mismatch = { code: "QUORATE_SECRET_MISMATCH" };
+const mismatch = { code: "QUORATE_TLS_FAILED", details: { reason: "secretMismatch" } };
 
 function identify(from: Actor, to: Actor) {
   return discoveryOf(from).identify(`127.0.0.1:${addressOf(to).port}`);
@@ -122,7 +122,7 @@ describe("without the secret", () => {
     n2.transport.send(beat("n2", "n1"));
     await eventually(() =>
       expect([eventOf(n1, "peerUnreachable"), eventOf(n2, "peerUnreachable")]).toMatchObject([
-        { code: "QUORATE_TLS_REQUIRED", isRejection: true },
+        { code: "QUORATE_TLS_FAILED", details: { reason: "required" }, isRejection: true },
         { code: "QUORATE_PEER_UNREACHABLE", isRejection: true },
       ]),
     );
@@ -155,7 +155,13 @@ describe("the option", () => {
 
   test("is suggested for an address that is not a loopback address", () => {
     const hint = expect.stringContaining("`secret`");
-    expect(make({})).toThrow(expect.objectContaining({ code: "QUORATE_TLS_REQUIRED", hint }));
+    expect(make({})).toThrow(
+      expect.objectContaining({
+        code: "QUORATE_TLS_FAILED",
+        details: { reason: "required" },
+        hint,
+      }),
+    );
   });
 
   test("does not appear when a transport is inspected", async () => {

@@ -1,5 +1,6 @@
 // Certificates and authorities are replaced, or expire, while the servers run.
 
+import { fullCodeOf } from "@quorate/contracts";
 import { afterAll, describe, expect, test } from "vitest";
 import type { TcpTls } from "../src/options.ts";
 import { Authority, Files } from "./authority.ts";
@@ -81,7 +82,7 @@ describe("files that change while a server runs", () => {
     await step((index) => files[index].write({ ca: newer.pem }));
     expect(n1.transport.certificate).toBeDefined();
     await using late = await Caller.dial(n1, filesOf("n2"));
-    await eventually(() => expect(late.heard).toContain("QUORATE_CERTIFICATE_REJECTED"));
+    await eventually(() => expect(late.heard).toContain('"reason":"certificateRejected"'));
   });
 
   test("close the connections of peers whose authority is no longer trusted", async () => {
@@ -90,7 +91,9 @@ describe("files that change while a server runs", () => {
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
     files[0].write({ ca: newer.pem });
     await eventually(() =>
-      expect(eventOf(n1, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REJECTED"),
+      expect(fullCodeOf(eventOf(n1, "peerDisconnected"))).toBe(
+        "QUORATE_TLS_FAILED/certificateRejected",
+      ),
     );
     await eventually(() =>
       expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate is signed by/),
@@ -121,7 +124,9 @@ describe("files that change while a server runs", () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
     files[0].write({ key: "nothing" });
-    await eventually(() => expect(eventOf(n1, "condition")?.code).toBe("QUORATE_TLS_UNUSABLE"));
+    await eventually(() =>
+      expect(fullCodeOf(eventOf(n1, "condition"))).toBe("QUORATE_TLS_FAILED/unusable"),
+    );
     await untilBothHear(n1, n2);
     files[0].write(older.issue({ nodeId: "n1" }));
     await eventually(() => expect(loads(n1)).toBe(2));
@@ -179,7 +184,9 @@ describe("the expiry of a certificate", () => {
       expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate expired on/),
     );
     await eventually(() =>
-      expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REJECTED"),
+      expect(fullCodeOf(eventOf(n2, "peerDisconnected"))).toBe(
+        "QUORATE_TLS_FAILED/certificateRejected",
+      ),
     );
     nowMs += 300 * 24 * 60 * 60 * 1000;
     await eventually(() =>

@@ -3,6 +3,7 @@
 
 import { connect as connectPlain } from "node:net";
 import { connect } from "node:tls";
+import { fullCodeOf } from "@quorate/contracts";
 import { afterAll, describe, expect, test } from "vitest";
 import { Authority, Files, type CertificateSpec } from "./authority.ts";
 import { eventually } from "./eventually.ts";
@@ -123,52 +124,58 @@ describe("a server is rejected", () => {
     [
       "of another authority",
       filesOf({ nodeId: "n2" }, { by: stranger }),
-      "QUORATE_CERTIFICATE_REJECTED",
+      "QUORATE_TLS_FAILED/certificateRejected",
       /not accepted/,
     ],
     [
       "that is another one",
       filesOf({ nodeId: "n3" }),
-      "QUORATE_CERTIFICATE_MISMATCH",
+      "QUORATE_TLS_FAILED/certificateMismatch",
       /names .*n3, not n2/,
     ],
     [
       "of another cluster",
       filesOf({ nodeId: "n2", clusterName: "c-2" }),
-      "QUORATE_CERTIFICATE_MISMATCH",
+      "QUORATE_TLS_FAILED/certificateMismatch",
       /c-2\/n2/,
     ],
-    ["without a name", filesOf({ uris: [] }), "QUORATE_CERTIFICATE_MISMATCH", /no server/],
+    [
+      "without a name",
+      filesOf({ uris: [] }),
+      "QUORATE_TLS_FAILED/certificateMismatch",
+      /no server/,
+    ],
     [
       "whose host name is made up to look like a name",
       filesOf({ uris: [], dnsNames: ["x, URI:quorate://c-1/n2, DNS:y"] }),
-      "QUORATE_CERTIFICATE_MISMATCH",
+      "QUORATE_TLS_FAILED/certificateMismatch",
       /no server/,
     ],
     [
       "whose time is over",
       filesOf({ nodeId: "n2", validDays: [-9, -1] }),
-      "QUORATE_CERTIFICATE_REJECTED",
+      "QUORATE_TLS_FAILED/certificateRejected",
       /expired/i,
     ],
     [
       "whose certificate does not allow to dial others",
       filesOf({ nodeId: "n2", uses: ["serverAuth"] }),
-      "QUORATE_CERTIFICATE_REJECTED",
+      "QUORATE_TLS_FAILED/certificateRejected",
       /needs the key usage digitalSignature and the extended key usages serverAuth and clientAuth/,
     ],
     [
       "whose time has not come",
       filesOf({ nodeId: "n2", validDays: [1, 9] }),
-      "QUORATE_CERTIFICATE_REJECTED",
+      "QUORATE_TLS_FAILED/certificateRejected",
       /not.yet.valid/i,
     ],
-  ])("%s: it hears why when it calls", async (_what, files, code, detail) => {
+  ])("%s: it hears why when it calls", async (_what, files, fullCode, detail) => {
+    const [code = "", reason] = fullCode.split("/");
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
     await using forger = await Caller.dial(n1, files);
-    await eventually(() => expect(forger.heard).toContain(code));
-    expect(eventOf(n1, "peerRejected")).toMatchObject({ peer: "n2", code });
+    await eventually(() => expect(forger.heard).toContain(`"code":"${code}","reason":"${reason}"`));
+    expect(eventOf(n1, "peerRejected")).toMatchObject({ peer: "n2", code, reason });
     expect(eventOf(n1, "peerRejected")?.detail).toMatch(detail);
   });
 
@@ -176,7 +183,7 @@ describe("a server is rejected", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
     await using forger = await Caller.dial(n1, undefined);
-    await eventually(() => expect(forger.heard).toContain("QUORATE_CERTIFICATE_REJECTED"));
+    await eventually(() => expect(forger.heard).toContain('"reason":"certificateRejected"'));
     expect(eventOf(n1, "peerRejected")?.detail).toBe("n2: it presented no certificate");
     expect(forger.heard).not.toContain("incarnation");
   });
@@ -186,7 +193,9 @@ describe("a server is rejected", () => {
     const n3 = await stage.start("n3", tlsOf("n3"));
     const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: { n2: addressOf(n3) } });
     await eventually(() =>
-      expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_CERTIFICATE_MISMATCH"),
+      expect(fullCodeOf(eventOf(n1, "peerUnreachable"))).toBe(
+        "QUORATE_TLS_FAILED/certificateMismatch",
+      ),
     );
     expect(eventOf(n1, "peerUnreachable")?.isRejection).toBe(true);
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
@@ -218,32 +227,37 @@ describe("a server does not start", () => {
     [
       "with the certificate of another one",
       filesOf({ nodeId: "n2" }),
-      "QUORATE_CERTIFICATE_MISMATCH",
+      "QUORATE_TLS_FAILED/certificateMismatch",
       /this server is quorate:\/\/c-1\/n1/,
     ],
-    ["with a key that does not fit", misfit(), "QUORATE_TLS_UNUSABLE", /not the key/],
+    ["with a key that does not fit", misfit(), "QUORATE_TLS_FAILED/unusable", /not the key/],
     [
       "with a file that is none",
       filled({ cert: "nothing" }),
-      "QUORATE_TLS_UNUSABLE",
+      "QUORATE_TLS_FAILED/unusable",
       /tls\.cert .* no certificate/,
     ],
     [
       "with a certificate that does not allow to dial others",
       filesOf({ uses: ["serverAuth"] }),
-      "QUORATE_TLS_UNUSABLE",
+      "QUORATE_TLS_FAILED/unusable",
       /tls\.cert .* lacks the extended key usage clientAuth; serverAuth and clientAuth is required/,
     ],
     [
       "with a broken certificate",
       filled({ ca: brokenPem }),
-      "QUORATE_TLS_UNUSABLE",
+      "QUORATE_TLS_FAILED/unusable",
       /tls\.ca .* cannot be read/,
     ],
-  ])("%s", async (_what, files, code, message) => {
+  ])("%s", async (_what, files, fullCode, message) => {
+    const [code = "", reason] = fullCode.split("/");
     await using stage = new Stage();
     const starting = stage.start("n1", { tls: files.paths });
-    await expect(starting).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
+    await expect(starting).rejects.toMatchObject({
+      code,
+      details: { reason },
+      message: expect.stringMatching(message),
+    });
   });
 
   test("with a file that is missing", async () => {

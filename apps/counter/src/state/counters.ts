@@ -9,7 +9,7 @@ export const counters = defineState({
   commands: {
     /** Returns the value after the addition. */
     add({ counters: values }, { name, by }: { readonly name: string; readonly by: number }) {
-      if (!isName(name)) return rejection("QUORATE_NAME_INVALID", nameRule);
+      if (!isName(name)) return rejection("QUORATE_REQUEST_INVALID", nameRule);
       const before = values.get(name) ?? 0;
       // The sum of two safe integers is less than 2^54 in magnitude, so rounding cannot bring an
       // unsafe sum back into the range.

@@ -4,7 +4,7 @@
 const encoder = new TextEncoder();
 
 /** The bounds of a name. The rejection of a name has them as its facts. */
-export const nameRule = { minBytes: 1, maxBytes: 256 };
+export const nameRule = { reason: "name", minBytes: 1, maxBytes: 256 };
 
 /** Returns true for a string of 1 to 256 bytes of UTF-8. */
 export function isName(name: unknown): boolean {

@@ -112,7 +112,7 @@ function isExpected(
 }
 
 function write(all: WritableTable<Register>, { key, value, ttlMs }: Write, revision: number) {
-  if (!isName(key)) return rejection("QUORATE_NAME_INVALID", nameRule);
+  if (!isName(key)) return rejection("QUORATE_REQUEST_INVALID", nameRule);
   if (!isJson(value)) return rejection("QUORATE_REQUEST_INVALID", { field: "value", rule: "JSON" });
   if (ttlMs !== undefined && !isTtl(ttlMs)) {
     return rejection("QUORATE_REQUEST_INVALID", { field: "ttlMs", rule: ttlRule });

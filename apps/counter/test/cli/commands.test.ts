@@ -1,6 +1,6 @@
 // The output and the exit codes of the commands: data goes to stdout, and messages go to stderr.
 
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { noLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "../http/fake-node.ts";
@@ -163,7 +163,7 @@ test("an index that no node reaches ends with 1, and the node gives up before th
     run(["counter", "get", "hits", "--min-index", "99", "--timeout-ms", "40"], nodes),
   );
   expect(ended).toMatchObject({ exitCode: 1, stdout: "" });
-  expect(ended.stderr).toContain("error: QUORATE_INDEX_NOT_REACHED");
+  expect(ended.stderr).toContain("error: QUORATE_MEMBER_BEHIND/minIndex");
   expect(service.lastQuery?.timeoutMs).toBeLessThan(40);
 });
 
@@ -348,21 +348,23 @@ test("start passes file and flags on and returns the node's exit code", async ()
 
 test.each([
   { code: "QUORATE_CONFIG_INVALID", exitCode: 2 },
-  { code: "QUORATE_TIMEOUTS_UNSAFE", exitCode: 2 },
-  { code: "QUORATE_ADVERTISE_INVALID", exitCode: 2 },
+  { code: "QUORATE_OPTIONS_INVALID", reason: "timeouts", exitCode: 2 },
+  { code: "QUORATE_CONFIG_INVALID", reason: "advertise", exitCode: 2 },
   { code: "QUORATE_ADDRESS_IN_USE", exitCode: 1 },
   { code: "QUORATE_DATA_LOCKED", exitCode: 1 },
   { code: "QUORATE_CLUSTER_MISMATCH", exitCode: 1 },
   { code: "QUORATE_NEVER_HEARD_OF", exitCode: 1 },
 ])(
   "a start that fails with $code ends with $exitCode, its text and its hint",
-  async ({ code, exitCode }) => {
+  async ({ code, reason, exitCode }) => {
     const startNode = () =>
-      Promise.reject(new QuorateError({ code, message: "It did not work.", hint: "Do this." }));
+      Promise.reject(
+        new QuorateError({ code, reason, message: "It did not work.", hint: "Do this." }),
+      );
     expect(await run(["start"], {}, { startNode })).toEqual({
       exitCode,
       stdout: "",
-      stderr: `error: ${code}: It did not work.\n  Do this.\n`,
+      stderr: `error: ${fullCodeOf({ code, reason })}: It did not work.\n  Do this.\n`,
     });
   },
 );
@@ -408,6 +410,6 @@ test("an endpoint that would get the token unencrypted is skipped if there is an
   expect(await add("10.0.0.1:8101,127.0.0.1:8101")).toMatchObject({ exitCode: 0, stdout: "1\n" });
   expect(await add("10.0.0.1:8101,10.0.0.2:8101")).toMatchObject({
     exitCode: 2,
-    stderr: expect.stringContaining("QUORATE_TLS_REQUIRED"),
+    stderr: expect.stringContaining("QUORATE_TLS_FAILED/required"),
   });
 });

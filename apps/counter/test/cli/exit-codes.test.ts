@@ -159,7 +159,7 @@ test.each(["status", "doctor", "leader show"])(
 
 test.each([
   [problem(403, "QUORATE_FORBIDDEN"), 4],
-  [problem(500, "QUORATE_RESTORE_FAILED"), 4],
+  [problem(500, "QUORATE_COMMAND_FAILED", { reason: "onRestore" }), 4],
   [rejecting("QUORATE_STATE_FULL"), 1],
   [responding(404, "<html>"), 4],
   [rejecting("QUORATE_PRECONDITION"), 5],

@@ -13,7 +13,7 @@ const problem = {
 };
 const busy = "error: QUORATE_BUSY: n1 has much to do.\n  Wait.\n";
 const unknown = { ...problem, outcome: "unknown" };
-const noNode = `error: QUORATE_ANSWER_INVALID: ${endpoint} responded with status 503`;
+const noNode = `error: QUORATE_RESPONSE_INVALID: ${endpoint} responded with status 503`;
 
 /** Runs a command against a node that gives this answer to everything. */
 function answered(argv: readonly string[], body: string) {

@@ -111,6 +111,9 @@ test("an empty request that a browser sends for another site is rejected", async
   const reply = await service.request("POST", increments, {
     headers: { origin: "http://evil.test" },
   });
-  expect(reply).toMatchObject({ status: 403, json: { code: "QUORATE_ORIGIN_REJECTED" } });
+  expect(reply).toMatchObject({
+    status: 403,
+    json: { code: "QUORATE_FORBIDDEN", reason: "origin" },
+  });
   expect(service.proposals).toBe(0);
 });

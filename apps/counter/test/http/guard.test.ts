@@ -29,7 +29,8 @@ test("a name that is not one of the node is rejected, unless it is listed", asyn
   const rejected = await send({ url });
   expect(rejected.status).toBe(403);
   expect(await rejected.json()).toMatchObject({
-    code: "QUORATE_HOST_REJECTED",
+    code: "QUORATE_FORBIDDEN",
+    reason: "host",
     detail: 'n1 does not accept the host name "evil.example".',
     hint: expect.stringContaining("http.hosts"),
     outcome: "none",
@@ -68,7 +69,11 @@ test.each([
 ])("a page $page may not change the state", async ({ url, headers }) => {
   const response = await send({ url, headers, rejectsOtherHosts: false });
   expect(response.status).toBe(403);
-  expect(await response.json()).toMatchObject({ code: "QUORATE_ORIGIN_REJECTED", outcome: "none" });
+  expect(await response.json()).toMatchObject({
+    code: "QUORATE_FORBIDDEN",
+    reason: "origin",
+    outcome: "none",
+  });
 });
 
 test.each([

@@ -67,7 +67,10 @@ test.each([["two words"], [""], ["x".repeat(129)], ["schlüssel"], ["\t"]])(
   "the key %j is 400",
   async (key) => {
     const reply = await service.request("POST", increments, withKey(key));
-    expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_KEY_INVALID" } });
+    expect(reply).toMatchObject({
+      status: 400,
+      json: { code: "QUORATE_REQUEST_INVALID", reason: "idempotencyKey" },
+    });
     expect(service.proposals).toBe(0);
   },
 );

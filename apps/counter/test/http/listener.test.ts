@@ -49,7 +49,8 @@ test.each([
     name: "headers over 16 KiB",
     request: `GET /livez HTTP/1.1\r\nhost: a\r\nx: ${"y".repeat(20_000)}\r\n\r\n`,
     status: 431,
-    code: "QUORATE_HEADERS_TOO_LARGE",
+    code: "QUORATE_REQUEST_INVALID",
+    reason: "headersTooLarge",
   },
   {
     name: "a method of proxies",
@@ -75,12 +76,12 @@ test.each([
     status: 400,
     code: "QUORATE_REQUEST_INVALID",
   },
-])("$name is answered with $status as a problem", async ({ request, status, code }) => {
+])("$name is answered with $status as a problem", async ({ request, status, code, reason }) => {
   await using listener = await listen();
   const answer = await exchange(listener, request);
   expect(answer).toContain(`HTTP/1.1 ${status}`);
   expect(answer.toLowerCase()).toContain("content-type: application/problem+json");
-  expect(answer).toContain(`"code":"${code}"`);
+  expect(answer).toContain(JSON.stringify({ code, reason }).slice(1, -1));
 });
 
 test.each(["/livez", "/readyz"])(
@@ -122,7 +123,7 @@ test("a request that arrives too slowly is 408 as a problem", async () => {
   await using listener = await listen({ headersTimeoutMs: 20, requestTimeoutMs: 40 });
   const answer = await exchange(listener, increment);
   expect(answer).toContain("HTTP/1.1 408");
-  expect(answer).toContain('"code":"QUORATE_REQUEST_TIMEOUT"');
+  expect(answer).toContain('"code":"QUORATE_REQUEST_INVALID","reason":"timeout"');
   expect(listener.service.proposals).toBe(0);
 });
 

@@ -1,6 +1,6 @@
 // The routes of the membership: what they make of requests, and how rejections look to a script.
 
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
 import { notLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "./fake-node.ts";
@@ -13,9 +13,9 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-function rejected(reason: string, code = "QUORATE_CHANGE_REJECTED"): QuorateError {
+function rejected(reason: string): QuorateError {
   return new QuorateError({
-    code,
+    code: "QUORATE_CHANGE_REJECTED",
     message: `rejected: ${reason}`,
     hint: "look again",
     details: { reason },
@@ -163,14 +163,14 @@ test("a member with another store is readmitted with that store, others are not"
 
 test.each([
   {
-    failure: rejected("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS"),
+    failure: rejected("changeInProgress"),
     status: 409,
-    code: "QUORATE_CHANGE_IN_PROGRESS",
+    code: "QUORATE_CHANGE_REJECTED",
   },
   {
-    failure: rejected("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
+    failure: rejected("wouldLoseQuorum"),
     status: 422,
-    code: "QUORATE_WOULD_LOSE_QUORUM",
+    code: "QUORATE_CHANGE_REJECTED",
   },
   { failure: rejected("configurationChanged"), status: 412, code: "QUORATE_PRECONDITION" },
   { failure: rejected("unknownServer"), status: 404, code: "QUORATE_CHANGE_REJECTED" },
@@ -230,8 +230,8 @@ test("a member that does not exist cannot be changed", async () => {
     status: 404,
     json: { code: "QUORATE_CHANGE_REJECTED", reason: "unknownServer" },
   });
-  expect((await service.request("DELETE", `${members}/%20`)).json["code"]).toBe(
-    "QUORATE_NAME_INVALID",
+  expect(fullCodeOf((await service.request("DELETE", `${members}/%20`)).json)).toBe(
+    "QUORATE_REQUEST_INVALID/name",
   );
 });
 

@@ -21,7 +21,7 @@ test.each([
   const reply = await service.request("GET", path);
   expect(reply).toMatchObject({
     status: 404,
-    json: { code: "QUORATE_ROUTE_NOT_FOUND", instance: path },
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "route", instance: path },
   });
   expect(reply.headers.get("content-type")).toBe("application/problem+json");
 });
@@ -38,7 +38,10 @@ test.each([
   { method: "PATCH", path: "/readyz", allow: "GET, HEAD" },
 ])("$method $path is 405 with Allow: $allow", async ({ method, path, allow }) => {
   const reply = await service.request(method, path);
-  expect(reply).toMatchObject({ status: 405, json: { code: "QUORATE_METHOD_NOT_ALLOWED" } });
+  expect(reply).toMatchObject({
+    status: 405,
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "method" },
+  });
   expect(reply.headers.get("allow")).toBe(allow);
 });
 
@@ -75,7 +78,10 @@ test.each([
   "%C3%BC".repeat(129),
 ])("the name %s is 400", async (segment) => {
   const reply = await service.request("GET", `/v1/registers/${segment}`);
-  expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_NAME_INVALID" } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "name" },
+  });
 });
 
 test.each([".", ".."])("the name %s is 400 if it arrives at all", async (name) => {
@@ -86,7 +92,10 @@ test.each([".", ".."])("the name %s is 400 if it arrives at all", async (name) =
   };
   // A Request would drop such segments; a raw HTTP request need not.
   const reply = await replyOf(await service.handle(request as unknown as Request));
-  expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_NAME_INVALID" } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "name" },
+  });
 });
 
 test.each([
@@ -101,7 +110,10 @@ test.each([
     body: { value: 1 },
     headers: { "content-type": type },
   });
-  expect(reply).toMatchObject({ status: 415, json: { code: "QUORATE_CONTENT_TYPE" } });
+  expect(reply).toMatchObject({
+    status: 415,
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "contentType" },
+  });
   expect(service.proposals).toBe(0);
 });
 
@@ -134,7 +146,8 @@ test.each([
   expect(reply).toMatchObject({
     status: 400,
     json: {
-      code: "QUORATE_JSON_INVALID",
+      code: "QUORATE_REQUEST_INVALID",
+      reason: "json",
       detail: expect.stringContaining(found),
     },
   });
@@ -142,7 +155,10 @@ test.each([
 
 test("an empty body is 400 where one is needed", async () => {
   const reply = await service.request("PUT", "/v1/registers/a", { body: "" });
-  expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_JSON_INVALID" } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "json" },
+  });
 });
 
 test.each(["[]", "null", "1", '"x"'])("the body %s is 400: it must be an object", async (body) => {
@@ -158,7 +174,7 @@ test("a body that is not UTF-8 is 400", async () => {
   });
   expect(await replyOf(await service.handle(request))).toMatchObject({
     status: 400,
-    json: { code: "QUORATE_JSON_INVALID", detail: "The body is not UTF-8." },
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "json", detail: "The body is not UTF-8." },
   });
 });
 
@@ -234,6 +250,6 @@ test("a compressed body is 415", async () => {
   });
   expect(reply).toMatchObject({
     status: 415,
-    json: { code: "QUORATE_CONTENT_TYPE", outcome: "none" },
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "contentType", outcome: "none" },
   });
 });

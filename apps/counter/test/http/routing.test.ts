@@ -184,7 +184,8 @@ test("an index that the node does not reach in time is 503 with both indexes and
   expect(reply).toMatchObject({
     status: 503,
     json: {
-      code: "QUORATE_INDEX_NOT_REACHED",
+      code: "QUORATE_MEMBER_BEHIND",
+      reason: "minIndex",
       minIndex: 99,
       lastApplied: 1,
       retryable: true,

@@ -180,7 +180,8 @@ export function eventsIn(text: string): ServiceEvent[] {
 export const brokerDown = {
   type: "brokerUnreachable",
   broker: "nats://b",
-  code: "QUORATE_BROKER_UNAVAILABLE",
+  code: "QUORATE_BROKER_FAILED",
+  reason: "unavailable",
   detail: "rejected",
 } as const;
 export const dropped = {

@@ -40,7 +40,7 @@ function factsAt(node: Node): Facts[] {
   if (node.type !== "ObjectExpression") return [];
   const properties = node.properties.filter((each) => each.type === "Property");
   const valueAt = (name: string) => properties.find(({ key }) => nameOf(key) === name)?.value;
-  // A warning has a `detail` instead of a message.
+  // A condition has a `detail` instead of a message.
   const message = valueAt("message") ?? valueAt("detail") ?? valueAt("problem");
   return [{ code: valueAt("code"), message, hint: valueAt("hint"), outcome: valueAt("outcome") }];
 }

@@ -7,7 +7,11 @@ const errorCodes = new Set(errorEntries().map(({ code }) => code));
 
 /** Renders Markdown, and links each error code to its page. HTML in the text is escaped. */
 export function renderProse(markdown: string, locale: Locale): string {
-  return micromark(markdown).replaceAll(/<code>(QUORATE_\w+)<\/code>/g, (html, code: string) =>
-    errorCodes.has(code) ? `<a href="${pageAddress(`errors/${code}`, locale)}">${html}</a>` : html,
+  return micromark(markdown).replaceAll(
+    /<code>(QUORATE_\w+)(?:\/\w+)?<\/code>/g,
+    (html, code: string) =>
+      errorCodes.has(code)
+        ? `<a href="${pageAddress(`errors/${code}`, locale)}">${html}</a>`
+        : html,
   );
 }

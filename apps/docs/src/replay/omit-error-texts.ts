@@ -3,7 +3,9 @@
 
 /** The arguments of each description in the catalogue: strings, joined by commas and plus signs. */
 const DESCRIPTION =
-  /(?<=: (?:permanent|retryable|rejection\w*)\()(?:"[^"]*"|'[^']*'|[\s,+])+(?=\))/g;
+  /(?<=(?:: |\.{3})(?:permanent|retryable|rejection\w*)\()(?:"[^"]*"|'[^']*'|[\s,+])+(?=\))/g;
+/** A title in the catalogue of conditions. */
+const TITLE = /(?<=\btitle: )"[^"]*"/g;
 /** A hint that consists of plain strings. */
 const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
 
@@ -12,8 +14,11 @@ export const omitErrorTexts = {
   name: "omit-error-texts",
   transform(code: string, path: string): string | undefined {
     if (path.endsWith("/error-catalogue.ts")) return code.replaceAll(DESCRIPTION, '"", ""');
-    // The hint of a warning about members can be part of a node's explanation.
-    const mayHaveWarnings = path.includes("/src/members/") && !path.endsWith("errors.ts");
-    return mayHaveWarnings ? undefined : code.replaceAll(HINT, '""');
+    if (path.endsWith("/condition-catalogue.ts")) {
+      return code.replaceAll(TITLE, '""').replaceAll(HINT, '""');
+    }
+    // The hint of a condition about members can be part of a node's explanation.
+    const mayHaveConditions = path.includes("/src/members/") && !path.endsWith("errors.ts");
+    return mayHaveConditions ? undefined : code.replaceAll(HINT, '""');
   },
 };

@@ -14,6 +14,16 @@ test("every code that a source names has a page", () => {
   expect(new Set(entries.map((entry) => entry.code))).toEqual(new Set(named));
 });
 
+test("every reason that a source names with its code is explained", () => {
+  const explained = entries.flatMap(({ code, reasons }) =>
+    reasons.map(({ reason }) => `${code}/${reason}`),
+  );
+  const named = sourcesWith(/QUORATE_/).flatMap(
+    ({ text }) => text.match(/QUORATE_[A-Z_]+\/[a-z]\w+/g) ?? [],
+  );
+  expect(named.filter((fullCode) => !explained.includes(fullCode))).toEqual([]);
+});
+
 test("every code has a title and a remedy", () => {
   expect(entries.filter(({ title, hint }) => title === "" || hint === "")).toEqual([]);
 });
@@ -21,7 +31,7 @@ test("every code has a title and a remedy", () => {
 test("an entry joins the library, HTTP and the command line", () => {
   expect(entryOf("QUORATE_NO_LEADER")).toMatchObject({ retryable: true, status: 503, exitCode: 3 });
   expect(entryOf("QUORATE_CLOSED")?.topic).toBe("Arguments and options");
-  expect(entryOf("QUORATE_INTERNAL")).toMatchObject({ topic: "HTTP", outcome: "unknown" });
+  expect(entryOf("QUORATE_INTERNAL")).toMatchObject({ status: 500, outcome: "unknown" });
   expect(entryOf("QUORATE_CONFIG_INVALID")).toMatchObject({ status: undefined, exitCode: 2 });
 });
 

@@ -2,7 +2,7 @@
 // read or change the replicated state use this client.
 
 import { connect, type FetchFunction, type StateClient } from "@quorate/client";
-import { codeOf } from "@quorate/contracts";
+import { fullCodeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Cli } from "../program/cli.ts";
 
@@ -35,9 +35,10 @@ export function fetchFromAnyNode(cli: Cli): FetchFunction {
   };
   return async (url, init) => {
     const response = await cli.fetch(url, init).catch((error: unknown) => {
-      const isUntrusted = codeOf(error) === "QUORATE_CERTIFICATE_REJECTED";
+      const isUntrusted = fullCodeOf(error) === "QUORATE_TLS_FAILED/certificateRejected";
       if (isUntrusted) skipOnce(url, "its certificate is not accepted");
-      if (codeOf(error) === "QUORATE_TLS_REQUIRED") skipOnce(url, "the token requires TLS");
+      if (fullCodeOf(error) === "QUORATE_TLS_FAILED/required")
+        skipOnce(url, "the token requires TLS");
       throw error;
     });
     if (response.status === 401) skipOnce(url, "it does not accept the token");

@@ -13,7 +13,8 @@ type Sources = {
 
 /**
  * Returns a `fetch` that sends the credentials, and that rejects with
- * `QUORATE_CERTIFICATE_REJECTED` for a node that is not trusted. Throws `QUORATE_OPTIONS_INVALID`.
+ * `QUORATE_TLS_FAILED/certificateRejected` for a node that is not trusted. Throws
+ * `QUORATE_OPTIONS_INVALID`.
  */
 export function fetchWithCredentials(
   sources: Sources,
@@ -70,7 +71,8 @@ function readFile(path: unknown, name: string): string | undefined {
 
 function untrusted(url: string, cause: unknown): QuorateError {
   return new QuorateError({
-    code: "QUORATE_CERTIFICATE_REJECTED",
+    code: "QUORATE_TLS_FAILED",
+    reason: "certificateRejected",
     message: `The certificate of ${new URL(url).origin} is not accepted (${systemCodeOf(cause)}).`,
     hint:
       "Name its authority with --ca-file or QUORATE_CA_FILE, " +

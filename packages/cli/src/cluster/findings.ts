@@ -1,6 +1,7 @@
 // The conditions that `doctor` lists. One fault causes conditions on several nodes, so they are
 // ordered from the likely cause to its symptoms.
 
+import { fullCodeOf, reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
 import {
@@ -45,9 +46,8 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_UNREACHABLE: "down",
   QUORATE_CLOSED: "down",
   QUORATE_NO_LEADER: "leaderless",
-  QUORATE_DISK_SLOW: "slow",
-  QUORATE_LINK_SLOW: "slow",
-  QUORATE_LOOP_SLOW: "slow",
+  QUORATE_SLOW: "slow",
+  "QUORATE_SLOW/election": "fault",
   QUORATE_COMMIT_STALLED: "symptom",
   QUORATE_MEMBER_BEHIND: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",
@@ -111,7 +111,10 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     return [{ kind: "down", node, detail: error.message, hint: portHint }];
   }
   const own = status === undefined ? [] : conditionsOf(status, health);
-  const conditions = error === undefined ? own : [{ code: error.code, detail: error.message }];
+  const conditions =
+    error === undefined
+      ? own
+      : [{ code: error.code, reason: reasonOf(error), detail: error.message }];
   const findings = conditions.map((condition) => findingOf(node, condition));
   if (status === undefined || view === undefined) return findings;
   if (status.diagnosis === undefined && !confirmsLeader) {
@@ -155,9 +158,10 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
 }
 
 function findingOf(node: string, condition: Condition): Finding {
-  const { detail, hint = describeCode(condition.code).hint } = condition;
-  const kind =
-    kindOfCode[condition.code] ?? (condition.rejectsWrites === true ? "writes" : "fault");
+  const fullCode = fullCodeOf(condition);
+  const { detail, hint = describeCode(fullCode).hint } = condition;
+  const listedKind = kindOfCode[fullCode] ?? kindOfCode[condition.code];
+  const kind = listedKind ?? (condition.rejectsWrites === true ? "writes" : "fault");
   // A node without a leader may advise a recovery, although the other nodes have a leader.
   const isRash = kind === "leaderless" && hint.includes("recover");
   return { kind, node, detail, hint: isRash ? "Check that it can reach the other voters." : hint };

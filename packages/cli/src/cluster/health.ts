@@ -1,6 +1,7 @@
 // Combines the reports of all nodes: whether the cluster has a leader now, and how many more
 // failures it tolerates. The commands `status` and `doctor` print the result.
 
+import { reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
@@ -265,7 +266,10 @@ export function jsonOf({
     endpoint,
     reachable: status !== null,
     status,
-    error: error === undefined ? null : { code: error.code, message: error.message },
+    error:
+      error === undefined
+        ? null
+        : { code: error.code, reason: reasonOf(error), message: error.message },
   }));
   const details = {
     cluster: view?.cluster ?? null,

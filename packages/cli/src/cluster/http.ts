@@ -27,7 +27,7 @@ const OTHER_PORT_HINT =
 
 /**
  * Sends a request, and follows up to `maxRedirects` redirects to the leader. Rejects with the error
- * of the node, with `QUORATE_UNREACHABLE`, or with `QUORATE_ANSWER_INVALID`.
+ * of the node, with `QUORATE_UNREACHABLE`, or with `QUORATE_RESPONSE_INVALID`.
  */
 export async function sendJson(
   fetch: FetchFunction,
@@ -75,7 +75,7 @@ export function problemOf(body: Body, endpoint: string, status: number): ErrorFi
   const isRejected = status >= 400 && status < 500 && status !== 408;
   const { outcome = isRejected ? "none" : "unknown" } = body;
   return {
-    code: text("code") || "QUORATE_ANSWER_INVALID",
+    code: text("code") || "QUORATE_RESPONSE_INVALID",
     message: text("detail") || `${endpoint} responded with status ${status}.`,
     hint: text("hint"),
     // A proxy responds with these statuses while its node is down.
@@ -137,7 +137,8 @@ function redirectTargetOf(response: Response, { endpoint, path }: Attempt): stri
 function checkRedirect({ from, to }: { from: string; to: string }, redirectsLeft: number): void {
   if (from.startsWith("https:") && !to.startsWith("https:")) {
     throw new QuorateError({
-      code: "QUORATE_TLS_REQUIRED",
+      code: "QUORATE_TLS_FAILED",
+      reason: "required",
       message:
         `${from} redirects to the leader at ${to}, ` +
         "which would receive the request unencrypted.",

@@ -44,7 +44,7 @@ export async function askMembers(
     return body as MemberList;
   }
   throw new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
+    code: "QUORATE_RESPONSE_INVALID",
     message: "The response contains no list of members.",
     hint: "Check that the endpoint is a Quorate node of this version.",
   });
@@ -59,7 +59,7 @@ export function idIn({ members }: MemberList, name: string): string {
  * Waits until the members `names` respond to the leader, have caught up, and await no promotion. An
  * empty list stands for all members.
  *
- * Rejects with `QUORATE_MEMBER_BEHIND` when the time is over, or with `QUORATE_MEMBERS_OUTDATED` if
+ * Rejects with `QUORATE_MEMBER_BEHIND` when the time is over, or with `QUORATE_CHANGE_REJECTED` if
  * the leader withholds a promotion.
  */
 export async function waitForMembers(cli: Cli, names: readonly string[]): Promise<MemberList> {
@@ -116,9 +116,8 @@ function withheldPromotion(
   { conditions = [] }: MemberList,
   awaited: readonly ListedMember[],
 ): QuorateError | undefined {
-  const code = "QUORATE_MEMBERS_OUTDATED";
   const outdated = conditions.flatMap((condition) =>
-    condition.code === code ? condition.peer : [],
+    condition.code === "QUORATE_MEMBERS_OUTDATED" ? condition.peer : [],
   );
   const learner = awaited.find(
     ({ promotes, matchIndex = 0, lagMs = Infinity }) =>
@@ -127,7 +126,8 @@ function withheldPromotion(
   if (learner === undefined || outdated.length === 0) return undefined;
   const names = outdated.join(", ");
   return new QuorateError({
-    code,
+    code: "QUORATE_CHANGE_REJECTED",
+    reason: "listsTooFew",
     message:
       `${learner.id} has caught up, but stays a learner: the configuration of ${names} lists ` +
       "less than a majority of the voters, and would bootstrap a second cluster on empty disks.",

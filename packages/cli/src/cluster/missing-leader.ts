@@ -10,8 +10,6 @@ import {
   withRemedy,
 } from "./health.ts";
 
-const slowCodes = new Set(["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"]);
-
 /** Returns the cause with its remedy, or undefined if the cluster has a leader. */
 export function explainMissingLeader(health: ClusterHealth): string | undefined {
   const { leaderId, dispute, view, statuses, voters } = health;
@@ -118,7 +116,7 @@ function explainImpairedVoters(
 function explainSlowElection(running: readonly NodeStatus[]): string {
   const slow = running
     .flatMap(({ conditions }) => conditions)
-    .filter(({ code }) => slowCodes.has(code));
+    .filter(({ code, reason }) => code === "QUORATE_SLOW" && reason !== "link");
   if (slow.length === 0) {
     return (
       "Enough voters run, but their votes do not arrive in time. " +

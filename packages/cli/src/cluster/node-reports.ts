@@ -1,7 +1,7 @@
 // Asks every node of a cluster for its status: first the endpoints, then the other members that
 // those nodes list. `health.ts` draws conclusions from the reports.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
 import type { Health } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
@@ -21,7 +21,7 @@ type Target = { readonly endpoint: string; readonly id?: string };
 
 const CONFIRM_PATH = "/v1/cluster/members?forward=true&max_wait_ms=1000";
 const RELAY_TIMEOUT_MS = 2000;
-const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/;
+const credentialCodes = /UNAUTHENTICATED|FORBIDDEN$|TLS|OPTIONS/;
 
 /**
  * Resolves with one report for each node, sorted by name. If no node accepts the credentials, it
@@ -35,7 +35,7 @@ export async function collectReports(
   const askAll = (targets: readonly Target[]) =>
     Promise.all(targets.map((target) => ask(cli, target, confirm)));
   const ofEndpoints = await askAll(endpoints.map((endpoint) => ({ endpoint })));
-  const rejected = ofEndpoints.find(({ error }) => credentialCodes.test(error?.code ?? ""));
+  const rejected = ofEndpoints.find(({ error }) => credentialCodes.test(fullCodeOf(error)));
   if (rejected !== undefined && ofEndpoints.every(({ status }) => status === undefined)) {
     throw rejected.error;
   }

@@ -3,6 +3,7 @@
 
 import { clusterIdHeader, searchLeader } from "@quorate/client/internal";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { baseOf, type Cli } from "../program/cli.ts";
 import { fetchFromAnyNode } from "./client.ts";
 import {
@@ -139,7 +140,7 @@ async function repeatWhileLimited<Result>(request: () => Promise<Result>): Promi
 
 /** Replaces the hints of the client library, which are for programmers, by hints for operators. */
 function withRemedy(error: QuorateError, request: ClusterRequest & { name: string }): QuorateError {
-  const { code, message, retryable, outcome, details, cause } = error;
+  const { code, message, outcome, details, cause } = error;
   const isSummaryOfAttempts = "attempts" in details;
   if (!isSummaryOfAttempts && code !== "QUORATE_UNREACHABLE") return error;
   if (error.outcome === "unknown") {
@@ -152,5 +153,5 @@ function withRemedy(error: QuorateError, request: ClusterRequest & { name: strin
     });
   }
   if (!isQuorateError(cause) || cause.code !== code) return error;
-  return new QuorateError({ code, message, hint: cause.hint, retryable, outcome, details, cause });
+  return copyError(error, { hint: cause.hint });
 }

@@ -1,7 +1,8 @@
 // The commands `members list`, `add`, `promote`, `demote`, `remove`, `change`, `replace`,
 // `prioritize`, `readmit` and `wait`. docs/operate/members.md describes when to use them.
 
-import { QuorateError } from "@quorate/contracts";
+import { QuorateError, reasonOf } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { ListedMember } from "@quorate/server/http";
 import { type Command, InvalidArgumentError } from "commander";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -204,13 +205,12 @@ async function replace(
  * Adds a step to the remedy for outdated lists, which alone would leave the old member in place.
  */
 function addRepeatHint(error: unknown): never {
-  if (!(error instanceof QuorateError) || error.code !== "QUORATE_MEMBERS_OUTDATED") {
+  if (!(error instanceof QuorateError) || reasonOf(error) !== "listsTooFew") {
     throw error;
   }
-  const { code, message, details } = error;
   const remedy = error.hint.replace(/\.?$/, ".");
   const hint = `${remedy} Afterwards, run this command again to complete the replacement.`;
-  throw new QuorateError({ code, message, details, hint });
+  throw copyError(error, { hint });
 }
 
 function print(cli: Cli, list: MemberList): void {

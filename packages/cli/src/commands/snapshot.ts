@@ -1,7 +1,7 @@
 // The commands `backup`, `snapshot take` and `save`, which work with running nodes. The commands
 // `restore` and `snapshot inspect` work with files, and are in `offline.ts` and `disk.ts`.
 
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import type { TakenSnapshot } from "@quorate/server/http";
 import type { Command } from "commander";
 import type { Backup, Retention } from "../files/backups.ts";
@@ -15,7 +15,7 @@ const SNAPSHOT_PATH = "/v1/cluster/snapshot";
 /** Long enough for a large state. */
 const DEFAULT_TIMEOUT_MS = 600_000;
 /** After these errors no further node is asked, because each would reject the same credentials. */
-const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REJECTED/;
+const credentialCodes = /(UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|certificateRejected)$/;
 
 export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
   addClusterOptions(snapshot.command("take"))
@@ -99,7 +99,7 @@ async function save(
     try {
       response = await openResponse(cli, { ...request, endpoint }, "raft-index");
     } catch (error) {
-      if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
+      if (!(error instanceof QuorateError) || credentialCodes.test(fullCodeOf(error))) throw error;
       problems.push(error);
       continue;
     }
@@ -113,7 +113,12 @@ async function save(
   // The error of a node, such as a missing leader, explains more than an endpoint that is down.
   const answer = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
   const hint = "Check that the nodes are running and that there is a leader.";
-  throw new QuorateError({ code: answer?.code ?? "QUORATE_UNREACHABLE", message, hint });
+  throw new QuorateError({
+    code: answer?.code ?? "QUORATE_UNREACHABLE",
+    reason: reasonOf(answer),
+    message,
+    hint,
+  });
 }
 
 /** Yields the body, and throws at its end if bytes are missing. */
@@ -132,5 +137,5 @@ async function* completeBody({ body, headers }: Response): AsyncIterable<Uint8Ar
   }
   const message = `The snapshot ended after ${bytes} of ${expectedBytes} bytes${reason}.`;
   const hint = "Try again: the node may have stopped during the transfer.";
-  throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, retryable: true });
+  throw new QuorateError({ code: "QUORATE_RESPONSE_INVALID", message, hint, retryable: true });
 }

@@ -1,6 +1,7 @@
 // The command `status`. It prints one table with the status of every node, once or continuously.
 
 import { setTimeout as pause } from "node:timers/promises";
+import { fullCodeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import {
@@ -34,7 +35,7 @@ const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STATE_FULL: "state full",
   QUORATE_STATE_DIVERGED: "state differs",
-  QUORATE_BROKER_UNAVAILABLE: "broker unreachable",
+  "QUORATE_BROKER_FAILED/unavailable": "broker unreachable",
 };
 
 export function addStatusCommand(cli: Cli): void {
@@ -171,11 +172,11 @@ function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): strin
   const { id, status, error } = report;
   const ownConditions = status?.conditions.filter(({ peer }) => peer === undefined) ?? [];
   const conditions = error === undefined ? ownConditions : [error];
-  const errors = conditions.map(({ code }) => conditionNames[code] ?? code);
+  const errors = conditions.map(fullCodeOf).map((code) => conditionNames[code] ?? code);
   const stateAtLeader = view?.role === "leader" ? stateOf(view, id) : undefined;
   if (stateAtLeader !== undefined && stateAtLeader !== "ok") errors.push(stateAtLeader);
   for (const { id: peer, lastError } of status?.members ?? []) {
-    if (lastError?.current) errors.push(`${peer}: ${inWords(lastError.code)}`);
+    if (lastError?.current) errors.push(`${peer}: ${inWords(fullCodeOf(lastError))}`);
   }
   return errors.join(", ");
 }
@@ -184,7 +185,8 @@ function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): strin
 function inWords(code: string): string {
   return code
     .replace(/^QUORATE_(PEER_)?/, "")
-    .replaceAll("_", " ")
+    .replace(/_FAILED\/|\//, " ")
+    .replaceAll(/_|(?<=[a-z])(?=[A-Z])/g, " ")
     .toLowerCase();
 }
 
@@ -205,13 +207,13 @@ function detailsOf(health: ClusterHealth): readonly string[] {
 function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly string[] {
   const { endpoint, error, status } = report;
   if (status === undefined) {
-    const failure = `${endpoint}: ${error?.code}: ${error?.message}`;
+    const failure = `${endpoint}: ${fullCodeOf(error)}: ${error?.message}`;
     const hint = wrongPortHintOf(endpoint, error?.cause);
     return hint === undefined ? [failure] : [failure, `  ${hint}`];
   }
   const foreign = foreignClusterOf(report, health.clusterId);
   const conditions = (foreign === undefined ? conditionsOf(status, health) : [foreign]).map(
-    (condition) => `${condition.code}: ${withRemedy(condition)}`,
+    (condition) => `${fullCodeOf(condition)}: ${withRemedy(condition)}`,
   );
   return [...conditions, ...diagnosisOf(status)].map((line) => `${status.id}: ${line}`);
 }

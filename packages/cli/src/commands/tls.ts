@@ -171,7 +171,12 @@ async function runCopy(command: string): Promise<void> {
   if (code === 0) return;
   const message = `the command of --copy ended with ${signal ?? code}`;
   const hint = "Correct it, and run this command again.";
-  throw new QuorateError<string>({ code: "QUORATE_COPY_FAILED", message, hint });
+  throw new QuorateError<string>({
+    code: "QUORATE_TLS_FAILED",
+    reason: "notCopied",
+    message,
+    hint,
+  });
 }
 
 /**

@@ -9,7 +9,7 @@ type FileOptions = ConstructorParameters<typeof CertificateFiles>[0];
 
 /**
  * Resolves with warnings, for example about a certificate that expires soon. Rejects with
- * `QUORATE_TLS_UNUSABLE`.
+ * `QUORATE_TLS_FAILED/unusable`.
  */
 export async function checkCertificates(config: Config): Promise<readonly string[]> {
   const { cluster, id, transport } = config;
@@ -21,7 +21,8 @@ export async function checkCertificates(config: Config): Promise<readonly string
       check: ({ identities }) => {
         if (identity === undefined || identities.includes(identity)) return;
         throw new QuorateError({
-          code: "QUORATE_TLS_UNUSABLE",
+          code: "QUORATE_TLS_FAILED",
+          reason: "unusable",
           message: `${options.name}.cert (${options.files.cert}) does not name ${identity}`,
           hint: `Use the certificate of ${id}.`,
         });

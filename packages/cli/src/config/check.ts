@@ -17,8 +17,8 @@ import type { CheckedConfig, Config } from "./types.ts";
  * Checks a configuration completely. `source` names it in errors, for example by its file.
  * `machine` supplies the addresses that hints suggest.
  *
- * Throws one error for all mistakes: `QUORATE_CONFIG_INVALID`, `QUORATE_ADVERTISE_INVALID` or
- * `QUORATE_TIMEOUTS_UNSAFE`.
+ * Throws one error for all mistakes: `QUORATE_CONFIG_INVALID`, `QUORATE_CONFIG_INVALID/advertise`
+ * or `QUORATE_OPTIONS_INVALID/timeouts`.
  */
 export function checkConfig(
   unchecked: unknown,
@@ -93,7 +93,8 @@ function checkRaft(raft: Settings["raft"], problems: Problems): void {
     const shorterHeartbeat = maxHeartbeatMs > 0 ? `heartbeatMs ${maxHeartbeatMs} or less, or ` : "";
     const longerTimeout = `electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more`;
     problems.add({
-      code: "QUORATE_TIMEOUTS_UNSAFE",
+      code: "QUORATE_OPTIONS_INVALID",
+      reason: "timeouts",
       path: "raft",
       message:
         `electionTimeoutMs begins at ${minTimeoutMs} ms, ` +

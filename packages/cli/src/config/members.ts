@@ -155,7 +155,8 @@ function unreachable(
   const candidates = hosts.map((host) => formatHostPort({ host, port })).join(", ");
   const suggestion = candidates === "" ? "" : ` This machine's addresses: ${candidates}.`;
   return {
-    code: "QUORATE_ADVERTISE_INVALID",
+    code: "QUORATE_CONFIG_INVALID",
+    reason: "advertise",
     path,
     message: `"${text}" cannot be reached by the other nodes`,
     hint:

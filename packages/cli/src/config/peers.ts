@@ -119,7 +119,8 @@ function checkAdvertised(purpose: keyof Member, template: string, problems: Prob
   const address = normalAddress(purpose, text);
   if (address === undefined || isWildcard(address.host) || address.host.includes("{")) {
     problems.add({
-      code: "QUORATE_ADVERTISE_INVALID",
+      code: "QUORATE_CONFIG_INVALID",
+      reason: "advertise",
       path: `advertise.${purpose}`,
       message: `"${template}" cannot be reached by others`,
       hint:

@@ -13,6 +13,7 @@ export type Problem = {
   readonly hint: string;
   /** Default: `QUORATE_CONFIG_INVALID`. */
   readonly code?: string;
+  readonly reason?: string;
 };
 
 export const seeExample = 'See the example in the guide "Configure nodes" of Quorate.';
@@ -21,7 +22,7 @@ const whereToCorrect = "Set the keys in the file of --config FILE, with flags, o
 export class Problems {
   /** Risks that do not prevent the start. */
   readonly warnings: string[] = [];
-  readonly #problems: Required<Problem>[] = [];
+  readonly #problems: Problem[] = [];
   readonly #source: string;
 
   /** `source` names the configuration in the error, for example by its file. */
@@ -58,6 +59,7 @@ export class Problems {
     const isSingle = first !== undefined && problems.length === 1;
     return new QuorateError({
       code: first?.code ?? "QUORATE_CONFIG_INVALID",
+      reason: first?.reason,
       message: `${this.#source}: ${isSingle ? describeProblem(first) : listProblems(problems)}`,
       hint: isSingle ? first.hint : `${whereToCorrect}\n${seeExample}`,
       details: { problems },

@@ -1,6 +1,8 @@
 // The exit code of every error, and the titles and remedies of the errors that only the command
 // line has. The exit codes are a published interface.
 
+import { conditionCatalogue } from "@quorate/contracts";
+import { descriptionOf } from "@quorate/contracts/internal";
 import { describeProblem } from "@quorate/server/internal";
 
 export const exitCodes = {
@@ -29,12 +31,12 @@ const ownErrors: Readonly<Record<string, Description>> = {
     "The configuration is not valid",
     "Correct the configuration.",
   ),
-  QUORATE_ADVERTISE_INVALID: entry(
+  "QUORATE_CONFIG_INVALID/advertise": entry(
     usage,
     "Other nodes cannot connect to an advertised address",
     "Advertise an address of this machine.",
   ),
-  QUORATE_COPY_FAILED: entry(
+  "QUORATE_TLS_FAILED/notCopied": entry(
     failure,
     "The certificates were not copied",
     "Correct the command of --copy, and run this command again.",
@@ -79,8 +81,8 @@ const hints: Readonly<Record<string, string>> = {
   QUORATE_STATE_FULL: "Delete data from the state, or raise limits.maxStateBytes on every node.",
   QUORATE_UNAUTHENTICATED:
     "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
-  QUORATE_TLS_REQUIRED: "Give every member an https:// address.",
-  QUORATE_CERTIFICATE_MISMATCH:
+  "QUORATE_TLS_FAILED/required": "Give every member an https:// address.",
+  "QUORATE_TLS_FAILED/certificateMismatch":
     "Use a separate certificate for each node; quorate tls show prints its name.",
 };
 
@@ -95,26 +97,21 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_LOCK_LOST: preconditionFailed,
   QUORATE_PRECONDITION: preconditionFailed,
   QUORATE_UNREACHABLE: unreachable,
-  QUORATE_COMMAND_UNKNOWN: usage,
-  QUORATE_QUERY_UNKNOWN: usage,
+  QUORATE_NOT_DEFINED: usage,
   QUORATE_INPUT_INVALID: usage,
-  QUORATE_DATA_INVALID: usage,
   QUORATE_REQUEST_INVALID: usage,
-  QUORATE_JSON_INVALID: usage,
-  QUORATE_NAME_INVALID: usage,
-  QUORATE_KEY_INVALID: usage,
-  QUORATE_CONTENT_TYPE: usage,
-  QUORATE_ROUTE_NOT_FOUND: usage,
-  QUORATE_METHOD_NOT_ALLOWED: usage,
-  QUORATE_HOST_REJECTED: usage,
-  QUORATE_ORIGIN_REJECTED: usage,
-  QUORATE_HEADERS_TOO_LARGE: usage,
-  QUORATE_TLS_UNUSABLE: usage,
-  QUORATE_TLS_REQUIRED: usage,
-  QUORATE_CERTIFICATE_MISMATCH: usage,
-  QUORATE_TIMEOUTS_UNSAFE: usage,
+  "QUORATE_FORBIDDEN/host": usage,
+  "QUORATE_FORBIDDEN/origin": usage,
+  "QUORATE_TLS_FAILED/unusable": usage,
+  "QUORATE_TLS_FAILED/required": usage,
+  "QUORATE_TLS_FAILED/certificateMismatch": usage,
   QUORATE_OPTIONS_INVALID: usage,
   QUORATE_ARGUMENT_INVALID: usage,
+  // These can fail although the command was typed correctly.
+  "QUORATE_OPTIONS_INVALID/address": failure,
+  "QUORATE_ARGUMENT_INVALID/notEncodable": failure,
+  "QUORATE_INPUT_INVALID/malformedBytes": failure,
+  "QUORATE_REQUEST_INVALID/timeout": failure,
 };
 
 /** All error codes in the tables of this file. */
@@ -124,18 +121,15 @@ export const catalogueCodes: readonly string[] = Object.keys({
   ...exitCodesOfErrors,
 });
 
-/** Returns the description of a code, or a general one if no table has it. */
-export function describeCode(code: string): Description {
+/** Returns the description of a result of `fullCodeOf`, or a general one if no table has it. */
+export function describeCode(fullCode: string): Description {
+  const [code = ""] = fullCode.split("/");
   if (/^E[A-Z]+$/.test(code)) {
     return { ...systemError, hint: systemHints[code] ?? systemError.hint };
   }
-  const { title, hint } = describeProblem(code);
-  if (!catalogueCodes.includes(code)) return { title, hint, exitCode: failure };
-  return (
-    ownErrors[code] ?? {
-      title,
-      hint: hints[code] ?? hint,
-      exitCode: exitCodesOfErrors[code] ?? failure,
-    }
-  );
+  const { title, hint } = descriptionOf(fullCode, conditionCatalogue) ?? describeProblem(fullCode);
+  const key = catalogueCodes.includes(fullCode) ? fullCode : code;
+  if (!catalogueCodes.includes(key)) return { title, hint, exitCode: failure };
+  const exitCode = exitCodesOfErrors[key] ?? exitCodesOfErrors[code] ?? failure;
+  return ownErrors[key] ?? { title, hint: hints[key] ?? hint, exitCode };
 }

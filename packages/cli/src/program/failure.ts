@@ -3,7 +3,7 @@
 // The outcome of an error covers only the step that has failed, but a script repeats the whole
 // command. So the reported outcome is unknown if any step may have taken effect: see `Cli.change`.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { CommanderError } from "commander";
 import { describeLastResponder } from "../cluster/requests.ts";
 import { type Cli, UsageError } from "./cli.ts";
@@ -47,13 +47,14 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
   }
   // The errors of other libraries may have a `hint` and `details` too, but of any type.
   const details = isOurError(error) ? error : { message: error.message };
-  const hint = cli.programName.translate(hintOf(cli, code, details));
+  const fullCode = fullCodeOf(error);
+  const hint = cli.programName.translate(hintOf(cli, fullCode, details));
   if (cli.isJson) await printJson(cli, details, { code, hint });
   // The message of a system error begins with its code.
   const hasCode = error.message.startsWith(`${code}: `);
-  printText(cli, { message: hasCode ? error.message : `${code}: ${error.message}`, hint });
+  printText(cli, { message: hasCode ? error.message : `${fullCode}: ${error.message}`, hint });
   if (isOurError(error) && error.docs !== undefined) cli.io.stderr(`  See ${error.docs}\n`);
-  return describeCode(code).exitCode;
+  return describeCode(fullCode).exitCode;
 }
 
 /** Also accepts an error from another copy of `@quorate/contracts`, where `instanceof` fails. */

@@ -2,7 +2,8 @@
 // offers it as `write`.
 
 import type { ClientCallOptions } from "@quorate/client";
-import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { type PlannedCalls, rejectionOf, type State } from "@quorate/state";
 import { type Call, commandPlanners } from "@quorate/state/internal";
 import { connectClient } from "../cluster/client.ts";
@@ -93,7 +94,7 @@ function explainRejection(
     message: describeRejection?.(code, details) ?? messageOf(error),
     // Only the codes of Quorate have a known remedy.
     hint: isQuorateError(error)
-      ? describeCode(code).hint
+      ? describeCode(fullCodeOf({ code, details })).hint
       : "The rejected call has changed nothing.",
     details: typeof details === "object" ? { ...details } : { details },
     cause: error,
@@ -106,15 +107,13 @@ function withRemedy(
   cause: QuorateError,
   { idempotencyKey, hasKeyOption }: WriteOptions,
 ): QuorateError {
-  const { code, message, retryable } = cause;
-  const fields = { code, message, retryable, outcome: "unknown", cause } as const;
   // A new cluster may not have the key of a write that it contains.
-  if (!hasKeyOption || code === "QUORATE_CLUSTER_CHANGED") {
+  if (!hasKeyOption || cause.code === "QUORATE_CLUSTER_CHANGED") {
     const hint = "Read back before you repeat it: the write may have taken effect.";
-    return new QuorateError({ ...fields, hint, details: cause.details });
+    return copyError(cause, { outcome: "unknown", cause, hint });
   }
   const hint =
     `Read back, or repeat it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
     "when limits.keyWindowMs has passed since the first attempt, by default after one minute.";
-  return new QuorateError({ ...fields, hint, details: { idempotencyKey } });
+  return copyError(cause, { outcome: "unknown", cause, hint, details: { idempotencyKey } });
 }

@@ -35,7 +35,7 @@ export class AccessFiles {
     this.#logger = logger;
   }
 
-  /** Loads the certificates. Rejects with `QUORATE_TLS_UNUSABLE`. */
+  /** Loads the certificates. Rejects with `QUORATE_TLS_FAILED/unusable`. */
   async load(): Promise<void> {
     const { config } = this.#checked;
     for (const port of ["http", "client"] as const) {

@@ -3,6 +3,7 @@
 
 import modules from "node:module";
 import { isatty } from "node:tty";
+import { fullCodeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import { memoryOfProcess } from "@quorate/node/internal";
 import closeWithGrace from "close-with-grace";
@@ -50,8 +51,11 @@ export async function runNode<S extends State>(
   if ("flushCompileCache" in modules) modules.flushCompileCache();
   tuneHeap(memoryOfProcess().processBytes);
 
-  const { code, detail, hint } = await server.failed;
-  tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
+  const failure = await server.failed;
+  const { code, detail, hint } = failure;
+  tell(
+    `error: ${fullCodeOf(failure)}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`,
+  );
   signalHandlers.uninstall();
   await server.close();
   if (isCorruption({ code }) && checked.config.storage.onCorruption === "rebuild") {

@@ -86,8 +86,8 @@ export function issueCertificate(options: {
 /**
  * Reads the key of an authority and its certificate. Ignores other certificates in the same file.
  *
- * Returns undefined if both files are missing. Throws `QUORATE_TLS_UNUSABLE` if only one file is
- * missing, or if no certificate matches the key.
+ * Returns undefined if both files are missing. Throws `QUORATE_TLS_FAILED/unusable` if only one
+ * file is missing, or if no certificate matches the key.
  */
 export function readAuthority(files: Pair): Pair | undefined {
   if (!existsSync(files.cert) && !existsSync(files.key)) return undefined;
@@ -96,7 +96,8 @@ export function readAuthority(files: Pair): Pair | undefined {
   const certificate = certificateOfKey({ cert: read(files.cert), key });
   if (certificate !== undefined) return { cert: String(certificate), key };
   throw new QuorateError({
-    code: "QUORATE_TLS_UNUSABLE",
+    code: "QUORATE_TLS_FAILED",
+    reason: "unusable",
     message: `${files.cert} and ${files.key} do not belong together, or one of them is missing.`,
     hint:
       "Restore the missing file, or choose another folder: " +

@@ -49,8 +49,8 @@ export type InitResult = {
  * Creates the missing files in the folder. It never replaces the authority, and replaces other
  * certificates only with `renew`.
  *
- * Rejects with `QUORATE_CONFIG_INVALID` if a name cannot be used, and with `QUORATE_TLS_UNUSABLE`
- * if the folder has an authority without its key.
+ * Rejects with `QUORATE_CONFIG_INVALID` if a name cannot be used, and with
+ * `QUORATE_TLS_FAILED/unusable` if the folder has an authority without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
   const { directory, cluster, validDays, hostsOf } = options;

@@ -48,7 +48,7 @@ type Rotation = {
 
 /**
  * Yields the three steps. Take the next step only when every node has loaded the previous step.
- * Throws `QUORATE_TLS_UNUSABLE` if the folder has no authority with its key.
+ * Throws `QUORATE_TLS_FAILED/unusable` if the folder has no authority with its key.
  */
 export async function* rotationSteps(
   directory: string,
@@ -152,5 +152,5 @@ function subjectOf(certificate: X509Certificate): string {
 function noAuthority(file: string): QuorateError {
   const message = `The authority to replace is not in ${file}.`;
   const hint = "Name the folder of quorate tls init with --directory.";
-  return new QuorateError({ code: "QUORATE_TLS_UNUSABLE", message, hint });
+  return new QuorateError({ code: "QUORATE_TLS_FAILED", reason: "unusable", message, hint });
 }

@@ -21,7 +21,10 @@ type CertificateDetails = {
   readonly fingerprint: string;
 };
 
-/** Throws `QUORATE_TLS_UNUSABLE` if the file has no certificate, or a part of it is unreadable. */
+/**
+ * Throws `QUORATE_TLS_FAILED/unusable` if the file has no certificate, or a part of it is
+ * unreadable.
+ */
 export function readCertificates(file: string): readonly X509Certificate[] {
   return certificatesIn(readTextFile(file), file).map((pem) => new X509Certificate(pem));
 }

@@ -76,7 +76,7 @@ test.each([
 
 test.each([
   ["QUORATE_SNAPSHOT_CORRUPT", nodeWith("stale")],
-  ["QUORATE_ANSWER_INVALID", nodeWith("sta")],
+  ["QUORATE_RESPONSE_INVALID", nodeWith("sta")],
   ["QUORATE_UNREACHABLE", {}],
 ])("a backup that fails with %s leaves the directory as it was", async (code, nodes) => {
   const { exitCode, stderr, left } = await backUp(nodes, "--keep", "1");

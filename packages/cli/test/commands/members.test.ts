@@ -82,7 +82,7 @@ test("a change is not sent to an http:// address by a node with an https:// addr
   });
   expect({ exitCode, changes: leader.changes }).toEqual({ exitCode: 2, changes: [] });
   expect(stderr).toMatch(
-    /QUORATE_TLS_REQUIRED: https:\/\/127\.0\.0\.1:8102 redirects to the leader at http:/,
+    /QUORATE_TLS_FAILED\/required: https:\/\/127\.0\.0\.1:8102 redirects to the leader at http:/,
   );
 });
 
@@ -142,15 +142,15 @@ test("change asks for several changes in one step, and for at least one", async 
 
 test.each([
   {
-    failure: rejected("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
+    failure: rejected("wouldLoseQuorum"),
     exitCode: 1,
     says: "look again",
   },
   { failure: rejected("configurationChanged"), exitCode: 5, says: "List the members again" },
   {
-    failure: rejected("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS", true),
+    failure: rejected("changeInProgress", true),
     exitCode: 1,
-    says: "CHANGE_IN_PROGRESS",
+    says: "CHANGE_REJECTED/changeInProgress",
   },
   { failure: noLeader, exitCode: 3, says: "QUORATE_NO_LEADER" },
   { failure: timedOut, exitCode: 4, says: "List the members before you repeat the request" },
@@ -167,13 +167,9 @@ test.each([
   },
 );
 
-function rejected(
-  reason: string,
-  code = "QUORATE_CHANGE_REJECTED",
-  retryable = false,
-): QuorateError {
+function rejected(reason: string, retryable = false): QuorateError {
   return new QuorateError({
-    code,
+    code: "QUORATE_CHANGE_REJECTED",
     message: `rejected: ${reason}`,
     hint: "look again",
     retryable,
@@ -253,10 +249,7 @@ test("replace reports its progress if the removal is rejected, and a second run 
   service.status = { peers, configuration: { voters: ["n1", "n2", "n4"], learners: [] } };
   const argv = ["members", "replace", "n2", "n4", "--http", "h:2"];
   const fetch = (url: string, init: RequestInit): Promise<Response> => {
-    service.failure =
-      init.method === "DELETE"
-        ? rejected("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM")
-        : undefined;
+    service.failure = init.method === "DELETE" ? rejected("wouldLoseQuorum") : undefined;
     return Promise.resolve(service.handle(new Request(url, init)));
   };
   const ended = await run(argv, nodes, { fetch });
@@ -264,7 +257,7 @@ test("replace reports its progress if the removal is rejected, and a second run 
   expect(ended.stderr).toMatch(
     new RegExp(
       "^n4 was added; waiting until it has caught up\nn4 is a voter; removing n2\n" +
-        "error: QUORATE_WOULD_LOSE_QUORUM",
+        "error: QUORATE_CHANGE_REJECTED/wouldLoseQuorum",
     ),
   );
   service.failure = undefined;

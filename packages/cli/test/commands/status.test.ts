@@ -93,7 +93,7 @@ test("an endpoint that redirects to no address is reported, and the others are s
       : new Response(null, { status: 307, headers: { location: "http://[" } });
   const shown = await run(["status"], nodes, { fetch });
   expect(shown.exitCode).toBe(0);
-  expect(shown.stderr).toContain("http://127.0.0.1:8102: QUORATE_ANSWER_INVALID");
+  expect(shown.stderr).toContain("http://127.0.0.1:8102: QUORATE_RESPONSE_INVALID");
 });
 
 test("a condition that the diagnosis repeats is printed once", async () => {

@@ -141,7 +141,7 @@ describe("quorate tls init", () => {
     rmSync(join(directory, "ca-key.pem"));
     const { exitCode, stderr } = await forDemo();
     expect(exitCode).toBe(2);
-    expect(stderr).toMatch(/QUORATE_TLS_UNUSABLE: .* one of them is missing/);
+    expect(stderr).toMatch(/QUORATE_TLS_FAILED\/unusable: .* one of them is missing/);
   });
 });
 

@@ -142,6 +142,7 @@ const bad: readonly {
   text: string;
   hint?: string;
   code?: string;
+  reason?: string;
 }[] = [
   {
     path: ["storage", "onCorruption"],
@@ -270,7 +271,8 @@ const bad: readonly {
       '    Set "secret" (openssl rand -base64 32), ' +
       'or "tls" in "transport" (quorate tls init makes certificates), or "insecure": ' +
       "true if any device in that network may read and change your data.",
-    code: "QUORATE_ADVERTISE_INVALID",
+    code: "QUORATE_CONFIG_INVALID",
+    reason: "advertise",
   },
   {
     path: ["members", "n1", "client"],
@@ -281,7 +283,8 @@ const bad: readonly {
     path: ["members", "n1", "client"],
     value: "0.0.0.0:8201",
     text: 'n1.json: members.n1.client: "0.0.0.0:8201" cannot be reached by the other nodes',
-    code: "QUORATE_ADVERTISE_INVALID",
+    code: "QUORATE_CONFIG_INVALID",
+    reason: "advertise",
   },
   {
     path: ["client"],
@@ -388,7 +391,8 @@ const bad: readonly {
       "n1.json: raft: electionTimeoutMs begins at 150 ms, less than 3 heartbeats of 100 ms: " +
       "one lost heartbeat could cause an election",
     hint: "Use heartbeatMs 50 or less, or electionTimeoutMs [300, 600] or more.",
-    code: "QUORATE_TIMEOUTS_UNSAFE",
+    code: "QUORATE_OPTIONS_INVALID",
+    reason: "timeouts",
   },
   {
     path: ["raft"],
@@ -436,11 +440,12 @@ const bad: readonly {
 
 const anyHint: unknown = expect.stringMatching(/\.$/);
 
-test.each(bad)("$path = $value: $text", ({ path, value, text, hint = anyHint, code }) => {
+test.each(bad)("$path = $value: $text", ({ path, value, text, hint = anyHint, code, reason }) => {
   expect(() => check(withValue(path, value))).toThrow(
     expect.objectContaining({
       message: text,
       code: code ?? "QUORATE_CONFIG_INVALID",
+      details: { reason, problems: expect.any(Array) },
       hint,
     }),
   );

@@ -131,7 +131,9 @@ test("config check with an id reads the certificates of that node", async () => 
     exitCode: 0,
     stderr: expect.stringMatching(/^warning/),
   });
-  expect((await check(envOf("{id}"), "--id", "n2")).stderr).toContain("QUORATE_TLS_UNUSABLE");
+  expect((await check(envOf("{id}"), "--id", "n2")).stderr).toContain(
+    "QUORATE_TLS_FAILED/unusable",
+  );
   expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain("does not name");
 });
 

@@ -255,7 +255,8 @@ export async function replyOf(response: Response): Promise<Reply> {
 /** The error of a node whose wait for an index has timed out. */
 function indexNotReached(minIndex: number | undefined, lastApplied: number): QuorateError {
   const fields = {
-    code: "QUORATE_INDEX_NOT_REACHED",
+    code: "QUORATE_MEMBER_BEHIND",
+    details: { reason: "minIndex" },
     message: "not reached",
     hint: "ask another node",
   } as const;

@@ -5,7 +5,7 @@ import { encodeFrame, FrameReader } from "@quorate/connection";
 import { Liveness, maxHandshakeBytes, readRejection } from "@quorate/connection/internal";
 import type { FrameLimits, FrameType } from "@quorate/connection";
 import type { Overdue } from "@quorate/connection/internal";
-import { isQuorateError, type QuorateError } from "@quorate/contracts";
+import { fullCodeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { ConnectSettings } from "../options.ts";
 import type { ByteChannel } from "../protocol/channel.ts";
@@ -212,12 +212,12 @@ export class Connection {
     if (type === "answers") this.#onAnswers(new MessageReader(payload));
     else if (type === "welcome") this.#onWelcome(readWelcome(payload));
     else if (type === "rejection") {
-      const { code, detail } = readRejection(payload);
+      const { code, reason, detail } = readRejection(payload);
       // Only a rejected hello is final. If a token is revoked later, the next connection may have a
       // new token.
       const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
       this.#destroy(
-        `${code}: ${detail}`,
+        `${fullCodeOf({ code, reason })}: ${detail}`,
         isDenied ? denied(this.#endpoint, { code, detail }) : undefined,
       );
     }

@@ -23,8 +23,8 @@ export type Credentials = {
 };
 
 /**
- * Returns the token for a URL. Throws `QUORATE_TLS_REQUIRED`, or `QUORATE_OPTIONS_INVALID` if the
- * token is malformed.
+ * Returns the token for a URL. Throws `QUORATE_TLS_FAILED/required`, or `QUORATE_OPTIONS_INVALID`
+ * if the token is malformed.
  */
 export function tokenFor(url: string, { token, insecure }: Credentials): string | undefined {
   if (token === undefined) return undefined;
@@ -34,7 +34,7 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
     const message = `the token was not sent to ${target}, because it would travel unencrypted`;
     const hint =
       "use https:// or tls:// for all nodes, or the option insecure in a trusted network";
-    throw new QuorateError({ code: "QUORATE_TLS_REQUIRED", message, hint });
+    throw new QuorateError({ code: "QUORATE_TLS_FAILED", reason: "required", message, hint });
   }
   const text = typeof token === "function" ? token() : token;
   // RFC 6750, section 2.1. The error does not quote the token.
@@ -48,7 +48,7 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
 }
 
 /**
- * Returns a `fetch` that sends the credentials. Throws `QUORATE_TLS_UNUSABLE`.
+ * Returns a `fetch` that sends the credentials. Throws `QUORATE_TLS_FAILED/unusable`.
  *
  * The returned function rejects with the errors of `tokenFor`. It follows no redirects, because
  * their URLs would escape that check. Bodies must be strings or bytes. If the option `fetch` is

@@ -142,13 +142,13 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
   const { status, headers, body } = response;
   const isRejection = status >= 400 && status < 500 && status !== 408;
   if (isRejection && headers.get("content-type") === "application/problem+json") {
-    const { code, detail, hint }: Record<string, unknown> = Object(await response.json());
+    const { code, reason, detail, hint }: Record<string, unknown> = Object(await response.json());
     if (typeof code === "string" && code.startsWith("QUORATE_")) {
-      return denied(endpoint, { code, detail, hint });
+      return denied(endpoint, { code, reason, detail, hint });
     }
   } else await body?.cancel();
   return new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
+    code: "QUORATE_RESPONSE_INVALID",
     message:
       `${endpoint}${clientPath} responded with status ${status}, ` +
       "and not with the answer of a node",
@@ -161,7 +161,7 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
 
 /** Returns the error for a `fetch` that has rejected. Errors about credentials stay unchanged. */
 function failureOf(error: unknown, endpoint: string): QuorateError {
-  const ofCredentials = /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REJECTED|OPTIONS_INVALID)$/;
+  const ofCredentials = /^QUORATE_(?:TLS_FAILED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
   return lost(endpoint, describeFailure(error), wasNotSent(error) ? "none" : "unknown");
 }

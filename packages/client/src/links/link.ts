@@ -1,7 +1,8 @@
 // The types and errors that both kinds of link share: client ports (`connection.ts`) and HTTP
 // (`http.ts`).
 
-import { codeOf, errorCatalogue, type Outcome, QuorateError } from "@quorate/contracts";
+import { codeOf, fullCodeOf, type Outcome, QuorateError, reasonOf } from "@quorate/contracts";
+import { descriptionOf } from "@quorate/contracts/internal";
 
 /** The part of `fetch` that the client uses. It must honour `init.signal`. */
 export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
@@ -45,13 +46,15 @@ export function baseOf({ protocol, host, pathname }: URL): string {
  */
 export function denied(
   endpoint: string,
-  reason: { code: string; detail: unknown; hint?: unknown },
+  rejection: { code: string; reason?: unknown; detail: unknown; hint?: unknown },
 ): QuorateError {
-  const { code, detail } = reason;
+  const { code, detail } = rejection;
   // Prefer the hint of the catalogue. The node's hint is written for users of plain HTTP.
-  const hint = errorCatalogue[code]?.hint ?? (typeof reason.hint === "string" ? reason.hint : "");
+  const hintOfNode = typeof rejection.hint === "string" ? rejection.hint : "";
+  const hint = descriptionOf(fullCodeOf(rejection))?.hint ?? hintOfNode;
   return new QuorateError({
     code,
+    reason: reasonOf(rejection),
     message: `${endpoint}: ${String(detail)}`,
     hint,
     details: { endpoint },

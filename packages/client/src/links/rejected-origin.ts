@@ -1,10 +1,8 @@
 // Finds out whether a request of a page has failed because the node rejects the page's origin. A
 // browser reports that like a failure of the network, so the client asks the node.
 
-import { type Outcome, QuorateError } from "@quorate/contracts";
+import { fullCodeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import { clientPath } from "../protocol/http.ts";
-
-const code = "QUORATE_ORIGIN_REJECTED";
 
 /**
  * Resolves with the rejection. Resolves with undefined outside browsers, and if the node reports no
@@ -20,13 +18,14 @@ export async function originRejection(
     // The client's own `fetch` may add a token or another header. That would need a CORS preflight,
     // which is what has failed.
     const response = await fetch(endpoint + clientPath, { cache: "no-store", signal });
-    const problem: Record<string, unknown> = Object(await response.json());
-    if (problem["code"] !== code) return undefined;
+    const problem: unknown = await response.json();
+    if (fullCodeOf(problem) !== "QUORATE_FORBIDDEN/origin") return undefined;
   } catch {
     return undefined;
   }
   return new QuorateError({
-    code,
+    code: "QUORATE_FORBIDDEN",
+    reason: "origin",
     message: `${endpoint} rejects pages of ${origin}`,
     hint: "add the host name of the page to http.hosts of every node",
     retryable: false,

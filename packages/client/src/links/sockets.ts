@@ -21,8 +21,8 @@ export type TlsOptions = {
 };
 
 /**
- * Returns a `Dial` for the platform's sockets. Throws `QUORATE_TLS_UNUSABLE` if a string in `tls`
- * cannot be read completely.
+ * Returns a `Dial` for the platform's sockets. Throws `QUORATE_TLS_FAILED/unusable` if a string in
+ * `tls` cannot be read completely.
  */
 export function socketDial(tls: TlsOptions = {}): Dial {
   const certificates = readCertificates(tls);
@@ -54,7 +54,8 @@ export function socketDial(tls: TlsOptions = {}): Dial {
 
 /**
  * Returns a function that returns the options of `node:tls` for a new connection. The options
- * change when a certificate in `tls` expires or becomes valid. Throws `QUORATE_TLS_UNUSABLE`.
+ * change when a certificate in `tls` expires or becomes valid. Throws
+ * `QUORATE_TLS_FAILED/unusable`.
  */
 export function readCertificates(tls: TlsOptions): () => ArrangedBundles {
   const bundles = new CertificateBundles(tls);

@@ -53,7 +53,7 @@ const CHANGE_TIMEOUT_MS = 1000;
 /** Limits the inputs of all watches together, because one request must be able to carry them. */
 const MAX_CONTENT_BYTES = 1024 * 1024;
 /** Errors that concern a node, and not one watch. */
-const aboutNode = /^QUORATE_(?:UNREACHABLE|STALE_TOO_OLD|NO_LEADER|INDEX_NOT_REACHED|CLOSED)$/;
+const aboutNode = /^QUORATE_(?:UNREACHABLE|STALE_TOO_OLD|NO_LEADER|MEMBER_BEHIND|CLOSED)$/;
 
 export class WatchStream {
   readonly #clock: Clock;

@@ -55,7 +55,7 @@ export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
 
 /**
  * Returns undefined for a request of another kind. Throws `QUORATE_DECODE_FAILED` or
- * `QUORATE_BYTES_MALFORMED`.
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
 export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRequest | undefined {
   if (kind !== openStreamKind && kind !== changeStreamKind) return undefined;
@@ -81,7 +81,7 @@ export function encodeWatchPiece({ id, digest, answer }: WatchPiece): Uint8Array
   });
 }
 
-/** Throws `QUORATE_DECODE_FAILED` or `QUORATE_BYTES_MALFORMED`. */
+/** Throws `QUORATE_DECODE_FAILED` or `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodeWatchPiece(bytes: Uint8Array): WatchPiece {
   const reader = new Decoder(bytes);
   const id = reader.wholeNumber(0);

@@ -102,7 +102,11 @@ function declareLifetimeLaws(suite: LogSuite): void {
   law("a second identity is rejected", async ({ store }) => {
     await store.initialise(someIdentity);
     const second = store.initialise({ ...someIdentity, nodeId: "n2" });
-    await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "a second initialise");
+    await assertRejects(
+      second,
+      "QUORATE_STORAGE_REJECTED/alreadyInitialised",
+      "a second initialise",
+    );
   });
 
   law(
@@ -110,7 +114,11 @@ function declareLifetimeLaws(suite: LogSuite): void {
     async (session) => {
       await run(session, initialise, restart);
       const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
-      await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "initialise after a restart");
+      await assertRejects(
+        second,
+        "QUORATE_STORAGE_REJECTED/alreadyInitialised",
+        "initialise after a restart",
+      );
       await restart(session);
     },
   );

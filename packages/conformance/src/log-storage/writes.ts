@@ -318,7 +318,7 @@ async function assertResolvedInOrder(
 function assertRejected({ store }: LogSession, write: LogWrite): Promise<unknown> {
   return assertRejects(
     store.write(write),
-    "QUORATE_WRITE_REJECTED",
+    "QUORATE_STORAGE_REJECTED/invalidWrite",
     describeCall({ type: "write", write }),
   );
 }

@@ -67,7 +67,8 @@ const useIds: Readonly<Record<CertificateUse, string>> = {
  * certificate is needed for. `nowMs` selects among renewed certificates; its default is
  * `Date.now()`.
  *
- * @throws QuorateError `QUORATE_TLS_UNUSABLE` if a string cannot be read completely, if the key
+ * @throws QuorateError `QUORATE_TLS_FAILED/unusable` if a string cannot be read completely, if the
+ * key
  *   does not match the certificate, or if the certificate does not allow one of `uses`.
  */
 export function createCredentials(

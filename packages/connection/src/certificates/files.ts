@@ -96,7 +96,7 @@ export class CertificateFiles {
 
   /**
    * Reads the files, resolves with their contents, and starts to watch them. Rejects with
-   * `QUORATE_TLS_UNUSABLE`, or with the error of `check`.
+   * `QUORATE_TLS_FAILED/unusable`, or with the error of `check`.
    */
   async start(): Promise<CertificateSet> {
     const texts = await this.#read();
@@ -158,7 +158,8 @@ export class CertificateFiles {
   #suspect(problem: string): void {
     if (this.#suspected === problem) {
       this.#warn({
-        code: "QUORATE_TLS_UNUSABLE",
+        code: "QUORATE_TLS_FAILED",
+        reason: "unusable",
         detail: `${problem} The files read before stay in use.`,
       });
     }

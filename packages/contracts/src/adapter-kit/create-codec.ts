@@ -49,8 +49,8 @@ const optionsSchema: Schema = exactObject<CodecOptions>({
  * Builds a `Codec`. The format must modify neither its input nor the bytes that it has returned.
  *
  * - `encode` throws `QUORATE_TOO_LARGE` for an envelope larger than `maxBytes`.
- * - `encode` throws `QUORATE_ENCODE_FAILED` for an id that is empty, is longer than 256 characters,
- *   or has U+FEFF, U+FFFD or half a surrogate pair.
+ * - `encode` throws `QUORATE_ARGUMENT_INVALID/notEncodable` for an id that is empty, is longer than
+ *   256 characters, or has U+FEFF, U+FFFD or half a surrogate pair.
  * - `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
  *   `details.field` or `details.offset` locates the problem.
  *
@@ -131,7 +131,8 @@ function checkHeader(envelope: Envelope): void {
     : { field: "type", problem: "is not a known type of message" };
   if (malformed === undefined) return;
   throw new QuorateError({
-    code: "QUORATE_ENCODE_FAILED",
+    code: "QUORATE_ARGUMENT_INVALID",
+    reason: "notEncodable",
     message: `A message cannot be written: ${malformed.field} ${malformed.problem}.`,
     details: { field: malformed.field },
   });

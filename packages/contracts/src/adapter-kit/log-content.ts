@@ -41,7 +41,8 @@ export function emptyLog(): LogContent {
 /**
  * Applies a change to the content, as `LogStorage` specifies it.
  *
- * @throws QuorateError `QUORATE_WRITE_REJECTED` or `QUORATE_ALREADY_INITIALISED`, without changing
+ * @throws QuorateError `QUORATE_STORAGE_REJECTED/invalidWrite` or
+ * `QUORATE_STORAGE_REJECTED/alreadyInitialised`, without changing
  *   the content.
  */
 export function changeLog(content: LogContent, change: LogChange): void {
@@ -100,7 +101,7 @@ export type LogBounds = {
 
 const boundsSchema = schema.port("the bounds of a log", "termAt");
 
-/** Throws `QUORATE_WRITE_REJECTED` unless the write continues the log. */
+/** Throws `QUORATE_STORAGE_REJECTED/invalidWrite` unless the write continues the log. */
 export function checkWrite(log: LogBounds, write: LogWrite): void {
   schema.checkArgument(boundsSchema, "log", log);
   schema.checkArgument(schema.anyObject, "write", write);
@@ -131,7 +132,8 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
 }
 
 /**
- * Throws `QUORATE_WRITE_REJECTED` unless the index and term of a base are whole numbers, 0 or more.
+ * Throws `QUORATE_STORAGE_REJECTED/invalidWrite` unless the index and term of a base are whole
+ * numbers, 0 or more.
  */
 export function checkBase(base: EntryId): void {
   schema.checkArgument(schema.anyObject, "base", base);

@@ -107,14 +107,14 @@ export function snapshotCorrupt(details: CorruptionDetails): QuorateError {
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message, details });
 }
 
-/** Creates `QUORATE_FORMAT_UNSUPPORTED`: another version of the adapter wrote the file. */
+/** Creates `QUORATE_VERSION_MISMATCH/files`: another version of the adapter wrote the file. */
 export function formatUnsupported(
   details: Readonly<{ file: string; version: number; supported: number }>,
 ): QuorateError {
   const message =
     `${details.file} has format version ${details.version}; ` +
     `this program supports version ${details.supported}.`;
-  return new QuorateError({ code: "QUORATE_FORMAT_UNSUPPORTED", message, details });
+  return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message, details });
 }
 
 /**
@@ -143,18 +143,26 @@ export function dataLocked(details: {
   return new QuorateError({ code, message, hint, details });
 }
 
-/** Creates `QUORATE_ALREADY_INITIALISED`, for `initialise` on a store that has this identity. */
+/**
+ * Creates `QUORATE_STORAGE_REJECTED/alreadyInitialised`, for `initialise` on a store that has this
+ * identity.
+ */
 export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   const { clusterName, nodeId, incarnation } = identity;
   const message = `The store belongs to server ${nodeId} of cluster ${clusterName}.`;
   const details = { clusterName, nodeId, incarnation };
-  return new QuorateError({ code: "QUORATE_ALREADY_INITIALISED", message, details });
+  return new QuorateError({
+    code: "QUORATE_STORAGE_REJECTED",
+    reason: "alreadyInitialised",
+    message,
+    details,
+  });
 }
 
-/** Creates `QUORATE_WRITE_REJECTED`: a write is invalid and had no effect. */
+/** Creates `QUORATE_STORAGE_REJECTED/invalidWrite`: a write is invalid and had no effect. */
 export function writeRejected(reason: string): QuorateError {
   const message = `The write does not match the log: ${reason}.`;
-  return new QuorateError({ code: "QUORATE_WRITE_REJECTED", message });
+  return new QuorateError({ code: "QUORATE_STORAGE_REJECTED", reason: "invalidWrite", message });
 }
 
 /** Creates `QUORATE_TOO_LARGE`: a single write exceeds a limit of the format. */

@@ -54,7 +54,8 @@ export class StoreLifecycle<Loaded> {
   /**
    * Returns the result of `load` if the store is usable. Call it at the beginning of every method.
    *
-   * @throws QuorateError `QUORATE_CLOSED`, `QUORATE_STORAGE_FAILED` or `QUORATE_NOT_LOADED`.
+   * @throws QuorateError `QUORATE_CLOSED`, `QUORATE_STORAGE_FAILED` or
+   * `QUORATE_STORAGE_REJECTED/notLoaded`.
    */
   use(): Loaded {
     if (this.isClosed) throw storeClosed(this.#path);
@@ -85,6 +86,6 @@ export class StoreLifecycle<Loaded> {
     const message =
       `The store on ${this.#path} was used before load had resolved, ` +
       "or load was called twice.";
-    return new QuorateError({ code: "QUORATE_NOT_LOADED", message });
+    return new QuorateError({ code: "QUORATE_STORAGE_REJECTED", reason: "notLoaded", message });
   }
 }

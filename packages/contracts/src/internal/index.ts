@@ -40,6 +40,8 @@ export { serialQueue } from "./serial-queue.ts";
 // Starting beside a process that is about to stop
 export { afterPredecessor, isInUse, type PredecessorOptions } from "./predecessor.ts";
 
-// Operations with several steps
-export { afterPossibleEffect } from "./possible-effect.ts";
+// Errors and conditions
+export { conditionOf, remedyOf } from "../conditions.ts";
+export { descriptionOf } from "../error-catalogue.ts";
+export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
 export { replaceIds } from "./replace-ids.ts";

@@ -5,7 +5,7 @@
 
 import { type Clock, systemClock } from "../clock.ts";
 import type { Condition } from "../conditions.ts";
-import { codeOf, isQuorateError, type QuorateError } from "../errors.ts";
+import { codeOf, fullCodeOf, isQuorateError, type QuorateError } from "../errors.ts";
 
 /** A process manager lets the processes overlap for some seconds, and a close takes up to 15 s. */
 const MAX_WAIT_MS = 30_000;
@@ -32,9 +32,9 @@ export async function afterPredecessor<Acquired>(
       return await acquire();
     } catch (error) {
       // A store that cannot be loaded twice must not hide the cause.
-      if (codeOf(error) === "QUORATE_NOT_LOADED") throw inUse ?? error;
+      if (fullCodeOf(error) === "QUORATE_STORAGE_REJECTED/notLoaded") throw inUse ?? error;
       if (!isQuorateError(error) || !isInUse(error) || clock.now() >= deadlineMs) throw error;
-      if (inUse === undefined) onWaiting?.(conditionOf(error));
+      if (inUse === undefined) onWaiting?.(waitingFor(error));
       inUse = error;
     }
     await new Promise<void>((resolve) => void clock.schedule(clock.now() + pauseMs, resolve));
@@ -48,7 +48,7 @@ export function isInUse(report: unknown): boolean {
   return code === "QUORATE_DATA_LOCKED" || code === "QUORATE_ADDRESS_IN_USE";
 }
 
-function conditionOf({ code, message, hint }: QuorateError): Condition {
+function waitingFor({ code, message, hint }: QuorateError): Condition {
   return {
     code,
     detail: `${message} The start waits up to ${MAX_WAIT_MS / 1000} s for its release`,

@@ -3,15 +3,22 @@
 
 /** An option, an argument or the restored state is invalid. `hint` names the remedy. */
 export class RaftOptionsError extends Error {
-  readonly code: "QUORATE_OPTIONS_INVALID" | "QUORATE_TIMEOUTS_UNSAFE" | "QUORATE_LOG_CORRUPT";
+  readonly code: "QUORATE_OPTIONS_INVALID" | "QUORATE_LOG_CORRUPT";
   readonly hint: string;
+  readonly details: { readonly reason?: string };
   readonly outcome = "none";
 
-  constructor(code: RaftOptionsError["code"], message: string, hint: string) {
+  constructor(
+    code: RaftOptionsError["code"],
+    message: string,
+    hint: string,
+    details: RaftOptionsError["details"] = {},
+  ) {
     super(message);
     this.name = "RaftOptionsError";
     this.code = code;
     this.hint = hint;
+    this.details = details;
   }
 }
 

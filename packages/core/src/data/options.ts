@@ -273,11 +273,12 @@ function checkCombinations({ timing, reads, protection }: CompleteOptions): void
   const [min] = timing.electionTimeoutMs;
   if (min < 3 * heartbeatMs) {
     throw new RaftOptionsError(
-      "QUORATE_TIMEOUTS_UNSAFE",
+      "QUORATE_OPTIONS_INVALID",
       `minimum election timeout ${min} ms is less than 3 heartbeats of ${heartbeatMs} ms: ` +
         "one lost heartbeat could cause an election",
       `use heartbeatMs ${Math.floor(min / 3)} or less, ` +
         `or electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more`,
+      { reason: "timeouts" },
     );
   }
   if (reads.lease && !protection.leaderLease) {

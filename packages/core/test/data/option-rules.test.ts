@@ -28,8 +28,8 @@ function complete(options: object) {
   return completeOptions({ ...required, ...options });
 }
 
-function rejection(message: string, hint: string, code = "QUORATE_OPTIONS_INVALID") {
-  return expect.objectContaining({ code, message, hint });
+function rejection(message: string, hint: string, details = {}) {
+  return expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message, hint, details });
 }
 
 test("every option has the documented default", () => {
@@ -133,7 +133,7 @@ test("the minimum election timeout is at least three heartbeats", () => {
       "minimum election timeout 149 ms is less than 3 heartbeats of 50 ms: " +
         "one lost heartbeat could cause an election",
       "use heartbeatMs 49 or less, or electionTimeoutMs [150, 300] or more",
-      "QUORATE_TIMEOUTS_UNSAFE",
+      { reason: "timeouts" },
     ),
   );
 });

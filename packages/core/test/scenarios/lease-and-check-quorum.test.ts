@@ -126,7 +126,7 @@ describe("S30 every combination of the protections", () => {
         new Raft({ ...options, timing });
     expect(make({ heartbeatMs: 100 })).toThrow(/150 ms is less than 3 heartbeats of 100 ms/);
     expect(make({ heartbeatMs: 100 })).toThrow(
-      expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }),
+      expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", details: { reason: "timeouts" } }),
     );
     expect(make({ electionTimeoutMs: [300, 300] })).toThrow(/electionTimeoutMs is \[300, 300\]/);
     expect(make({ heartbeatMs: 0 })).toThrow(

@@ -210,7 +210,9 @@ describe("3.9 timing and availability", () => {
   test("3.9 an election timeout that is no order of magnitude above the heartbeats is rejected", () => {
     const tooShort = () =>
       new LoneServer({ timing: { electionTimeoutMs: [100, 200], heartbeatMs: 50 } });
-    expect(tooShort).toThrow(expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }));
+    expect(tooShort).toThrow(
+      expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", details: { reason: "timeouts" } }),
+    );
   });
 
   test("3.9 safety does not depend on timing: a server that sleeps long only starts an election", () => {

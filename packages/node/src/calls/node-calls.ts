@@ -188,5 +188,5 @@ export class NodeCalls {
 
 function notForClients({ engine }: CallRequest): QuorateError {
   const message = `clients can call only tables, but the request is for the engine ${engine}`;
-  return new QuorateError({ code: "QUORATE_BYTES_MALFORMED", message });
+  return new QuorateError({ code: "QUORATE_INPUT_INVALID", reason: "malformedBytes", message });
 }

@@ -7,8 +7,8 @@
 //   releases.ts          asks another member which steps its release has
 //   outdated-member.ts   keeps a member that lacks a breaking step from leading
 
-import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { afterPossibleEffect } from "@quorate/contracts/internal";
+import { fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { afterPossibleEffect, conditionOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS, type LeaderChanges } from "@quorate/raft/internal";
@@ -85,7 +85,7 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
       if (attempts === 0) {
         const detail = `the migration ${step.name} waits: ${error.message}`;
         const hint = "it continues when a member with this step leads; complete the rollout";
-        onCondition({ type: "condition", code: error.code, detail, hint });
+        onCondition({ type: "condition", ...conditionOf(error), detail, hint });
       }
       await migrator.leaderChanges.pause(clock, PAUSE_MS, signal);
     }
@@ -110,7 +110,11 @@ async function runSlice(migrator: Migrator, step: Step, options: CallOptions): P
 
 function isTemporary(error: unknown): error is QuorateError {
   if (!isQuorateError(error)) return false;
-  return error.retryable || error.outcome === "unknown" || error.code === "QUORATE_COMMAND_UNKNOWN";
+  return (
+    error.retryable ||
+    error.outcome === "unknown" ||
+    fullCodeOf(error) === "QUORATE_NOT_DEFINED/command"
+  );
 }
 
 /**

@@ -178,7 +178,7 @@ function notCurrent(id: string, cause: unknown): QuorateError {
     hint:
       "watch again, here or at another member; if this lasts, check that this member belongs to " +
       "the cluster and reaches a majority",
-    details: { reason: isQuorateError(cause) ? cause.code : "QUORATE_INTERNAL" },
+    details: { causeCode: isQuorateError(cause) ? cause.code : "QUORATE_INTERNAL" },
     cause,
   });
 }

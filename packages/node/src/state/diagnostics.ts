@@ -1,6 +1,6 @@
 // The conditions and metrics of tables, sessions, jobs and the database.
 
-import type { QuorateError } from "@quorate/contracts";
+import { type QuorateError, reasonOf } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
 import { rejecting } from "@quorate/raft/internal";
@@ -19,7 +19,7 @@ type Observed = {
   readonly limits: StateLimits;
   readonly rejection: QuorateError | undefined;
   readonly outdated: QuorateError | undefined;
-  readonly divergence: QuorateError | undefined;
+  readonly divergence: Condition | undefined;
   readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
   readonly extension: Extension | undefined;
   size(): Readonly<Record<"keys" | "bytes" | "sessions" | "answerBytes", number>>;
@@ -41,13 +41,14 @@ export function diagnosticsOf(machine: Observed): StateDiagnostics {
 
 function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
   const { rejection, outdated, divergence } = machine;
-  if (rejection !== undefined) yield rejecting(rejection.code, rejection.message);
+  if (rejection !== undefined)
+    yield { ...rejecting(rejection.code, rejection.message), reason: reasonOf(rejection) };
   if (outdated !== undefined) {
     yield rejecting(outdated.code, `${id} rejects commands and queries: ${outdated.message}`);
   }
   if (divergence !== undefined) {
-    const { code, message } = divergence;
-    yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };
+    const { code, detail } = divergence;
+    yield { code, detail: `the state of ${id} differs from that of the leader: ${detail}` };
   }
   yield* machine.extension?.conditions() ?? [];
   const limit = machine.reachedLimit();

@@ -4,7 +4,7 @@
 // would so block all members. The client therefore marks those attempts as retries, and they run
 // under the time limit of retried commands.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
 import { TIME_LIMIT_MS, type TimeLimit } from "../calls/leader/time-limit.ts";
 import { blockCondition, READ_LIMIT_MS } from "../worker/block.ts";
@@ -14,7 +14,7 @@ type GuardParts = {
   readonly clock: Clock;
   readonly timeLimit: TimeLimit;
   readonly longWork: LongWork;
-  readonly onCondition: (condition: QuorateError) => void;
+  readonly onCondition: (condition: Condition) => void;
 };
 
 export class QueryGuard {
@@ -61,11 +61,6 @@ export class QueryGuard {
 
   #warn({ path }: Call, durationMs: number): void {
     const work = { kind: "read", name: path } as const;
-    const { code, detail, hint } = blockCondition("this member", {
-      work,
-      durationMs,
-      isHang: false,
-    });
-    this.#parts.onCondition(new QuorateError({ code, message: detail, hint }));
+    this.#parts.onCondition(blockCondition("this member", { work, durationMs, isHang: false }));
   }
 }

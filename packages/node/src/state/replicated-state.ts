@@ -4,6 +4,7 @@
 import {
   type Clock,
   type CommittedCommand,
+  type Condition,
   type DurableStateMachine,
   type EntryId,
   QuorateError,
@@ -42,7 +43,7 @@ export type ReplicatedStateParts = {
   /** Wraps all code of the user. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
-  readonly onCondition: (condition: QuorateError) => void;
+  readonly onCondition: (condition: Condition) => void;
 };
 
 /** The size of a state. */
@@ -139,7 +140,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /** `QUORATE_STATE_DIVERGED` as long as the records differ from those of the leader. */
-  get divergence(): QuorateError | undefined {
+  get divergence(): Condition | undefined {
     return this.tables.divergence;
   }
 
@@ -185,7 +186,10 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     });
   }
 
-  /** Answers a query. Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_DATA_INVALID`, or its own error. */
+  /**
+   * Answers a query. Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_INPUT_INVALID/notPlainData`, or
+   * its own error.
+   */
   query(call: Call): unknown {
     this.noteRead();
     return this.#read(call);

@@ -111,7 +111,8 @@ export function blockCondition(
   const name = work?.name === undefined ? "" : `: ${work.name}`;
   return {
     type: "condition",
-    code: "QUORATE_LOOP_SLOW",
+    code: "QUORATE_SLOW",
+    reason: "eventLoop",
     detail: fact + consequence + name,
     hint: hints[work?.kind ?? "other"],
   };

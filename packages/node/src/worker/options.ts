@@ -118,7 +118,8 @@ export function checkWorkerOptions(options: unknown): void {
 
 /**
  * Returns a copy of `value` that a port can send: each portable adapter is replaced by its
- * `AdapterModule`, and each `URL` of a module by its string. Throws `QUORATE_WORKER_MISSING`.
+ * `AdapterModule`, and each `URL` of a module by its string. Throws
+ * `QUORATE_WORKER_FAILED/notStarted`.
  */
 export function withModules(value: unknown, depth = 0): unknown {
   if (depth > MAX_DEPTH) return value;
@@ -141,7 +142,8 @@ function urlOf({ meta, file, export: name }: AdapterOrigin): string {
   const withoutExtension = url.replace(/\.[cm]?[jt]s(\?.*)?$/, "");
   if (withoutExtension.endsWith(`/${file}`)) return url;
   throw new QuorateError({
-    code: "QUORATE_WORKER_MISSING",
+    code: "QUORATE_WORKER_FAILED",
+    reason: "notStarted",
     message: `the worker thread cannot import ${name}, probably because of a bundler`,
     hint: "keep the packages external, as with --external:quorate --external:@quorate/* of esbuild",
   });

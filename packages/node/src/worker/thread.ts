@@ -13,7 +13,9 @@ export type WorkerData = {
   readonly originMs: number;
 };
 
-/** Throws `QUORATE_WORKER_MISSING` if this runtime or this bundle cannot start the worker. */
+/**
+ * Throws `QUORATE_WORKER_FAILED/notStarted` if this runtime or this bundle cannot start the worker.
+ */
 export function startThread(
   adapters: Readonly<Record<keyof AdapterModules, unknown>>,
   maxHeapBytes: number | undefined,
@@ -23,7 +25,7 @@ export function startThread(
   if (threads === undefined) {
     const message = "this runtime has no worker threads of Node";
     const hint = "remove the option worker, and pass the adapters as objects";
-    throw new QuorateError({ code: "QUORATE_WORKER_MISSING", message, hint });
+    throw new QuorateError({ code: "QUORATE_WORKER_FAILED", reason: "notStarted", message, hint });
   }
   // The worker inherits the flags of this process, such as `--conditions`. With `--input-type`
   // among them, Node rejects a file as the entry point, but accepts a script that imports it.
@@ -68,7 +70,7 @@ function mainUrl(): string {
   const { existsSync } = process.getBuiltinModule("node:fs");
   if (main !== url && existsSync(new URL(main))) return main;
   const message = "the file of the worker thread is missing, probably because of a bundler";
-  throw new QuorateError({ code: "QUORATE_WORKER_MISSING", message });
+  throw new QuorateError({ code: "QUORATE_WORKER_FAILED", reason: "notStarted", message });
 }
 
 function crashed(cause: unknown, exitCode: number): QuorateError {

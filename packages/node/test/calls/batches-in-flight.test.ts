@@ -91,7 +91,7 @@ describe.each([
     await sendOthers(leader, behind);
     const late = await leader.send(add(1), { numbered });
     await log.commitAll();
-    expect(late.result).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
+    expect(late.result).toMatchObject({ code: "QUORATE_RESULT_DISCARDED" });
   });
 
   test("the end of a session keeps its calls from running", async () => {
@@ -144,7 +144,7 @@ test("a started retry does not run after another call has used its expired key",
   await log.elect(follower);
   await follower.call(add(1), { key: "k" });
   await log.pass(KEYS_GONE_MS);
-  expect(await follower.call(add(1), name)).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
+  expect(await follower.call(add(1), name)).toMatchObject({ code: "QUORATE_RESULT_DISCARDED" });
   expect(follower.read()).toBe(1);
 });
 

@@ -188,7 +188,8 @@ test("foreign bytes in the log are ignored, but an entry of a later Quorate stop
   await log.append(new Uint8Array(0));
   expect(await leader.call(add(1))).toMatchObject({ answer: 1 });
   await expect(log.append(Uint8Array.of(0x3f))).rejects.toMatchObject({
-    code: "QUORATE_VERSION_UNKNOWN",
+    code: "QUORATE_VERSION_MISMATCH",
+    details: { reason: "log" },
   });
 });
 

@@ -48,7 +48,10 @@ test("only a leader reports that it rejects writes", async () => {
   });
   await log.append(restoreCommand(0));
   const { layer } = await log.addLeader({ state: { bank: broken } });
-  expect(layer.rejection).toMatchObject({ code: "QUORATE_RESTORE_FAILED" });
+  expect(layer.rejection).toMatchObject({
+    code: "QUORATE_COMMAND_FAILED",
+    details: { reason: "onRestore" },
+  });
   layer.setRole(undefined);
   expect(layer.rejection).toBeUndefined();
 });

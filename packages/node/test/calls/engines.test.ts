@@ -35,5 +35,8 @@ test("a member without an engine stops at its effects instead of dropping them",
   log.add();
   const leader = await log.addLeader({ moreEngines: [new Tape()] });
   await leader.submit(append(1));
-  await expect(log.commit()).rejects.toMatchObject({ code: "QUORATE_DATABASE_FOUND" });
+  await expect(log.commit()).rejects.toMatchObject({
+    code: "QUORATE_STORAGE_MISMATCH",
+    details: { reason: "database" },
+  });
 });

@@ -128,7 +128,8 @@ test("a client cannot call the extension", async () => {
   const request = encodeRequest({ type: "call", engine: 1, body: Uint8Array.of(1) });
 
   await expect(leader.runRequest(request)).rejects.toMatchObject({
-    code: "QUORATE_BYTES_MALFORMED",
+    code: "QUORATE_INPUT_INVALID",
+    details: { reason: "malformedBytes" },
   });
   expect(tape.runs).toEqual([]);
 });

@@ -37,7 +37,7 @@ test("a retry that arrives after its key was deleted does not run again", async 
   const retry = rejectionOf(follower.call.counters.add(hit, keyed));
   await loseFor(4000, isCall);
   const error = await cluster.settle(retry);
-  expect(error).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED", outcome: "unknown" });
+  expect(error).toMatchObject({ code: "QUORATE_RESULT_DISCARDED", outcome: "unknown" });
   expect(await cluster.settle(follower.read.counters.get(hit.name))).toBe(1);
 });
 

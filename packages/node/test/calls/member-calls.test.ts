@@ -107,7 +107,8 @@ test("a new command is repeated until a leader has it", async () => {
   const updated = await cluster.start(follower.id, counters);
   const early = rejectionOf(updated.call.counters.add(hit, { timeoutMs: 1000 }));
   expect(await cluster.settle(early)).toMatchObject({
-    code: "QUORATE_COMMAND_UNKNOWN",
+    code: "QUORATE_NOT_DEFINED",
+    details: { reason: "command" },
     outcome: "none",
   });
   const call = updated.call.counters.add(hit, { idempotencyKey: "k" });

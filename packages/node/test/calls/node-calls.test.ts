@@ -142,7 +142,8 @@ test.each([
     request: { ...task, engine: 1 },
     options: {},
     error: {
-      code: "QUORATE_BYTES_MALFORMED",
+      code: "QUORATE_INPUT_INVALID",
+      details: { reason: "malformedBytes" },
       message: "clients can call only tables, but the request is for the engine 1",
     },
   },

@@ -44,7 +44,10 @@ test("an unknown command is recorded under its number, but does not use up its k
   const name = { numbered: session.next(), key: "k" };
   await old.call(add(1), name);
   const updated = await log.addLeader();
-  expect(await updated.call(add(1), name)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(await updated.call(add(1), name)).toMatchObject({
+    code: "QUORATE_NOT_DEFINED",
+    details: { reason: "command" },
+  });
   expect(await updated.call(add(1), { numbered: session.next(), key: "k" })).toMatchObject({
     answer: 1,
   });
@@ -59,7 +62,7 @@ test("a late duplicate of an acknowledged call does not run again", async () => 
   session.settle(1);
   await leader.call(add(1), { numbered: session.next() });
   expect(await leader.call(add(1), { numbered })).toMatchObject({
-    code: "QUORATE_ANSWER_DISCARDED",
+    code: "QUORATE_RESULT_DISCARDED",
   });
   expect(leader.read()).toBe(2);
 });
@@ -123,7 +126,7 @@ test("a key lasts for the window of its leader, whatever the wall clock and late
   await log.pass(3200);
   expect(first.layer.size).toMatchObject({ idempotencyKeys: 0, answerBytes: 0 });
   const late = await second.call(add(1), { key: "k", beganMs: 5000 });
-  expect(late).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
+  expect(late).toMatchObject({ code: "QUORATE_RESULT_DISCARDED" });
   expect(await second.call(add(1), { key: "k", beganMs: 5001 })).toMatchObject({ answer: 2 });
 });
 
@@ -172,7 +175,8 @@ test("a call far ahead of its session's window is rejected, and a huge acknowled
   const far = first && { ...first, sequence: 2 ** 50 };
   await leader.call(add(1), { numbered: first });
   expect(await leader.call(add(1), { numbered: far })).toMatchObject({
-    code: "QUORATE_SESSION_WINDOW",
+    code: "QUORATE_BUSY",
+    details: { reason: "sessionWindow" },
   });
   const numbered = far && { ...far, acknowledgedBelow: 2 ** 50 };
   expect(await leader.call(add(1), { numbered })).toMatchObject({ answer: 2 });

@@ -109,9 +109,9 @@ test("if onRestore throws, writes are rejected until a leader has a correction",
   await log.append(restoreCommand(0));
   const first = await log.addLeader({ state: { bank: broken } });
   expect(await first.send(add(1))).toMatchObject({
-    error: { code: "QUORATE_RESTORE_FAILED", outcome: "none" },
+    error: { code: "QUORATE_COMMAND_FAILED", details: { reason: "onRestore" }, outcome: "none" },
   });
-  expect(first.warnings).toEqual(["QUORATE_RESTORE_FAILED"]);
+  expect(first.warnings).toEqual(["QUORATE_COMMAND_FAILED/onRestore"]);
   const second = await log.addLeader();
   expect(await second.call(add(1))).toMatchObject({ answer: 1 });
 });

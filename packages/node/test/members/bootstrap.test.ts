@@ -310,8 +310,8 @@ describe("a first member that lists only itself", () => {
     const { a } = await grown();
     const change = a.raft.changeMembership([{ type: "promote", id: "b" }], { force });
     await expect(change).rejects.toMatchObject({
-      code: "QUORATE_MEMBERS_OUTDATED",
-      details: { ids: ["a"] },
+      code: "QUORATE_CHANGE_REJECTED",
+      details: { reason: "listsTooFew", ids: ["a"] },
       hint: expect.stringContaining("all members in its list"),
     });
   });

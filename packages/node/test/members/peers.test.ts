@@ -68,7 +68,8 @@ describe("a list", () => {
     await fleet.run(1000);
     const promotion = one.raft.changeMembership([{ type: "promote", id: two.id }]);
     await expect(fleet.settle(promotion)).rejects.toMatchObject({
-      code: "QUORATE_MEMBERS_OUTDATED",
+      code: "QUORATE_CHANGE_REJECTED",
+      details: { reason: "listsTooFew" },
     });
   });
 
@@ -212,7 +213,8 @@ describe("conditions", () => {
     fleet.publish([1, 2]);
     const inner = fleet.transport(1);
     const rejection = new QuorateError({
-      code: "QUORATE_CERTIFICATE_REJECTED",
+      code: "QUORATE_TLS_FAILED",
+      reason: "certificateRejected",
       message: "another secret",
     });
     const discovery = {

@@ -68,7 +68,10 @@ test("a migration waits for a leader that has its steps, and warns meanwhile", a
   await start(compatible, counters, counters);
   await lead("b");
   const impatient = cluster.settle(cluster.node("a").migrate({ timeoutMs: 1000 }));
-  await expect(impatient).rejects.toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  await expect(impatient).rejects.toMatchObject({
+    code: "QUORATE_NOT_DEFINED",
+    details: { reason: "command" },
+  });
   const migrating = cluster.node("a").migrate();
   await cluster.clock.run(12_000);
   expect(await hitsAt("a")).toBe(1);

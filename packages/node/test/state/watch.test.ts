@@ -125,7 +125,7 @@ test("a watch that begins without a leader throws after its timeout", async () =
   const first = watch.counters.get("hits", { timeoutMs: 1000 }).next();
   expect(await cluster.settle(rejectionOf(first))).toMatchObject({
     ...notCurrent,
-    details: { reason: "QUORATE_NO_LEADER" },
+    details: { causeCode: "QUORATE_NO_LEADER" },
   });
   expect(Math.floor(cluster.clock.now() / 200)).toBe(5);
 });

@@ -41,8 +41,9 @@ export function committed(outcome: CallOutcome): EncodedResult {
 }
 
 /** Returns a rejection by Quorate itself. */
-export function rejected(code: string): CallOutcome {
-  return rejectedOutcome(code, "rejected by the test");
+export function rejected(fullCode: string): CallOutcome {
+  const [code = "", reason] = fullCode.split("/");
+  return rejectedOutcome(code, "rejected by the test", reason === undefined ? {} : { reason });
 }
 
 export class ScriptedCaller {

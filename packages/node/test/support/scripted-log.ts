@@ -1,7 +1,7 @@
 // The call layer on a log that a test controls: each proposal waits until the test commits or
 // rejects it.
 
-import { type Engine, QuorateError } from "@quorate/contracts";
+import { type Engine, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { defineState, rejection, type State, type StateLimits, table } from "@quorate/state";
 import {
@@ -159,7 +159,7 @@ export class Member {
       wallClock: () => clock.wallTime(),
       random: seededRandom(1),
       timeLimit: options.timeLimit ?? ((run) => run()),
-      onCondition: ({ code }) => this.warnings.push(code),
+      onCondition: (condition) => this.warnings.push(fullCodeOf(condition)),
     });
     this.layer.connect({
       propose: (data) =>

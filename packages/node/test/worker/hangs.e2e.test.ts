@@ -30,9 +30,9 @@ test("after 5 s another member leads, and a waiting call takes effect once", asy
   expect(await cluster.settle(adding)).toBe(1);
   cluster.thread(leader).application.resume();
   expect(await cluster.settle(cluster.node(leader).read.counters.get("hits"))).toBe(1);
-  const code = "QUORATE_LOOP_SLOW";
-  const ofPeer = { event: { code, peer: leader } };
-  expect(cluster.problems).toMatchObject([ofPeer, ofPeer, { id: leader, event: { code } }]);
+  const slow = { code: "QUORATE_SLOW", reason: "eventLoop" };
+  const ofPeer = { event: { ...slow, peer: leader } };
+  expect(cluster.problems).toMatchObject([ofPeer, ofPeer, { id: leader, event: slow }]);
 });
 
 test.each([1, 2] as const)("leadership passes by the hanging follower %i", async (position) => {

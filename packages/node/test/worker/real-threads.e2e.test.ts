@@ -130,7 +130,7 @@ async function outputOf(entry: URL): Promise<string> {
       await node.close();
       console.log("closed");
     } catch (error) {
-      console.log(error.code, error.hint);
+      console.log(error.code, error.details.reason, error.hint);
     }`;
   const flags = ["--conditions=quorate-source", "--max-old-space-size=256", "--input-type=module"];
   return (await promisify(execFile)(process.execPath, [...flags, "--eval", program])).stdout;
@@ -148,5 +148,5 @@ test("without the worker's file, the start says what to keep external", async ()
   await cp(join(root, "src"), join(directory, "src"), { recursive: true, filter });
   await symlink(join(root, "node_modules"), join(directory, "node_modules"));
   const output = await outputOf(pathToFileURL(join(directory, "src/index.ts")));
-  expect(output).toMatch(/^QUORATE_WORKER_MISSING Keep @quorate\/node .* external/);
+  expect(output).toMatch(/^QUORATE_WORKER_FAILED notStarted Keep @quorate\/node .* external/);
 });

@@ -5,7 +5,9 @@ import { Cluster, hit, members } from "../support/state-cluster.ts";
 import { ThreadedCluster } from "../support/threads.ts";
 
 function naming(path: string) {
-  return { event: { code: "QUORATE_LOOP_SLOW", detail: expect.stringContaining(path) } };
+  return {
+    event: { code: "QUORATE_SLOW", reason: "eventLoop", detail: expect.stringContaining(path) },
+  };
 }
 
 /** The next work of the leader never ends. */

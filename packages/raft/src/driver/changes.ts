@@ -155,7 +155,6 @@ type ChangeRejection = {
   /** Continues a sentence that begins with the ids of the servers, if the core names any. */
   readonly problem: string;
   readonly hint?: string;
-  readonly code?: string;
 };
 
 const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection>> = {
@@ -170,7 +169,6 @@ const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection
   changeInProgress: {
     problem: "another change is not finished",
     hint: "wait until it is committed",
-    code: "QUORATE_CHANGE_IN_PROGRESS",
   },
   configurationChanged: {
     problem: "the configuration is no longer the expected one",
@@ -183,14 +181,12 @@ const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection
   wouldLoseQuorum: {
     problem: "the voters that answer now would be no majority afterwards",
     hint: "bring the other servers back first, or force the change if they are gone for good",
-    code: "QUORATE_WOULD_LOSE_QUORUM",
   },
   listsTooFew: {
     problem: "would list less than a majority of the voters, and could bootstrap a second cluster",
     hint:
       "restart each of them with all members in its list, or with a bootstrapUntil that has passed. " +
       "Remove those that are gone for good, all in one change",
-    code: "QUORATE_MEMBERS_OUTDATED",
   },
   alreadyMember: { problem: "is a member already" },
   contradictory: { problem: "is named by changes that contradict each other" },
@@ -218,10 +214,10 @@ function changeRejected(
   { id, ids }: { readonly id?: NodeId; readonly ids?: readonly NodeId[] },
 ): QuorateError {
   const subject = ids?.join(", ") ?? id;
-  const { problem, hint, code } = changeRejections[reason];
+  const { problem, hint } = changeRejections[reason];
   const cause = subject === undefined ? problem : `${subject} ${problem}`;
   return new QuorateError({
-    code: code ?? "QUORATE_CHANGE_REJECTED",
+    code: "QUORATE_CHANGE_REJECTED",
     message: `the membership was not changed: ${cause}`,
     hint: hint ?? "compare the change with the members that the status shows",
     retryable: ["notYetCommitted", "awaitingVoters", "changeInProgress"].includes(reason),

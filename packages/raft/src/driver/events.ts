@@ -1,6 +1,7 @@
 // Delivers events to `for await` loops, and prints problems if a program has passed no listener.
 
-import { errorCatalogue } from "@quorate/contracts";
+import { fullCodeOf } from "@quorate/contracts";
+import { remedyOf } from "@quorate/contracts/internal";
 import type { Condition, ConditionEvent, NodeEvent } from "../api.ts";
 
 /** The number of values that wait for one reader. Beyond it, the oldest values are dropped. */
@@ -82,20 +83,21 @@ export function toDo(hint: string): string {
 export function printProblem(event: NodeEvent): void {
   if (event.type === "condition") printCondition(event);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
-  if (event.type === "peerRejected" && event.code !== "QUORATE_PEER_MISMATCH") {
-    printCondition({ code: event.code, detail: `rejected ${event.peer}: ${event.detail}` });
+  if (event.type === "peerRejected" && fullCodeOf(event) !== "QUORATE_NODE_MISMATCH/peer") {
+    printCondition({ ...event, detail: `rejected ${event.peer}: ${event.detail}` });
   }
   if (event.type === "removed") {
     const fact = `This node was removed from the cluster as of index ${event.index}.`;
     console.warn(`${fact} ${toDo("stop it, or add it again")}`);
   }
   if (event.type === "failed") {
-    const { code, detail, hint, stack = "" } = event;
-    console.error(`${code}: the node has stopped: ${detail}. ${toDo(hint)}\n${stack}`);
+    const { detail, hint, stack = "" } = event;
+    console.error(`${fullCodeOf(event)}: the node has stopped: ${detail}. ${toDo(hint)}\n${stack}`);
   }
 }
 
 function printCondition(condition: Condition): void {
-  const { code, detail, hint = errorCatalogue[code]?.hint } = condition;
-  console.warn(hint === undefined ? `${code}: ${detail}` : `${code}: ${detail}. ${toDo(hint)}`);
+  const fact = `${fullCodeOf(condition)}: ${condition.detail}`;
+  const hint = remedyOf(condition);
+  console.warn(hint === undefined ? fact : `${fact}. ${toDo(hint)}`);
 }

@@ -2,7 +2,7 @@
 // is sent only once: a repeated transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/internal";
+import { type ErrorData, fieldsOf, schema } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
@@ -18,11 +18,7 @@ type Task = Omit<ChangeOptions, keyof CallOptions> & {
   readonly to?: NodeId | undefined;
 };
 type Request = Task & { readonly term: number; readonly timeoutMs: number };
-type Failure = Pick<
-  QuorateError,
-  "code" | "message" | "hint" | "retryable" | "outcome" | "details"
->;
-type Response<Result> = { readonly result?: Result; readonly failure?: Failure };
+type Response<Result> = { readonly result?: Result; readonly failure?: ErrorData };
 
 const { anyObject, count, duration, flag, object, oneOf, optional, text } = schema;
 const requestSchema = object<Request>({
@@ -33,7 +29,7 @@ const requestSchema = object<Request>({
   force: optional(flag),
   to: optional(text),
 });
-const failureSchema = object<Failure>({
+const failureSchema = object<ErrorData>({
   code: text,
   message: text,
   hint: text,
@@ -80,9 +76,8 @@ export class ForwardedChanges {
     try {
       return encodeJson({ result: await this.#run(request) });
     } catch (error) {
-      const failure = failureOf(error, "QUORATE_CALL_FAILED");
-      const { code, message, hint, retryable, outcome, details } = failure;
-      return encodeJson({ failure: { code, message, hint, retryable, outcome, details } });
+      const failure = failureOf(error, "QUORATE_INTERNAL");
+      return encodeJson({ failure: fieldsOf(failure) });
     }
   }
 

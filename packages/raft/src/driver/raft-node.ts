@@ -319,7 +319,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    *   may be older than `maxAgeMs`.
    *
    * With `minIndex`, a query of any level waits until that index is applied, or rejects with
-   * `QUORATE_INDEX_NOT_REACHED`.
+   * `QUORATE_MEMBER_BEHIND/minIndex`.
    */
   query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
     try {
@@ -351,9 +351,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * shows their progress.
    *
    * Nothing has changed after `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
-   * `QUORATE_CHANGE_IN_PROGRESS`, `QUORATE_WOULD_LOSE_QUORUM`, `QUORATE_MEMBERS_OUTDATED` and
-   * `QUORATE_CHANGE_REJECTED`. After an error with `outcome: "unknown"`, the change may still
-   * commit.
+   * `QUORATE_CHANGE_REJECTED/changeInProgress`, `QUORATE_CHANGE_REJECTED/wouldLoseQuorum`,
+   * `QUORATE_MEMBERS_OUTDATED` and `QUORATE_CHANGE_REJECTED`. After an error with
+   * `outcome: "unknown"`, the change may still commit.
    */
   async changeMembership(
     changes: readonly MembershipChange[],
@@ -508,8 +508,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * clean-up are in the property `suppressed` of the start's error.
    *
    * Rejects with `QUORATE_CLUSTER_MISMATCH`, `QUORATE_NODE_MISMATCH`, `QUORATE_LOG_CORRUPT`,
-   * `QUORATE_STORE_OUTDATED`, `QUORATE_TIMEOUTS_UNSAFE`, `QUORATE_OPTIONS_INVALID`, or with an
-   * error of the storage or the transport.
+   * `QUORATE_STORE_OUTDATED`, `QUORATE_OPTIONS_INVALID/timeouts`, `QUORATE_OPTIONS_INVALID`, or
+   * with an error of the storage or the transport.
    */
   static async start<Query, Answer, Result>(
     given: RaftNodeOptions<Query, Answer, Result>,

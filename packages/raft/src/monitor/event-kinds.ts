@@ -1,5 +1,6 @@
 // The level, the sampling and the description of every type of event.
 
+import { fullCodeOf } from "@quorate/contracts";
 import type { NodeEvent } from "../api.ts";
 import type { ElectionCompleted } from "./elections.ts";
 
@@ -40,7 +41,7 @@ const rejections = {
 const vote = ({ preVote, term }: { preVote: boolean; term: number }) =>
   `${preVote ? "pre-" : ""}vote for term ${term}`;
 const detail = (event: { detail: string }) => event.detail;
-const coded = (event: { code: string; detail: string }) => `${event.detail} (${event.code})`;
+const coded = (event: { code: string; detail: string }) => `${event.detail} (${fullCodeOf(event)})`;
 const list = (ids: readonly string[]) => ids.join(", ") || "none";
 
 const kinds: {

@@ -123,7 +123,8 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
 function memberConditions(member: MemberHealth, status: NodeStatus): readonly Condition[] {
   const { id: peer, state, lastError, lastContactMs, matchIndex } = member;
   if (lastError?.current === true) {
-    return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
+    const { code, reason, detail } = lastError;
+    return [{ code, reason, peer, detail: aboutPeer(peer, detail) }];
   }
   if (state === "ok" || state === "unknown") return [];
   const incoming = peer === status.id ? status.incomingSnapshot : undefined;
@@ -173,7 +174,8 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
 function* connectionConditions(monitor: NodeMonitor, id: NodeId): Generator<Condition> {
   const { name, lastError } = monitor.links.broker ?? {};
   if (lastError?.current === true) {
-    yield { code: lastError.code, detail: `cannot reach the broker ${name}: ${lastError.detail}` };
+    const { code, reason, detail } = lastError;
+    yield { code, reason, detail: `cannot reach the broker ${name}: ${detail}` };
   }
   for (const [use, { validUntilMs }] of monitor.certificates) {
     const days = (validUntilMs - monitor.wallClock()) / DAY_MS;

@@ -6,6 +6,7 @@ import type { NodeEvent } from "../api.ts";
 /** The last error of a connection. */
 export type LinkError = {
   readonly code: string;
+  readonly reason?: string | undefined;
   readonly detail: string;
   /** Milliseconds since 1970. */
   readonly timeMs: number;
@@ -86,8 +87,11 @@ export class Links {
   }
 }
 
-function errorOf({ code, detail }: Pick<LinkError, "code" | "detail">, timeMs: number): LinkError {
-  return { code, detail, timeMs, current: true };
+function errorOf(
+  { code, reason, detail }: Pick<LinkError, "code" | "reason" | "detail">,
+  timeMs: number,
+): LinkError {
+  return { code, reason, detail, timeMs, current: true };
 }
 
 /** Marks the last error of a connection as over. */

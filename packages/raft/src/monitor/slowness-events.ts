@@ -1,7 +1,7 @@
 // Warns when a disk, a link or the event loop becomes slow. The health of a node shows only the
 // present. Without these events, the log could not explain why calls were slow last night.
 
-import { errorCatalogue } from "@quorate/contracts";
+import { remedyOf } from "@quorate/contracts/internal";
 import type { NodeStatus, ConditionEvent } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
 import { slowConditions } from "./slowness.ts";
@@ -18,7 +18,7 @@ type Dependencies = {
 
 export class SlownessEvents {
   readonly #dependencies: Dependencies;
-  /** The conditions that this node has warned of, by code and peer. */
+  /** The conditions that this node has warned of, by reason and peer. */
   readonly #warned = new Map<string, { readonly atMs: number; hasEnded: boolean }>();
   #nextCheckMs = Number.NEGATIVE_INFINITY;
 
@@ -32,7 +32,7 @@ export class SlownessEvents {
     this.#nextCheckMs = nowMs + CHECK_EVERY_MS;
     const { monitor, status, publish } = this.#dependencies;
     const conditions = [...slowConditions(status(), monitor)];
-    const current = new Map(conditions.map((each) => [`${each.code} ${each.peer ?? ""}`, each]));
+    const current = new Map(conditions.map((each) => [`${each.reason} ${each.peer ?? ""}`, each]));
     for (const [key, warned] of this.#warned) {
       warned.hasEnded ||= !current.has(key);
       if (warned.hasEnded && nowMs - warned.atMs >= REPEAT_AFTER_MS) {
@@ -45,7 +45,7 @@ export class SlownessEvents {
       publish({
         type: "condition",
         ...condition,
-        hint: errorCatalogue[condition.code]?.hint ?? "",
+        hint: remedyOf(condition),
       });
     }
   }

@@ -155,8 +155,8 @@ export function clusterDataFromSnapshot(source: SnapshotSource): ClusterData {
  * as committed from then on.
  *
  * Resolves when everything is durable, with the new cluster id and the position of the new
- * configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not empty. After a
- * failure, move the stores aside.
+ * configuration. Rejects with `QUORATE_STORAGE_REJECTED/alreadyInitialised` if the stores are not
+ * empty. After a failure, move the stores aside.
  */
 export async function writeNewCluster(
   data: ClusterData,
@@ -207,7 +207,7 @@ export async function writeNewCluster(
  *
  * Never start a server from the original afterwards: its vote would be outdated.
  *
- * Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty, and with
+ * Rejects with `QUORATE_STORAGE_REJECTED/alreadyInitialised` if `to` is not empty, and with
  * `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters. After a failure, delete
  * the copy.
  */
@@ -242,7 +242,8 @@ async function loadFresh({ storage, snapshots }: Stores): Promise<void> {
   if (stored.identity !== undefined) throw alreadyInitialised(stored.identity);
   if (isBlank(stored, snapshot)) return;
   throw new QuorateError({
-    code: "QUORATE_ALREADY_INITIALISED",
+    code: "QUORATE_STORAGE_REJECTED",
+    reason: "alreadyInitialised",
     message: "the target has no identity, but it has data: an earlier attempt may have failed",
     hint: "move that data aside, or use a new log and a new snapshot store",
   });

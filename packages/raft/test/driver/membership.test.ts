@@ -77,7 +77,8 @@ test("a rejection has a reason, and an undecided change has an unknown outcome",
   expect(
     await rejectionOf(leader.changeMembership([{ type: "addLearner", id: "n5" }])),
   ).toMatchObject({
-    code: "QUORATE_CHANGE_IN_PROGRESS",
+    code: "QUORATE_CHANGE_REJECTED",
+    details: { reason: "changeInProgress" },
     retryable: true,
     outcome: "none",
   });

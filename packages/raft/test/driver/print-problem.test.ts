@@ -13,10 +13,12 @@ test.each(["call b", "call b."])("the hint %j is printed with one full stop", (h
 test("a rejected server and a warning of the transport are printed with their remedies", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
-  printProblem({ ...rejected, code: "QUORATE_SECRET_MISMATCH" });
+  printProblem({ ...rejected, code: "QUORATE_TLS_FAILED", reason: "secretMismatch" });
   printProblem({ type: "condition", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" });
   expect(warn.mock.calls.flat()).toEqual([
-    expect.stringMatching(/^QUORATE_SECRET_MISMATCH: rejected b: no. To do: Give all nodes/),
+    expect.stringMatching(
+      /^QUORATE_TLS_FAILED\/secretMismatch: rejected b: no. To do: Give all nodes/,
+    ),
     expect.stringMatching(/^QUORATE_CERTIFICATE_EXPIRING: soon. To do: Replace the/),
   ]);
 });
@@ -24,6 +26,6 @@ test("a rejected server and a warning of the transport are printed with their re
 test("a connection for the previous owner of an address is not printed", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
-  printProblem({ ...rejected, code: "QUORATE_PEER_MISMATCH" });
+  printProblem({ ...rejected, code: "QUORATE_NODE_MISMATCH", reason: "peer" });
   expect(warn).not.toHaveBeenCalled();
 });

@@ -182,10 +182,10 @@ test("a stale read can wait for an index, to see one's own write on any node", a
   );
   await cluster.clock.run(150);
   expect(await never).toMatchObject({
-    code: "QUORATE_INDEX_NOT_REACHED",
+    code: "QUORATE_MEMBER_BEHIND",
     outcome: "none",
     retryable: true,
-    details: { minIndex: 99, lastApplied: index },
+    details: { reason: "minIndex", minIndex: 99, lastApplied: index },
   });
 });
 
@@ -210,7 +210,10 @@ test.each(["linearizable", "lease"] as const)(
       index: lastApplied + 1,
       consistency: "linearizable",
     });
-    expect(await never).toMatchObject({ code: "QUORATE_INDEX_NOT_REACHED" });
+    expect(await never).toMatchObject({
+      code: "QUORATE_MEMBER_BEHIND",
+      details: { reason: "minIndex" },
+    });
   },
 );
 
@@ -224,7 +227,7 @@ test("reads that wait for an index are bounded", async () => {
   expect(await wait()).toMatchObject({ code: "QUORATE_BUSY" });
   expect(await rejectionOf(node.query("all"))).toMatchObject({ code: "QUORATE_BUSY" });
   await cluster.clock.run(100);
-  const notReached = { code: "QUORATE_INDEX_NOT_REACHED" };
+  const notReached = { code: "QUORATE_MEMBER_BEHIND", details: { reason: "minIndex" } };
   expect(await Promise.all(waiting)).toMatchObject([notReached, notReached]);
   expect(await node.query("all", { consistency: "stale" })).toMatchObject({ answer: [] });
 });

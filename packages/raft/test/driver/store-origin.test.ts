@@ -179,7 +179,10 @@ describe.each([
       const rejection = await rejectionOf(start(cluster, storesOn(partial)));
       expect(rejection).toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
       const repeated = await rejectionOf(fill(storesOn(disk), storesOn(partial)));
-      expect(repeated).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
+      expect(repeated).toMatchObject({
+        code: "QUORATE_STORAGE_REJECTED",
+        details: { reason: "alreadyInitialised" },
+      });
     }
     expect(copies.length).toBeGreaterThan(3);
   });
@@ -189,6 +192,9 @@ describe.each([
     const { disk } = await stoppedNode(cluster, 2);
     const other = await stoppedNode(cluster, 12);
     const rejection = await rejectionOf(fill(storesOn(disk), storesOn(memoryDisk(), other.disk)));
-    expect(rejection).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
+    expect(rejection).toMatchObject({
+      code: "QUORATE_STORAGE_REJECTED",
+      details: { reason: "alreadyInitialised" },
+    });
   });
 });

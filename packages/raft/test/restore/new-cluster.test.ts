@@ -157,5 +157,8 @@ test("an unused source store and a used target store are rejected", async () => 
   });
   const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
   const onto = writeNewCluster(beginning, initialVoterOf(id), storesOn(cluster.disks.get("n3")));
-  expect(await rejectionOf(onto)).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
+  expect(await rejectionOf(onto)).toMatchObject({
+    code: "QUORATE_STORAGE_REJECTED",
+    details: { reason: "alreadyInitialised" },
+  });
 });

@@ -48,7 +48,11 @@ export type Remote = {
 };
 
 /** Why a client is rejected. `detail` has no final full stop. */
-export type ClientRejection = { readonly code: string; readonly detail: string };
+export type ClientRejection = {
+  readonly code: string;
+  readonly reason?: string | undefined;
+  readonly detail: string;
+};
 
 /** A leaky bucket: the counts of requests and bytes decrease at the rates of their limits. */
 type Usage = { requests: number; bytes: number; atMs: number; watches: number };

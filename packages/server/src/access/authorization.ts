@@ -38,7 +38,7 @@ export type Action = {
 
 /**
  * Decides about requests that the role of their client permits. If a function throws or takes over
- * 5 s, the request fails with `QUORATE_AUTHORIZATION_FAILED`, and `onDefect` receives the cause.
+ * 5 s, the request fails with `QUORATE_INTERNAL/authorize`, and `onDefect` receives the cause.
  */
 export type Authorization<U extends User = User> = {
   /**
@@ -76,7 +76,7 @@ export class Permissions {
     this.#parts = parts;
   }
 
-  /** Rejects with `QUORATE_UNAUTHENTICATED` or `QUORATE_AUTHORIZATION_FAILED`. */
+  /** Rejects with `QUORATE_UNAUTHENTICATED` or `QUORATE_INTERNAL/authorize`. */
   user(): Promise<User> {
     const nowMs = this.#parts.clock.now();
     if (this.#identified === undefined || nowMs - this.#identified.atMs >= VALID_MS) {
@@ -161,7 +161,7 @@ export class Permissions {
     } catch (error) {
       onDefect(error);
       const message = "the service could not decide whether the request is allowed";
-      throw new QuorateError({ code: "QUORATE_AUTHORIZATION_FAILED", message });
+      throw new QuorateError({ code: "QUORATE_INTERNAL", reason: "authorize", message });
     } finally {
       cancelTimer();
     }

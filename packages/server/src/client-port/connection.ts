@@ -467,7 +467,8 @@ function certificateRejection({ access, remote }: ConnectionParts): ClientReject
   const certificate = access.isOpen ? remote.certificate?.() : undefined;
   if (certificate === undefined || !("rejection" in certificate)) return undefined;
   return {
-    code: "QUORATE_CERTIFICATE_REJECTED",
+    code: "QUORATE_TLS_FAILED",
+    reason: "certificateRejected",
     detail: `the client is not served: ${certificate.rejection}`,
   };
 }

@@ -43,7 +43,7 @@ export async function permitted(
  * Starts a watch that counts against the limits of its caller, and that ends when it is no longer
  * allowed. The watcher is never called before this function returns.
  *
- * Throws `QUORATE_RATE_LIMITED` or `QUORATE_BYTES_MALFORMED`.
+ * Throws `QUORATE_RATE_LIMITED` or `QUORATE_INPUT_INVALID/malformedBytes`.
  */
 export function watchAs(
   caller: Caller,
@@ -100,5 +100,10 @@ async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Prom
 /** The error is retryable, because the client may have a newer token or cookie by now. */
 function expired(cause: unknown): QuorateError {
   const message = `the permission of the watch has expired: ${messageOf(cause)}`;
-  return new QuorateError({ code: "QUORATE_AUTHORIZATION_FAILED", message, hint: "watch again" });
+  return new QuorateError({
+    code: "QUORATE_INTERNAL",
+    reason: "authorize",
+    message,
+    hint: "watch again",
+  });
 }

@@ -1,8 +1,8 @@
 // The functions with which a Hono handler calls the replicated state and sends the result. They
 // take the idempotency key, the consistency level and the user from the context of the request.
 
-import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, needsLeader, schema } from "@quorate/contracts/internal";
+import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
+import { checkArgument, copyError, needsLeader, schema } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import {
   type AnswerOf,
@@ -250,14 +250,13 @@ function latestDetails(c: Context): AnswerDetails {
 /** Turns the details of a command's rejection into details, which become members of the problem. */
 function explainRejection(service: Service, error: QuorateError): QuorateError {
   if (!("rejection" in error.details)) return error;
-  const { code, message, retryable, outcome } = error;
   const given = error.details["rejection"];
   const details = typeof given === "object" ? { ...given } : {};
-  const described = service.describeRejection(code, given);
+  const described = service.describeRejection(error.code, given);
   if (described !== undefined) {
-    return new QuorateError({ code, message: described, hint: "", outcome, details });
+    return copyError(error, { message: described, hint: "", details });
   }
   // The original hint names a function, which a caller over HTTP does not have.
   const hint = "Nothing was changed.";
-  return new QuorateError({ code, message, hint, retryable, outcome, details });
+  return copyError(error, { hint, details });
 }

@@ -4,6 +4,7 @@
 
 import type { ClientRequest } from "@quorate/client/internal";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { Data, State } from "@quorate/state";
 import {
@@ -57,7 +58,7 @@ const MAX_WAIT_MS = 60_000;
 /**
  * Throws `QUORATE_FORBIDDEN` unless the caller has the role that the request needs. For an
  * administrative request, returns the function that audits its result. Also throws
- * `QUORATE_BYTES_MALFORMED`.
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
 export function checkRole(caller: Caller, request: ClientRequest): Audit | undefined {
   switch (request.type) {
@@ -178,12 +179,10 @@ export class NodeAnswers {
     const { state, id } = this.#node.raft.currentStatus();
     if (state !== "running") return encodeFailure(stopped(id, error));
     if (!isQuorateError(error) || error.code !== "QUORATE_NOT_LEADER") return encodeFailure(error);
-    const { code, message, hint, retryable, outcome, details } = error;
+    const { details } = error;
     const address = this.#addressOf(String(details["leaderId"]));
     const known = address === undefined ? details : { ...details, address };
-    return encodeFailure(
-      new QuorateError({ code, message, hint, retryable, outcome, details: known }),
-    );
+    return encodeFailure(copyError(error, { details: known }));
   }
 
   async #resultOf(
@@ -232,5 +231,5 @@ function behindClient(
   const message =
     `${id} is up to date at index ${details.lastApplied}, ` +
     `but the watch requires index ${details.minIndex}`;
-  return new QuorateError({ code: "QUORATE_INDEX_NOT_REACHED", message, details });
+  return new QuorateError({ code: "QUORATE_MEMBER_BEHIND", reason: "minIndex", message, details });
 }

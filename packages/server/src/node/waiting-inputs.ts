@@ -15,7 +15,7 @@ const usages = new WeakMap<object, { sizeBytes: number }>();
 
 /**
  * Counts the input of a call against the limit of `raft`, and returns the idempotent function that
- * releases it. Throws `QUORATE_BUSY` or `QUORATE_DATA_INVALID`.
+ * releases it. Throws `QUORATE_BUSY` or `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function countInput(raft: object, { path, input }: Call): () => void {
   let sizeBytes = path.length + heapBytesOf(input);

@@ -36,7 +36,7 @@ export class PortTls<S extends Server> {
   /** The sockets in the handshake, by address. The oldest comes first. */
   readonly #handshakes = new Map<string, Socket>();
 
-  /** Throws `QUORATE_TLS_UNUSABLE`. */
+  /** Throws `QUORATE_TLS_FAILED/unusable`. */
   constructor(tls: CertificateSet, parts: PortTlsParts<S>) {
     const {
       createServer,
@@ -71,7 +71,7 @@ export class PortTls<S extends Server> {
     });
   }
 
-  /** Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
+  /** Throws `QUORATE_TLS_FAILED/unusable`, and then changes nothing. */
   replace(tls: CertificateSet): void {
     const credentials = credentialsOf(tls, this.#wallClock());
     this.#inUse = { tls, credentials };

@@ -1,5 +1,6 @@
 // Commands and queries in plain JSON, without a route of the application.
 
+import { fullCodeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import { decodeRequest } from "@quorate/state/internal";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -81,13 +82,14 @@ test("a rejection is a problem with the code and the details of the command", as
 });
 
 test.each([
-  ["POST", "/v1/call/counters/subtract", 404, "QUORATE_COMMAND_UNKNOWN"],
-  ["GET", "/v1/read/counters/sum", 404, "QUORATE_QUERY_UNKNOWN"],
-  ["GET", "/v1/watch/counters/sum", 404, "QUORATE_QUERY_UNKNOWN"],
-  ["GET", "/v1/read/counters/get?input=hits", 400, "QUORATE_JSON_INVALID"],
-  ["GET", "/v1/call/counters/add", 405, "QUORATE_METHOD_NOT_ALLOWED"],
+  ["POST", "/v1/call/counters/subtract", 404, "QUORATE_NOT_DEFINED/command"],
+  ["GET", "/v1/read/counters/sum", 404, "QUORATE_NOT_DEFINED/query"],
+  ["GET", "/v1/watch/counters/sum", 404, "QUORATE_NOT_DEFINED/query"],
+  ["GET", "/v1/read/counters/get?input=hits", 400, "QUORATE_REQUEST_INVALID/json"],
+  ["GET", "/v1/call/counters/add", 405, "QUORATE_REQUEST_INVALID/method"],
 ])("%s %s has the status %i", async (method, path, status, code) => {
-  expect(await send(method, path)).toMatchObject({ status, json: { code } });
+  const response = await send(method, path);
+  expect([response.status, fullCodeOf(response.json)]).toEqual([status, code]);
 });
 
 test("the text of a command's exception does not reach the caller", async () => {

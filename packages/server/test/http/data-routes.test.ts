@@ -59,7 +59,7 @@ test.each(["nope", "lockClaims", "lockCounters", "lockJobs"])(
   "leases.%s has no rows and no feed, and the error names no other table",
   async (name) => {
     const { service } = await servedMember({ client: 0 });
-    const unknown = { code: "QUORATE_QUERY_UNKNOWN" };
+    const unknown = { code: "QUORATE_NOT_DEFINED", reason: "query" };
     const input = { table: `leases.${name}` };
     const rows = await send(service, "admin", rowsPath, input);
     expect(rows).toMatchObject(unknown);

@@ -1,6 +1,7 @@
 // The script of the page in the tests with Chromium.
 
 import { connect, type StateClient } from "@quorate/client";
+import { fullCodeOf } from "@quorate/contracts";
 import type { Shop } from "./cluster.ts";
 
 const view = { values: [] as unknown[], current: 0, written: 0, errors: [] as string[] };
@@ -45,7 +46,7 @@ async function tryEndpoint(endpoint: string): Promise<unknown[]> {
     other.watch.counters.all().next(),
   ]);
   await other.close();
-  return results.map((result) => (result.status === "rejected" ? result.reason.code : "ok"));
+  return results.map((result) => (result.status === "rejected" ? fullCodeOf(result.reason) : "ok"));
 }
 
 Object.assign(globalThis, { view, start, addToAll, tryEndpoint });

@@ -10,7 +10,7 @@ import {
 } from "@quorate/client/internal";
 import { FrameReader } from "@quorate/connection";
 import { readRejection } from "@quorate/connection/internal";
-import { codeOf } from "@quorate/contracts";
+import { fullCodeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state/internal";
 import type { Cluster } from "./cluster.ts";
 import { type End, pipe } from "./pipe.ts";
@@ -84,7 +84,7 @@ export class RawClient {
       try {
         decodeResult(message.content);
       } catch (error) {
-        this.codes.push(codeOf(error) ?? "no code");
+        this.codes.push(fullCodeOf(error));
       }
     }
   }

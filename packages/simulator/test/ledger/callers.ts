@@ -1,6 +1,6 @@
 // The program of the ledger. Each member makes calls of its own, and passes on the requests of one
 // outside client, which repeats them at any later time.
-import { isQuorateError } from "@quorate/contracts";
+import { fullCodeOf, isQuorateError } from "@quorate/contracts";
 import type { StateCallOptions } from "@quorate/node";
 import {
   answerOf,
@@ -25,7 +25,7 @@ const WORKERS = 2;
 /** A closed node is started again only until the faults end. */
 const CLOSES_UNTIL_MS = 4000;
 /** These rejections are recorded under the name of their request. */
-const finalCodes = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_COMMAND_ABANDONED"];
+const finalCodes = ["QUORATE_NOT_DEFINED/command", "QUORATE_COMMAND_ABANDONED"];
 
 export class Callers {
   readonly #records: Records;
@@ -218,8 +218,8 @@ export class Callers {
     if (result.type === "rejected" && result.code === "QUORATE_SESSION_UNKNOWN") {
       this.#session = undefined;
     }
-    if (result.type === "rejected" && finalCodes.includes(result.code)) {
-      this.#records.decide(record, { type: "failed", code: result.code }, trueMs());
+    if (result.type === "rejected" && finalCodes.includes(fullCodeOf(result))) {
+      this.#records.decide(record, { type: "failed", code: fullCodeOf(result) }, trueMs());
     }
     if (result.type !== "answered") return;
     if (result.replayed) this.#records.count("replayed");

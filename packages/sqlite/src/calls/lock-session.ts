@@ -1,8 +1,8 @@
 // The caller's side of one use of the write lock. Its first request takes the lock, and its last
 // request releases it. See engine/requests.ts.
 
-import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { concatBytes } from "@quorate/contracts/internal";
+import { codeOf, isQuorateError, messageOf, type QuorateError } from "@quorate/contracts";
+import { concatBytes, copyError } from "@quorate/contracts/internal";
 import type { StateCallOptions } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import { aborted } from "@quorate/raft/internal";
@@ -115,8 +115,7 @@ function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
   const isAbandoned = codeOf(cause) === "QUORATE_COMMAND_ABANDONED";
   const isFinal = ending.aborted || isAbandoned || codeOf(cause) === "QUORATE_ABORTED";
   if (isFinal && isQuorateError(cause)) {
-    const { code, message, hint } = cause;
-    return new QuorateError({ code, message, hint, outcome: "none", cause });
+    return copyError(cause, { outcome: "none", retryable: false, cause });
   }
   return transactionLost(`a request to the leader has failed: ${messageOf(cause)}`, cause);
 }

@@ -1,7 +1,8 @@
 // Applies committed changes on a member that has not run them. Most changes are applied at once. A
 // change waits for a slow checkpoint, for a page from a peer, and for space on the disk.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
+import { conditionOf } from "@quorate/contracts/internal";
 import { decodePart, type Part } from "../replication/effects.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import type { OpenReplica } from "./open-replica.ts";
@@ -11,7 +12,7 @@ export type ApplierSettings = {
   readonly clock: Clock;
   /** Called after each attempt to apply a change for which the disk had no space. */
   readonly onWaitingForSpace: () => void;
-  readonly onCondition: (condition: QuorateError) => void;
+  readonly onCondition: (condition: Condition) => void;
 };
 
 type Parts = ApplierSettings & {
@@ -56,7 +57,7 @@ export class Applier {
   async untilSpace(attempt: () => boolean | Promise<boolean>): Promise<void> {
     const { directory, onCondition, onWaitingForSpace } = this.#parts;
     while (!(await attempt())) {
-      if (!this.isWaitingForSpace) onCondition(diskFull(directory));
+      if (!this.isWaitingForSpace) onCondition(conditionOf(diskFull(directory)));
       this.isWaitingForSpace = true;
       onWaitingForSpace();
       await this.#pause();

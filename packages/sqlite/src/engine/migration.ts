@@ -4,7 +4,8 @@
 // keys on, the drop would delete the rows of all child tables. Their scripts begin with
 // `PRAGMA foreign_keys = OFF`, but that statement does nothing inside a transaction.
 
-import { QuorateError } from "@quorate/contracts";
+import type { QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { Catalog } from "../replication/summary.ts";
 import type { Connection } from "../sql/connection.ts";
 import { rejected } from "../sql/errors.ts";
@@ -53,13 +54,12 @@ export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void
 /** Adds the number of the failed step to an error of `migrate`. */
 export function inStep(error: QuorateError, step: number): QuorateError {
   if ("step" in error.details) return error;
-  const { code, retryable, outcome, cause } = error;
   const name = `step ${step} of migrate`;
   const message = error.message.startsWith(name) ? error.message : `${name}: ${error.message}`;
-  const isDuplicate = code === "SQLITE_ERROR" && message.endsWith("already exists");
+  const isDuplicate = error.code === "SQLITE_ERROR" && message.endsWith("already exists");
   const hint = isDuplicate ? EXISTS_HINT : error.hint;
   const details = { ...error.details, step };
-  return new QuorateError({ code, message, hint, retryable, outcome, details, cause });
+  return copyError(error, { message, hint, details });
 }
 
 function hasRun(catalog: Catalog, steps: readonly number[]): boolean {

@@ -99,7 +99,7 @@ export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array
   return writer.takePooled();
 }
 
-/** The payload shares the memory of `bytes`. Throws `QUORATE_BYTES_MALFORMED`. */
+/** The payload shares the memory of `bytes`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodeRequest(bytes: Uint8Array): SqlRequest {
   const reader: Decoder = new Decoder(bytes);
   const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");

@@ -1,7 +1,8 @@
 // Runs writing SQL on the leader, on top of all pending writes. Each commit of SQLite appends
 // frames to the WAL, and becomes the new pending version.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, type QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Catalog } from "../replication/summary.ts";
 import type { TransactionSize } from "../space/admission.ts";
@@ -152,8 +153,7 @@ export class Writer {
     this.#pages.writes.releaseFrames();
     if (this.#connection?.hasUsedTemporaryObject) this.close();
     if (!hasWritten) return error;
-    const { code, message, hint, details } = error;
-    return new QuorateError({ code, message, hint, details, outcome: "unknown" });
+    return copyError(error, { outcome: "unknown" });
   }
 
   /** Takes back what SQLite has just committed. No other transaction has seen it. */

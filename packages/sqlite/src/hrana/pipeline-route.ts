@@ -1,7 +1,7 @@
 // The handler of `POST /v2/pipeline`. It finds out what the caller may do, and passes the requests
 // in the body to the caller's stream.
 
-import { codeOf } from "@quorate/contracts";
+import { codeOf, fullCodeOf } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";
 import {
   describeProblem,
@@ -103,5 +103,5 @@ async function ownerOf(c: Context): Promise<Owner> {
 function rejection(c: Context, error: unknown): Response {
   const body = encodeError(error);
   const isOfHrana = !body.code.startsWith("QUORATE_");
-  return c.json(body, isOfHrana ? 400 : describeProblem(body.code).status);
+  return c.json(body, isOfHrana ? 400 : describeProblem(fullCodeOf(error)).status);
 }

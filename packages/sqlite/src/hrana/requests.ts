@@ -104,7 +104,7 @@ const pipeline = v.object({ baton: v.nullish(v.string()), requests: v.array(requ
 
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-/** Throws `QUORATE_JSON_INVALID` or `QUORATE_REQUEST_INVALID`. */
+/** Throws `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`. */
 export function parsePipeline(body: Uint8Array): Pipeline {
   const parsed = v.safeParse(pipeline, parseJson(body), { abortEarly: true });
   if (parsed.success) return parsed.output;
@@ -121,7 +121,9 @@ function parseJson(body: Uint8Array): unknown {
     const json = decoder.decode(body);
     if (!isDeeperThan(MAX_NESTING, json)) return JSON.parse(json);
   } catch (error) {
-    throw requestError("QUORATE_JSON_INVALID", `the body is not JSON: ${messageOf(error)}`);
+    throw requestError("QUORATE_REQUEST_INVALID", `the body is not JSON: ${messageOf(error)}`, {
+      reason: "json",
+    });
   }
   throw invalidRequest(`the body has more than ${MAX_NESTING} levels of arrays and objects`);
 }

@@ -1,6 +1,7 @@
 // Gives the errors of the database the fields that tools expect of `@libsql/client`.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { fieldsOf } from "@quorate/contracts/internal";
 import { primaryCodeOf } from "../sql/errors.ts";
 
 /**
@@ -17,10 +18,10 @@ export class LibsqlError extends QuorateError {
 
   /** @internal */
   constructor(cause: QuorateError, statementIndex?: number) {
-    const { hint, retryable, outcome, details } = cause;
+    const { details } = cause;
     const code = primaryCodeOf(cause.code);
     const message = `${code}: ${cause.message}`;
-    super({ code, message, hint, retryable, outcome, details, cause });
+    super({ ...fieldsOf(cause), code, message, cause });
     const { errcode } = details;
     this.name = statementIndex === undefined ? "LibsqlError" : "LibsqlBatchError";
     this.rawCode = typeof errcode === "number" ? errcode : undefined;

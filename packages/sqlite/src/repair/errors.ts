@@ -1,25 +1,25 @@
 // The conditions and errors of a repair.
 
-import { messageOf, QuorateError } from "@quorate/contracts";
+import { type Condition, messageOf, QuorateError } from "@quorate/contracts";
 import { exportStep, rebuildOrExport } from "../pages/remedies.ts";
 
 /** A page, and the file in which it is corrupted. */
 export type CorruptedPage = { readonly pageNumber: number; readonly path: string };
 
-export function corruptionFound(page: CorruptedPage): QuorateError {
-  return new QuorateError({
+export function corruptionFound(page: CorruptedPage): Condition {
+  return {
     code: "QUORATE_PAGE_CORRUPT",
-    message: `${describe(page)}, so this member runs no SQL until the page is repaired`,
+    detail: `${describe(page)}, so this member runs no SQL until the page is repaired`,
     hint: "check the disk of this member. If there are other members, it fetches the page by itself",
-  });
+  };
 }
 
-export function corruptionRepaired(count: number, directory: string): QuorateError {
-  return new QuorateError({
+export function corruptionRepaired(count: number, directory: string): Condition {
+  return {
     code: "QUORATE_PAGE_REPAIRED",
-    message: `the database in ${directory} is in use again. Repaired pages: ${count}`,
+    detail: `the database in ${directory} is in use again. Repaired pages: ${count}`,
     hint: "check the disk of this member, and replace it if the corruption returns",
-  });
+  };
 }
 
 export function corruptedAlone(page: CorruptedPage, salvaged: string): QuorateError {

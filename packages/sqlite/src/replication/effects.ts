@@ -58,10 +58,10 @@ export function writeFormat(writer: Encoder): void {
   writer.value(FORMAT);
 }
 
-/** Throws `QUORATE_VERSION_UNKNOWN` for the bytes of a later version of this package. */
+/** Throws `QUORATE_VERSION_MISMATCH/log` for the bytes of a later version of this package. */
 export function checkFormat(reader: Decoder): void {
   const format = reader.wholeNumber(0);
   if (format === FORMAT) return;
   const message = `the database has the format ${format}, which this version cannot read`;
-  throw new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
+  throw new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }

@@ -2,6 +2,7 @@
 // statements belong to it. A transaction of the libsql client and a stream of Hrana are sessions.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import { OpenTransaction } from "../calls/open-transaction.ts";
@@ -175,9 +176,7 @@ function mayCommit({ sql }: Statement): boolean {
 
 function afterCommit(cause: unknown): unknown {
   if (!(cause instanceof QuorateError)) return cause;
-  const { code, message, hint, details } = cause;
-  const fields = { outcome: "unknown", retryable: false } as const;
-  return new QuorateError({ code, message, hint, details, cause, ...fields });
+  return copyError(cause, { outcome: "unknown", retryable: false, cause });
 }
 
 function only(results: readonly Result[]): Result {

@@ -1,6 +1,7 @@
 // The errors of statements. An error of SQLite keeps its extended result code, by name.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { isDiskFull } from "../wal/open-file.ts";
 
 /** By primary result code, from 1. See "Result and Error Codes". */
@@ -73,9 +74,8 @@ export function sqlErrorOf(cause: unknown): QuorateError {
 
 /** Adds the position of the failed statement in its batch to an error. */
 export function inBatch(error: QuorateError, statementIndex: number): QuorateError {
-  const { code, message, hint, outcome, cause } = error;
   const details = { ...error.details, statementIndex };
-  return new QuorateError({ code, message, hint, outcome, details, cause });
+  return copyError(error, { details });
 }
 
 /** Returns `SQLITE_CONSTRAINT` for `SQLITE_CONSTRAINT_UNIQUE`. Other codes stay as they are. */

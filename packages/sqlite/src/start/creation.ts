@@ -5,7 +5,13 @@
 // the fastest member would create an empty one, and the data would silently be missing.
 
 import { existsSync } from "node:fs";
-import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import {
+  type Clock,
+  codeOf,
+  type Condition,
+  isQuorateError,
+  QuorateError,
+} from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
@@ -83,12 +89,12 @@ function pause(clock: Clock): Promise<void> {
   return new Promise((resolve) => void clock.schedule(clock.now() + PAUSE_MS, resolve));
 }
 
-function notCreated(obstacle: string): QuorateError {
-  return new QuorateError({
+function notCreated(obstacle: string): Condition {
+  return {
     code: "QUORATE_NOT_BOOTSTRAPPED",
-    message: `the database is not created yet: ${obstacle}`,
+    detail: `the database is not created yet: ${obstacle}`,
     hint: "start every member with openDatabase. With from, one member needs that file",
-  });
+  };
 }
 
 function notImported(from: string): QuorateError {

@@ -1,7 +1,7 @@
 // Observes the database for its operators: the field `database` of the status, and the conditions
 // that `healthOf`, `quorate doctor` and the cluster page report. It never influences the engine.
 
-import { type Clock, codeOf, type QuorateError, type StoredSnapshot } from "@quorate/contracts";
+import { type Clock, codeOf, type StoredSnapshot } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
 import type { Condition } from "@quorate/raft";
 import { ownerOfTicket } from "../engine/requests.ts";
@@ -10,7 +10,7 @@ import { PAGE_BYTES } from "../pages/page.ts";
 
 export class DatabaseMonitor {
   /** The reason for which the cluster has no database yet. */
-  notCreated: QuorateError | undefined;
+  notCreated: Condition | undefined;
   readonly #engine: SqlEngine;
   readonly #clock: Clock;
   #checkpoints = 0;
@@ -71,8 +71,7 @@ export class DatabaseMonitor {
       yield { code, detail };
     }
     if (this.notCreated !== undefined && !this.#engine.summary.catalog.isCreated) {
-      const { message, hint } = this.notCreated;
-      yield { code: this.notCreated.code, detail: message, hint };
+      yield this.notCreated;
     }
   }
 }

@@ -8,6 +8,7 @@ import {
   messageOf,
   QuorateError,
   type Random,
+  reasonOf,
   type SnapshotReader,
   type SnapshotStore,
 } from "@quorate/contracts";
@@ -229,10 +230,10 @@ export class SqlExtension implements Extension {
     const message = `the checkpoint of the database has failed: ${messageOf(cause)}`;
     if (codeOf(cause) !== "QUORATE_STORAGE_FULL") {
       const code = isQuorateError(cause) ? cause.code : "QUORATE_STORAGE_FAILED";
-      node.raft.fail(new QuorateError({ code, message, cause }));
+      node.raft.fail(new QuorateError({ code, reason: reasonOf(cause), message, cause }));
       return;
     }
-    node.warn(new QuorateError({ code: "QUORATE_STORAGE_FULL", message }));
+    node.warn({ code: "QUORATE_STORAGE_FULL", detail: message });
     this.#cancelRetry = clock.schedule(clock.now() + RETRY_WHEN_FULL_MS, () => {
       this.#isCheckpointRequested = false;
       void this.#checkpoint();

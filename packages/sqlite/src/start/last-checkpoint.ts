@@ -2,6 +2,7 @@
 // would silently miss the writes that are only in the log.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
+import { conditionOf } from "@quorate/contracts/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 
@@ -38,7 +39,7 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
     if (engine.isSuspended) throw new Error("it may be corrupted");
     return (await node.raft.takeSnapshot()) !== undefined;
   } catch (cause) {
-    node.warn(incomplete(cause));
+    node.warn(conditionOf(incomplete(cause)));
     return false;
   }
 }

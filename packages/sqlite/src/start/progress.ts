@@ -1,7 +1,7 @@
 // Reports the progress of a member that catches up after its start. The copy of a large
 // database takes minutes, and a silent start looks like a hung process.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import type { Clock, Condition } from "@quorate/contracts";
 import { describeProgress } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -38,7 +38,7 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
   return { [Symbol.dispose]: () => cancelTimer() };
 }
 
-function behind(message: string): QuorateError {
+function behind(detail: string): Condition {
   const hint = "wait: the database is ready when this member has caught up";
-  return new QuorateError({ code: "QUORATE_MEMBER_BEHIND", message, hint });
+  return { code: "QUORATE_MEMBER_BEHIND", detail, hint };
 }

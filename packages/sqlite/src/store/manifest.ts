@@ -37,7 +37,7 @@ export function isManifest(start: Uint8Array): boolean {
 
 /**
  * Returns undefined for a snapshot without a database. The wrapped store has verified the bytes.
- * Throws `QUORATE_FORMAT_UNSUPPORTED` for the manifest of a later release.
+ * Throws `QUORATE_VERSION_MISMATCH/files` for the manifest of a later release.
  */
 export function decodeManifest(start: Uint8Array): Manifest | undefined {
   if (!isManifest(start)) return undefined;

@@ -22,7 +22,7 @@ it("a key that was repeated in time does not run again after the wait", async ()
   await cluster.clock.run(4000);
   await transaction.commit();
 
-  const error = { code: "QUORATE_ANSWER_DISCARDED", outcome: "unknown" };
+  const error = { code: "QUORATE_RESULT_DISCARDED", outcome: "unknown" };
   await expect(cluster.settle(repeated)).rejects.toMatchObject(error);
   await expectEverywhere(cluster, "select a from t", [{ a: 1 }]);
 });

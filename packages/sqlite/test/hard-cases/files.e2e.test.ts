@@ -173,7 +173,10 @@ describe("Versions", () => {
     const writer = new Encoder();
     writer.values(99, 0, true, 0);
     const bytes = writer.take();
-    const unknown = expect.objectContaining({ code: "QUORATE_VERSION_UNKNOWN" });
+    const unknown = expect.objectContaining({
+      code: "QUORATE_VERSION_MISMATCH",
+      details: { reason: "log" },
+    });
 
     expect(() => cluster.follower.extension.engine.apply(bytes)).toThrow(unknown);
     expect(() => summaryOfSnapshot(bytes)).toThrow(unknown);

@@ -114,7 +114,11 @@ describe("The leader's application hangs", () => {
     await cluster.settle(members.leader.sql`insert into t values (2)`);
     expect(slow.runs).toEqual([id]);
     expect(slow.term).toBe(term);
-    const warning = { code: "QUORATE_LOOP_SLOW", detail: expect.stringContaining(sql) };
+    const warning = {
+      code: "QUORATE_SLOW",
+      reason: "eventLoop",
+      detail: expect.stringContaining(sql),
+    };
     expect(cluster.problems).toMatchObject([warning, warning, warning]);
   });
 
@@ -176,7 +180,7 @@ describe("A slow read on the leader", () => {
     await cluster.clock.run(10);
     await cluster.settle(follower.execute("insert into t values (1)", [], { timeoutMs: 2000 }));
     const detail = expect.stringMatching(/^a read .*: select slow\(\) where \? > \?$/);
-    const ofPeer = { code: "QUORATE_LOOP_SLOW", detail, peer: id };
+    const ofPeer = { code: "QUORATE_SLOW", reason: "eventLoop", detail, peer: id };
     expect(cluster.problems).toMatchObject([ofPeer, ofPeer]);
     slow.finish(id);
     await cluster.settle(reading);

@@ -121,7 +121,7 @@ describe("a pipeline", () => {
       { baton: 1, requests: [] },
       ...wrongRequests,
     ]) {
-      const code = expect.stringMatching(/^QUORATE_(?:JSON|REQUEST)_INVALID$/);
+      const code = "QUORATE_REQUEST_INVALID";
       expect(await post(body)).toMatchObject({ status: 400, code, outcome: "none" });
     }
 

@@ -18,7 +18,7 @@ import { temporaryDirectory } from "../support/directories.ts";
 import { quorate } from "./commands.ts";
 import { state } from "./notes.ts";
 
-const found = { code: "QUORATE_DATABASE_FOUND" };
+const found = { code: "QUORATE_STORAGE_MISMATCH", details: { reason: "database" } };
 
 /** Returns a member with "tea" in its file, and "milk" only in its log. */
 async function openShop(data: string) {

@@ -94,7 +94,12 @@ describe("a member without openDatabase", () => {
 
     const detail = expect.stringContaining(`the ${place} contains a SQLite database`);
     expect(cluster.problems).toContainEqual(
-      expect.objectContaining({ type: "failed", code: "QUORATE_DATABASE_FOUND", detail }),
+      expect.objectContaining({
+        type: "failed",
+        code: "QUORATE_STORAGE_MISMATCH",
+        details: { reason: "database" },
+        detail,
+      }),
     );
     await cluster.settle(plain.close());
     await cluster.settle(cluster.start(id));

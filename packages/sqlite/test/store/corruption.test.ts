@@ -186,7 +186,10 @@ describe("a directory that does not match the snapshots", () => {
       state: { ...NEW, index: 7 },
       stream: Buffer.from("QSQLMAN2".padEnd(40)),
     });
-    await expect(machine.start()).rejects.toMatchObject({ code: "QUORATE_FORMAT_UNSUPPORTED" });
+    await expect(machine.start()).rejects.toMatchObject({
+      code: "QUORATE_VERSION_MISMATCH",
+      details: { reason: "files" },
+    });
   });
 
   test("does not lose its database to a snapshot without one", async () => {

@@ -90,7 +90,7 @@ describe("on a real disk", () => {
     await commit(plain, { ...receivedAt(3), stream: Buffer.from("QSQLMAN2".padEnd(40)) });
     await expect(onRealDisk(root).load()).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
     await plain.close();
-    const rejection = { code: "QUORATE_FORMAT_UNSUPPORTED" };
+    const rejection = { code: "QUORATE_VERSION_MISMATCH", details: { reason: "files" } };
     await expect(onRealDisk(root).load()).rejects.toMatchObject(rejection);
     await expect(onRealDisk(root).load()).rejects.toMatchObject(rejection);
   });
@@ -141,7 +141,10 @@ describe("generations", () => {
     const { store, state } = await filled(2);
     const step = checkpoint(state, { pageCount: 3, changed: [1, 3] });
     const writer = await written(store, step);
-    await expect(written(store, step)).rejects.toMatchObject({ code: "QUORATE_WRITE_REJECTED" });
+    await expect(written(store, step)).rejects.toMatchObject({
+      code: "QUORATE_STORAGE_REJECTED",
+      details: { reason: "invalidWrite" },
+    });
     await writer.commit();
     expect(await digestLatest(store)).toEqual(digestOf(step.state));
   });

@@ -61,7 +61,10 @@ export class Bundler {
     this.#clock = clock;
   }
 
-  /** Resolves with the answer of the command. Throws `QUORATE_DATA_INVALID` or `QUORATE_BUSY`. */
+  /**
+   * Resolves with the answer of the command. Throws `QUORATE_INPUT_INVALID/notPlainData` or
+   * `QUORATE_BUSY`.
+   */
   call(call: Call, timeoutMs: number): Promise<unknown> {
     if (this.#callsInFlight >= MAX_CALLS) throw tooManyCalls();
     const body = encodeBody(call);

@@ -53,7 +53,7 @@ export function tooLateForKey(details: LateDetails): Rejected {
   const message =
     "the call was delayed for so long that its idempotency key may have expired meanwhile, " +
     "so it was not run; an earlier call with that key may have taken effect";
-  return rejectedOutcome("QUORATE_ANSWER_DISCARDED", message, details);
+  return rejectedOutcome("QUORATE_RESULT_DISCARDED", message, details);
 }
 
 function lateDetailsOf(outcome: CallOutcome): LateDetails | undefined {

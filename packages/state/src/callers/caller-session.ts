@@ -35,10 +35,10 @@ export class CallerSession {
   #oldest = 1;
   #next = 1;
 
-  /** Throws `QUORATE_ANSWER_INVALID` unless `answer` is an `OpenedSession`. */
+  /** Throws `QUORATE_RESPONSE_INVALID` unless `answer` is an `OpenedSession`. */
   constructor(answer: unknown) {
     const hint = "use callers and servers of compatible versions";
-    check(openedSchema, { name: "session", value: answer, hint, code: "QUORATE_ANSWER_INVALID" });
+    check(openedSchema, { name: "session", value: answer, hint, code: "QUORATE_RESPONSE_INVALID" });
     this.#opened = answer as OpenedSession; // checked above
     this.timeoutMs = this.#opened.timeoutMs;
     this.maxInFlight = this.#opened.maxInFlight;

@@ -55,7 +55,7 @@ export class ChangePages {
    * Returns the next slice for a reader, or undefined if the reader has all writes of its table.
    * The engine must have applied every acknowledged write.
    *
-   * Throws `QUORATE_CURSOR_EXPIRED`, `QUORATE_INPUT_INVALID`, `QUORATE_QUERY_UNKNOWN` or
+   * Throws `QUORATE_CURSOR_EXPIRED`, `QUORATE_INPUT_INVALID`, `QUORATE_NOT_DEFINED/query` or
    * `QUORATE_RELEASE_OUTDATED`.
    */
   read(input: unknown, { clusterId, observer }: Reading): Slice | undefined {

@@ -82,7 +82,7 @@ export function encodePage({ items, next }: StoredPage): Uint8Array {
   });
 }
 
-/** Reads the bytes of `encodePage`. Throws `QUORATE_BYTES_MALFORMED`. */
+/** Reads the bytes of `encodePage`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodePage(bytes: Uint8Array): Page {
   const reader = new Decoder(bytes);
   const next = { cursor: reader.string(), nextKey: optionalString(reader) };

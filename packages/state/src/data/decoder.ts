@@ -20,7 +20,10 @@ const unitLists = Array.from({ length: SHORT_STRING_LIMIT }, (_, length) =>
 const TOO_DEEP = `more than ${maxDataDepth} levels of nesting`;
 const TOO_SHORT = "the bytes end in the middle of a value";
 
-/** Reads values in the order in which they were written. Throws `QUORATE_BYTES_MALFORMED`. */
+/**
+ * Reads values in the order in which they were written. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
+ */
 export class Decoder {
   readonly #bytes: Uint8Array;
   readonly #maxContainerBytes: number;
@@ -167,10 +170,11 @@ export class Decoder {
     if (leftBytes > 0) this.fail(`${leftBytes} bytes follow the last value`);
   }
 
-  /** Throws `QUORATE_BYTES_MALFORMED` with the current offset. */
+  /** Throws `QUORATE_INPUT_INVALID/malformedBytes` with the current offset. */
   fail(problem: string): never {
     throw new QuorateError({
-      code: "QUORATE_BYTES_MALFORMED",
+      code: "QUORATE_INPUT_INVALID",
+      reason: "malformedBytes",
       message: `byte ${this.#offset} of ${this.#bytes.length}: ${problem}`,
       hint: "the bytes are corrupted, or another program wrote them; check what sends or stores them",
     });

@@ -45,7 +45,8 @@ export function isWellFormed(value: string): boolean {
  * Returns a copy of plain data, or undefined for undefined. Properties that are undefined are left
  * out, and -0 becomes 0. The copy has no getters, so encoding it runs no code of the user.
  *
- * Throws `QUORATE_DATA_INVALID` with the path of the first value that is not plain data.
+ * Throws `QUORATE_INPUT_INVALID/notPlainData` with the path of the first value that is not plain
+ * data.
  */
 export function copyData(value: unknown): Data | undefined {
   // Each call has its own copier, because a getter of the value may call this function again.
@@ -181,7 +182,8 @@ class DataCopier {
     const path = this.#path.slice(0, depth);
     const steps = path.map((step) => `[${JSON.stringify(step)}]`);
     return new QuorateError({
-      code: "QUORATE_DATA_INVALID",
+      code: "QUORATE_INPUT_INVALID",
+      reason: "notPlainData",
       message: `value${steps.join("")} is ${found}, not plain data`,
       hint:
         "use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes; " +

@@ -107,8 +107,8 @@ export type WritableTable<Value> = ReadableTable<Value> & {
   /**
    * Stores a copy of a value: plain data of at most 128 levels and 16 MiB of memory.
    *
-   * Throws `QUORATE_DATA_INVALID` if the value is not plain data or the key is longer than 4,096
-   * code units, `QUORATE_STATE_FULL` if the state would exceed `maxStateBytes`, and
+   * Throws `QUORATE_INPUT_INVALID/notPlainData` if the value is not plain data or the key is longer
+   * than 4,096 code units, `QUORATE_STATE_FULL` if the state would exceed `maxStateBytes`, and
    * `QUORATE_TOO_LARGE` if the writes of the call would exceed `maxEffectBytes`.
    */
   set(key: string, value: Value, options?: SetOptions): void;

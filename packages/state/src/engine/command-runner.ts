@@ -1,7 +1,7 @@
 // Runs the calls of a request on the leader. A call keeps all of its writes or none. However a
 // command ends, the caller gets an outcome: an error of the command becomes a rejection.
 
-import { codeOf, type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
+import { type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
 import { Encoder } from "../data/encoder.ts";
@@ -54,9 +54,9 @@ type Progress = {
 /** Once the outcomes of a batch have this size, its remaining calls are rejected. */
 const MAX_BATCH_OUTCOME_BYTES = 1024 * 1024;
 const batchFull = rejectedOutcome(
-  "QUORATE_BATCH_FULL",
+  "QUORATE_TOO_LARGE",
   `the earlier answers of the batch have reached ${MAX_BATCH_OUTCOME_BYTES} bytes`,
-  { maxBytes: MAX_BATCH_OUTCOME_BYTES },
+  { reason: "batch", maxBytes: MAX_BATCH_OUTCOME_BYTES },
 );
 
 export class CommandRunner {
@@ -209,7 +209,7 @@ function decodeOrReject(request: Uint8Array): PlainCall | readonly PlainCall[] |
   try {
     return decodeBody(request);
   } catch (error) {
-    return rejectedOutcome(codeOf(error) ?? "QUORATE_BYTES_MALFORMED", messageOf(error));
+    return rejectedOutcome("QUORATE_INPUT_INVALID", messageOf(error), { reason: "malformedBytes" });
   }
 }
 

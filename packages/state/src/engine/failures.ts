@@ -63,17 +63,17 @@ export function unknownName(
   known: Iterable<string>,
 ): RejectionError {
   const isRead = kind === "query";
-  const code = isRead ? "QUORATE_QUERY_UNKNOWN" : "QUORATE_COMMAND_UNKNOWN";
+  const reason = isRead ? "query" : "command";
   const names = Array.from(known).join(", ") || "none";
   const owner = isRead ? "the member that answered" : "the leader";
   const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
-  return new RejectionError(code, message, {});
+  return new RejectionError("QUORATE_NOT_DEFINED", message, { reason });
 }
 
 /** Does not list the known tables, because the application may hide their names from the caller. */
 export function unknownTable(name: string): RejectionError {
   const message = `the release of the member that answered offers no table ${shortened(name)}`;
-  return new RejectionError("QUORATE_QUERY_UNKNOWN", message, {});
+  return new RejectionError("QUORATE_NOT_DEFINED", message, { reason: "query" });
 }
 
 export function commandFailed({ path, error }: CommandFailure): Rejected {

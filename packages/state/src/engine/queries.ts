@@ -16,7 +16,10 @@ export type Reading = {
   readonly observer: ReadObserver | undefined;
 };
 
-/** Returns a copy of the answer. Throws `QUORATE_DATA_INVALID`, or the query's own error. */
+/**
+ * Returns a copy of the answer. Throws `QUORATE_INPUT_INVALID/notPlainData`, or the query's own
+ * error.
+ */
 export function runQuery({ run, tables }: UserFunction, input: unknown, reading: Reading): unknown {
   const scope = { isOpen: true, elapsedMs: reading.context.elapsedMs, observer: reading.observer };
   const opened: OpenTables = {};

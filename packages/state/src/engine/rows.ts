@@ -51,7 +51,7 @@ const requestSchema = exactObject<RowsRequest>({
 
 /**
  * Returns a page of a table. `tables` has the stored names of the declared tables, so Quorate's own
- * records cannot be read. Throws `QUORATE_INPUT_INVALID` or `QUORATE_QUERY_UNKNOWN`.
+ * records cannot be read. Throws `QUORATE_INPUT_INVALID` or `QUORATE_NOT_DEFINED/query`.
  */
 export function readRows(
   tables: ReadonlyMap<string, string>,

@@ -8,7 +8,7 @@
 // Each feed header is followed by a piece with the items of its chunk. That piece has no kind, so
 // that the items need not be copied.
 
-import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { fullCodeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { Decoder } from "../data/decoder.ts";
 import { Encoder } from "../data/encoder.ts";
 import { isSameChecksum } from "../store/checksum.ts";
@@ -39,7 +39,7 @@ export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Ar
   return iterator;
 }
 
-/** Fills an empty state. Throws `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_UNKNOWN`. */
+/** Fills an empty state. Throws `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH/log`. */
 export async function loadSnapshot(
   state: CommittedTables,
   pieces: AsyncIterable<Uint8Array>,
@@ -49,7 +49,9 @@ export async function loadSnapshot(
     try {
       loader.load(piece);
     } catch (error) {
-      throw codeOf(error) === "QUORATE_BYTES_MALFORMED" ? corrupt(messageOf(error)) : error;
+      throw fullCodeOf(error) === "QUORATE_INPUT_INVALID/malformedBytes"
+        ? corrupt(messageOf(error))
+        : error;
     }
   }
   if (!loader.hasEnded) throw corrupt("its last piece is missing");
@@ -125,7 +127,7 @@ class Loader {
 
 function unknownKind(kind: number): QuorateError {
   const message = `the snapshot of the tables has a piece of the unknown kind ${kind}`;
-  return new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
+  return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 
 function corrupt(problem: string): QuorateError {

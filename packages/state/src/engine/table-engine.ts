@@ -2,7 +2,13 @@
 // `PendingState` and seals their writes into effects. Every member, including the leader, copies
 // the committed effects into `CommittedTables`.
 
-import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
+import {
+  type Condition,
+  type Engine,
+  type EngineContext,
+  type EngineRun,
+  QuorateError,
+} from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { type Call, emptyQuery } from "../protocol/call.ts";
@@ -26,7 +32,7 @@ import { copyPart, type CopyPart, type CopyRequest } from "./table-copy.ts";
 
 export type TableEngineOptions = RunnerOptions & {
   /** Called with `QUORATE_STATE_DIVERGED` when the state begins to differ from the leader's. */
-  readonly onAlarm?: ((error: QuorateError) => void) | undefined;
+  readonly onAlarm?: ((condition: Condition) => void) | undefined;
   /** Wraps all code of the user. The simulator replaces the clock and random numbers in it. */
   readonly around?: (<Result>(run: () => Result) => Result) | undefined;
 };
@@ -59,7 +65,7 @@ export class TableEngine implements Engine<Call> {
   #pendingState: PendingState | undefined;
   /** Caches `migrations`. A write to the table of their progress clears it. */
   #migrations: MigrationStatus | undefined;
-  #divergence: QuorateError | undefined;
+  #divergence: Condition | undefined;
 
   /** Throws `QUORATE_STATE_INVALID` if a name in the state is invalid or ambiguous. */
   constructor(state: State, options: TableEngineOptions) {
@@ -133,8 +139,8 @@ export class TableEngine implements Engine<Call> {
   /**
    * Answers a query from the committed state, and reports to `observer` what the query reads.
    *
-   * Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_RELEASE_OUTDATED`, `QUORATE_DATA_INVALID`, or the
-   * query's own error.
+   * Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_RELEASE_OUTDATED`,
+   * `QUORATE_INPUT_INVALID/notPlainData`, or the query's own error.
    */
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
     if (path === emptyQuery.path) return undefined;
@@ -175,10 +181,10 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * The error `QUORATE_STATE_DIVERGED`, as long as this member's checksum differs from the leader's
-   * checksum in the latest effects.
+   * The condition `QUORATE_STATE_DIVERGED`, as long as this member's checksum differs from the
+   * leader's checksum in the latest effects.
    */
-  get divergence(): QuorateError | undefined {
+  get divergence(): Condition | undefined {
     return this.#divergence;
   }
 
@@ -289,9 +295,8 @@ export class TableEngine implements Engine<Call> {
     const { hash } = this;
     const leaderHash = describeChecksum(leaderChecksum);
     const revision = this.#committed.feed.lastRevision;
-    const message = `at revision ${revision}, the hash is ${hash}; the leader has ${leaderHash}`;
-    const details = { revision, hash, leaderHash };
-    this.#divergence = new QuorateError({ code: "QUORATE_STATE_DIVERGED", message, details });
+    const detail = `at revision ${revision}, the hash is ${hash}; the leader has ${leaderHash}`;
+    this.#divergence = { code: "QUORATE_STATE_DIVERGED", detail };
     this.#options.onAlarm?.(this.#divergence);
   }
 }

@@ -213,21 +213,29 @@ function invalidPage(problem: string): QuorateError {
 }
 
 function invalidKey(key: unknown): QuorateError {
-  const code = "QUORATE_DATA_INVALID";
   // A long key usually comes from the caller's input. So the caller gets this code instead of
   // `QUORATE_COMMAND_FAILED`.
   if (typeof key === "string" && key.length > maxKeyLength) {
     const message = `the key has ${key.length} code units, and the limit is ${maxKeyLength}`;
-    return new RejectionError(code, message, { maxKeyLength });
+    return new RejectionError("QUORATE_INPUT_INVALID", message, {
+      reason: "notPlainData",
+      maxKeyLength,
+    });
   }
   const problem = typeof key === "string" ? "holds half a surrogate pair" : "is not a string";
   const hint = "use well-formed strings as keys";
-  return new QuorateError({ code, message: `the key ${problem}`, hint });
+  return new QuorateError({
+    code: "QUORATE_INPUT_INVALID",
+    reason: "notPlainData",
+    message: `the key ${problem}`,
+    hint,
+  });
 }
 
 function undefinedValue(): QuorateError {
   return new QuorateError({
-    code: "QUORATE_DATA_INVALID",
+    code: "QUORATE_INPUT_INVALID",
+    reason: "notPlainData",
     message: "value is undefined, not plain data",
     hint: "store null, or delete the key",
   });
@@ -235,7 +243,8 @@ function undefinedValue(): QuorateError {
 
 function usedOutsideCommand(message: string): QuorateError {
   return new QuorateError({
-    code: "QUORATE_WRITE_OUTSIDE_COMMAND",
+    code: "QUORATE_STATE_INVALID",
+    reason: "writeOutsideCommand",
     message,
     hint: "write tables in commands only, and use a table only until its function returns",
   });

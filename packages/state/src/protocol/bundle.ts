@@ -18,7 +18,10 @@ export function encodeBundle(bodies: readonly Uint8Array[]): Uint8Array {
   });
 }
 
-/** Returns the bodies, which share the memory of `bundle`. Throws `QUORATE_BYTES_MALFORMED`. */
+/**
+ * Returns the bodies, which share the memory of `bundle`. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
+ */
 export function decodeBundle(bundle: Uint8Array): Uint8Array[] {
   const reader = new Decoder(bundle);
   const count = reader.wholeNumber(1);

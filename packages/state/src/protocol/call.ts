@@ -28,20 +28,23 @@ export const emptyQuery: Call = { path: "" };
 
 const SINGLE_CALL = 0;
 
-/** Returns a call that later changes of its input do not affect. Throws `QUORATE_DATA_INVALID`. */
+/**
+ * Returns a call that later changes of its input do not affect. Throws
+ * `QUORATE_INPUT_INVALID/notPlainData`.
+ */
 export function copyCall(call: Call): Call {
   return typeof call.input === "object" ? { ...call, input: copyData(call.input) } : call;
 }
 
 /**
  * Copies a call or a batch for `writeBody`. Unlike `copyCall`, it also checks inputs that are not
- * objects. Throws `QUORATE_DATA_INVALID`.
+ * objects. Throws `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function copyCallOrBatch(call: Call | readonly Call[]): PlainCall | readonly PlainCall[] {
   return "path" in call ? plainCall(call) : call.map(plainCall);
 }
 
-/** Returns the bytes of a call or a batch. Throws `QUORATE_DATA_INVALID`. */
+/** Returns the bytes of a call or a batch. Throws `QUORATE_INPUT_INVALID/notPlainData`. */
 export function encodeBody(call: Call | readonly Call[]): Uint8Array {
   // The copy runs the getters of the input. They may encode a call too, so they must not run inside
   // of `bytesOf`.
@@ -59,7 +62,7 @@ export function writeBody(writer: Encoder, call: PlainCall | readonly PlainCall[
   for (const each of call) writeCall(writer, each);
 }
 
-/** Reads the bytes of `encodeBody`. Throws `QUORATE_BYTES_MALFORMED`. */
+/** Reads the bytes of `encodeBody`. Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodeBody(body: Uint8Array): PlainCall | readonly PlainCall[] {
   // Without the limit, one megabyte of empty objects would take 64 MB of the leader's heap.
   const reader = new Decoder(body, maxDataBytes);

@@ -4,7 +4,7 @@
 //   answered   0 · answer
 //   rejected    1 · code · details · message
 
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import type { Data } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
@@ -43,7 +43,10 @@ export function rejectedOutcome(
  */
 export function dependsOnRelease(outcome: CallOutcome): boolean {
   if (outcome.type === "answered" || outcome.message === undefined) return false;
-  return outcome.code === "QUORATE_COMMAND_UNKNOWN" || outcome.code === "QUORATE_RELEASE_OUTDATED";
+  return (
+    fullCodeOf(outcome) === "QUORATE_NOT_DEFINED/command" ||
+    outcome.code === "QUORATE_RELEASE_OUTDATED"
+  );
 }
 
 /** Returns the bytes of an outcome. They may share a buffer with other results. */
@@ -59,8 +62,8 @@ export function decodeOutcome(bytes: Uint8Array): CallOutcome {
 /**
  * Reads the answer of a batch or a bundle, which holds the outcomes of its calls.
  *
- * Throws `QUORATE_ANSWER_INVALID` if the answer is malformed or has fewer than `minCount` outcomes.
- * The calls may have taken effect, so that error has the outcome `unknown`.
+ * Throws `QUORATE_RESPONSE_INVALID` if the answer is malformed or has fewer than `minCount`
+ * outcomes. The calls may have taken effect, so that error has the outcome `unknown`.
  */
 export function decodeOutcomes(answer: unknown, minCount: number): CallOutcome[] {
   try {
@@ -73,7 +76,12 @@ export function decodeOutcomes(answer: unknown, minCount: number): CallOutcome[]
     return outcomes;
   } catch (cause) {
     const message = "the answer to several calls cannot be read";
-    throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, outcome: "unknown", cause });
+    throw new QuorateError({
+      code: "QUORATE_RESPONSE_INVALID",
+      message,
+      outcome: "unknown",
+      cause,
+    });
   }
 }
 

@@ -103,7 +103,7 @@ export const keySchema: schema.Schema = schema.is(
 
 /**
  * Returns the bytes of a request for a call or a batch. Without a number or a key in `name`, a
- * repetition takes effect again. Throws `QUORATE_DATA_INVALID`.
+ * repetition takes effect again. Throws `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function encodeCall(call: Call | readonly Call[], name: RequestId = {}): Uint8Array {
   const plain = copyCallOrBatch(call);
@@ -113,7 +113,10 @@ export function encodeCall(call: Call | readonly Call[], name: RequestId = {}): 
   });
 }
 
-/** Reads a request with a single call, such as a query. Throws `QUORATE_BYTES_MALFORMED`. */
+/**
+ * Reads a request with a single call, such as a query. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
+ */
 export function decodeCall(bytes: Uint8Array): Call {
   const request = decodeRequest(bytes);
   if (request.type === "call" && request.engine === TABLES && !request.isBundle) {
@@ -125,7 +128,7 @@ export function decodeCall(bytes: Uint8Array): Call {
 
 /**
  * Returns all calls to tables that a request contains, which may be none. Throws
- * `QUORATE_BYTES_MALFORMED`.
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
 export function decodeCalls(bytes: Uint8Array): readonly Call[] {
   const request = decodeRequest(bytes);
@@ -168,7 +171,10 @@ export function encodeRequest(request: Request): Uint8Array {
   });
 }
 
-/** Reads a request. Its body shares the memory of `bytes`. Throws `QUORATE_BYTES_MALFORMED`. */
+/**
+ * Reads a request. Its body shares the memory of `bytes`. Throws
+ * `QUORATE_INPUT_INVALID/malformedBytes`.
+ */
 export function decodeRequest(bytes: Uint8Array): Request {
   const reader = new Decoder(bytes);
   const first = reader.byte();

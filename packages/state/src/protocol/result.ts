@@ -5,6 +5,7 @@
 //   failure   4 · the properties of the error
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { fieldsOf } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
@@ -55,15 +56,8 @@ export function encodeResult(result: CallResult): Uint8Array {
 /** Returns the bytes of an error that prevented a result, such as `QUORATE_NOT_LEADER`. */
 export function encodeFailure(error: unknown): Uint8Array {
   const failure = isQuorateError(error) ? error : unexpected(error);
-  const { message, hint, retryable, outcome, details } = failure;
-  const fields = {
-    code: codeOf(error) ?? "QUORATE_CALL_FAILED",
-    message,
-    hint,
-    retryable,
-    outcome,
-  };
-  const data = copyData({ ...fields, details: plainDetails(details) });
+  const fields = { ...fieldsOf(failure), code: codeOf(error) ?? failure.code };
+  const data = copyData({ ...fields, details: plainDetails(failure.details) });
   return bytesOf((writer) => {
     writer.byte(FAILURE);
     writer.value(data);
@@ -72,7 +66,7 @@ export function encodeFailure(error: unknown): Uint8Array {
 
 /**
  * Reads the bytes of `encodeResult`. For the bytes of `encodeFailure`, it throws the encoded error.
- * For any other bytes, it throws `QUORATE_BYTES_MALFORMED` with an unknown outcome.
+ * For any other bytes, it throws `QUORATE_INPUT_INVALID/malformedBytes` with an unknown outcome.
  */
 export function decodeResult(bytes: Uint8Array): CallResult {
   let response: CallResult | QuorateError;
@@ -82,8 +76,14 @@ export function decodeResult(bytes: Uint8Array): CallResult {
     // Unlike a malformed request, a malformed response may belong to a call that took effect.
     const message = `the response cannot be read: ${messageOf(cause)}`;
     const hint = "read back before you repeat the call, and check the versions and any proxy";
-    const code = "QUORATE_BYTES_MALFORMED";
-    throw new QuorateError({ code, message, hint, outcome: "unknown", cause });
+    throw new QuorateError({
+      code: "QUORATE_INPUT_INVALID",
+      reason: "malformedBytes",
+      message,
+      hint,
+      outcome: "unknown",
+      cause,
+    });
   }
   if (response instanceof QuorateError) throw response;
   return response;
@@ -111,7 +111,7 @@ function unexpected(cause: unknown): QuorateError {
   const message = cause instanceof Error ? cause.message : String(cause);
   const hint = "the log of the server that answered may explain it";
   return new QuorateError({
-    code: "QUORATE_CALL_FAILED",
+    code: "QUORATE_INTERNAL",
     message,
     hint,
     outcome: "unknown",

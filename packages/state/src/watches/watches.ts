@@ -44,8 +44,8 @@ export class Watches {
 
   /**
    * Starts a watch, and returns the function that ends it. The first answer comes in a later turn,
-   * and includes every write that is applied now. Throws `QUORATE_DATA_INVALID` if the input is not
-   * plain data.
+   * and includes every write that is applied now. Throws `QUORATE_INPUT_INVALID/notPlainData` if
+   * the input is not plain data.
    */
   add(call: Call, watcher: Watcher): () => void {
     if (this.#isClosed) return () => {};

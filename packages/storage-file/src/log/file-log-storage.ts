@@ -9,6 +9,7 @@ import {
   codeOf,
   type Entry,
   type EntryId,
+  fullCodeOf,
   type LogRange,
   type LogStorage,
   type LogWrite,
@@ -159,7 +160,9 @@ class FileLogStorage implements LogStorage {
     try {
       await log.metadata.write(metadata);
     } catch (error) {
-      throw codeOf(error) === "QUORATE_WRITE_REJECTED" ? error : this.#fail(error);
+      throw fullCodeOf(error) === "QUORATE_STORAGE_REJECTED/invalidWrite"
+        ? error
+        : this.#fail(error);
     }
   }
 

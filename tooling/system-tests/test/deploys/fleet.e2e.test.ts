@@ -79,7 +79,9 @@ test("after a rotation, an instance with the old secret can neither read nor cha
   const outsider = fleet.launch({ secret: old, voters: 1, bootstrapUntil: inOneHour() });
   await expect.poll(() => outsider.output).toMatch(/QUORATE_NOT_BOOTSTRAPPED.*the secrets differ/);
   for (const member of members) {
-    await expect.poll(() => member.output.match(/QUORATE_SECRET_MISMATCH/g)).toHaveLength(1);
+    await expect
+      .poll(() => member.output.match(/QUORATE_TLS_FAILED\/secretMismatch/g))
+      .toHaveLength(1);
   }
   expect(await outsider.status()).toMatchObject({ clusterId: undefined, isLeader: false });
   const { voters, learners, clusterId } = status;

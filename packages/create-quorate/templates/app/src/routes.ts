@@ -10,7 +10,6 @@ type Answer = { readonly status: number; readonly body: object };
 const MAX_BODY_BYTES = 4096;
 const statusOfCode: Readonly<Record<string, number>> = {
   QUORATE_INPUT_INVALID: 400,
-  QUORATE_DATA_INVALID: 400,
   QUORATE_COMMAND_FAILED: 500,
 };
 

@@ -264,7 +264,7 @@ function readFailure(bytes: Uint8Array): QuorateError {
   try {
     decodeResult(bytes);
   } catch (error) {
-    return failureOf(error, "QUORATE_CALL_FAILED");
+    return failureOf(error, "QUORATE_INTERNAL");
   }
   return unreadable("the leader");
 }

@@ -90,7 +90,7 @@ function encodeKeepAlive({ sessions, cancelled }: KeepAlive): Uint8Array {
   });
 }
 
-/** Throws `QUORATE_BYTES_MALFORMED`. */
+/** Throws `QUORATE_INPUT_INVALID/malformedBytes`. */
 export function decodeKeepAlive(message: Uint8Array): KeepAlive {
   const reader = new Decoder(message);
   reader.byte(); // the type of the message

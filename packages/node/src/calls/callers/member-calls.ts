@@ -150,7 +150,7 @@ export class MemberCalls implements CallOwner {
       this.#repeatLater(call, errorOf(result));
     } else if (result.code === "QUORATE_SESSION_UNKNOWN") {
       this.#onSessionLost(call, errorOf(result));
-    } else if (result.code === "QUORATE_BUSY" || result.code === "QUORATE_SESSION_WINDOW") {
+    } else if (result.code === "QUORATE_BUSY") {
       // These rejections are not cached, so an earlier attempt may still run. Keep the number.
       this.#repeatLater(call, errorOf(result));
     } else if (request.type === "call") {
@@ -291,7 +291,7 @@ export class MemberCalls implements CallOwner {
       .then((result) => new CallerSession(answerOf(result)))
       .then(
         (session) => this.#onOpened(session),
-        (error: unknown) => this.#onOpened(failureOf(error, "QUORATE_CALL_FAILED")),
+        (error: unknown) => this.#onOpened(failureOf(error, "QUORATE_INTERNAL")),
       );
     this.send(opening);
   }

@@ -2,6 +2,7 @@
 // member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { aborted, outcomeUnknown } from "@quorate/raft/internal";
 import {
   Attempts,
@@ -206,6 +207,5 @@ function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, cause });
   }
   if (outcome === "unknown" && cause.retryable) return outcomeUnknown(cause.message);
-  const { code, message, hint, retryable, details } = cause;
-  return new QuorateError({ code, message, hint, retryable, outcome, details, cause });
+  return copyError(cause, { outcome, cause });
 }

@@ -1,6 +1,6 @@
 // The entries that the call layer appends to the log, and their bytes.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/internal";
 import { Decoder, Encoder } from "@quorate/state/internal";
 
@@ -59,14 +59,14 @@ export function encodeEntry(entry: LayerEntry): Uint8Array {
  * Returns undefined for bytes that this layer has not written, such as a direct proposal to the
  * Raft node. Every member ignores such an entry.
  *
- * Throws `QUORATE_VERSION_UNKNOWN` for an entry of a later version of Quorate. Newer members apply
- * that entry, so ignoring it would make this member's state diverge.
+ * Throws `QUORATE_VERSION_MISMATCH/log` for an entry of a later version of Quorate. Newer members
+ * apply that entry, so ignoring it would make this member's state diverge.
  */
 export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   try {
     return readEntry(new Decoder(bytes));
   } catch (error) {
-    if (codeOf(error) === "QUORATE_BYTES_MALFORMED") return undefined;
+    if (fullCodeOf(error) === "QUORATE_INPUT_INVALID/malformedBytes") return undefined;
     throw error;
   }
 }
@@ -74,13 +74,13 @@ export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
 /** The error that stops a member whose version of Quorate is too old for the log or a snapshot. */
 export function versionUnknown(found: string): QuorateError {
   const message = `the data of the cluster has ${found}, which this version of Quorate cannot read`;
-  return new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
+  return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 
 /** Returns the error of a member that finds data of `@quorate/sqlite`, but lacks its engine. */
 export function databaseFound(place: "log" | "snapshot"): QuorateError {
   const message = `the ${place} contains a SQLite database, but this node was started without it`;
-  return new QuorateError({ code: "QUORATE_DATABASE_FOUND", message });
+  return new QuorateError({ code: "QUORATE_STORAGE_MISMATCH", reason: "database", message });
 }
 
 export function readName(reader: Decoder): BatchName {

@@ -6,7 +6,7 @@
 //   answers     the sessions and the cached answers
 //   engines     one section for each engine
 
-import { codeOf, messageOf } from "@quorate/contracts";
+import { fullCodeOf, messageOf } from "@quorate/contracts";
 import { Decoder, Encoder } from "@quorate/state/internal";
 import { AnswerCache, type Session } from "../committed/answer-cache.ts";
 import type { CommittedState } from "../committed/committed-state.ts";
@@ -77,7 +77,9 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
   return snapshot;
 }
 
-/** Replaces the state. Rejects with `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_UNKNOWN`. */
+/**
+ * Replaces the state. Rejects with `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH/log`.
+ */
 export async function loadSnapshot(
   state: CommittedState,
   chunks: AsyncIterable<Uint8Array>,
@@ -86,7 +88,7 @@ export async function loadSnapshot(
   try {
     await loadSections(state, frames);
   } catch (error) {
-    if (codeOf(error) !== "QUORATE_BYTES_MALFORMED") throw error;
+    if (fullCodeOf(error) !== "QUORATE_INPUT_INVALID/malformedBytes") throw error;
     throw snapshotCorrupt(messageOf(error), error);
   } finally {
     await frames.close();

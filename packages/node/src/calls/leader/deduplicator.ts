@@ -203,12 +203,12 @@ export class Deduplicator {
     // look like a new call, and run again.
     if (sequence < acknowledgedBelow) {
       const message = `the answer to call ${sequence} was acknowledged and is no longer kept`;
-      return rejected("QUORATE_ANSWER_DISCARDED", message, { sequence });
+      return rejected("QUORATE_RESULT_DISCARDED", message, { sequence });
     }
     const { maxInFlight } = session.opened;
     if (sequence - acknowledgedBelow >= maxInFlight) {
       const message = `call ${sequence} is ${maxInFlight} or more ahead of the oldest open call`;
-      return rejected("QUORATE_SESSION_WINDOW", message, { maxInFlight });
+      return rejected("QUORATE_BUSY", message, { reason: "sessionWindow", maxInFlight });
     }
     return compare(answer ?? session.answers.get(sequence), requestHash, false);
   }
@@ -256,7 +256,11 @@ function isSameSecret(known: string, given: string): boolean {
   return difference === 0;
 }
 
-function rejected(code: string, message: string, details?: Record<string, number>): Lookup {
+function rejected(
+  code: string,
+  message: string,
+  details?: Record<string, number | string>,
+): Lookup {
   return { type: "rejected", outcome: rejectedOutcome(code, message, details) };
 }
 

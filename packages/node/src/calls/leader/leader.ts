@@ -9,7 +9,8 @@
 //   blocked-calls.ts    keeps the calls that wait for an engine, for example for its write lock
 //   retries.ts          protects the leader from a call that may have stopped its predecessor
 
-import { type Clock, messageOf, QuorateError } from "@quorate/contracts";
+import { type Clock, type Condition, messageOf, QuorateError } from "@quorate/contracts";
+import { conditionOf } from "@quorate/contracts/internal";
 import { busy, failureOf } from "@quorate/raft/internal";
 import type { Batch } from "../format/batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "../format/entries.ts";
@@ -27,7 +28,7 @@ export type LeaderDependencies = PipelineDependencies & {
   readonly log: Log;
   readonly clock: Clock;
   readonly callers: WaitingCallers;
-  readonly onCondition: (condition: QuorateError) => void;
+  readonly onCondition: (condition: Condition) => void;
 };
 
 /**
@@ -344,10 +345,15 @@ export class Leader {
       pipeline.runRestore(restoredAt, this.#now());
     } catch (cause) {
       const message = `onRestore threw an error, so writes are rejected: ${messageOf(cause)}`;
-      const error = new QuorateError({ code: "QUORATE_RESTORE_FAILED", message, cause });
+      const error = new QuorateError({
+        code: "QUORATE_COMMAND_FAILED",
+        reason: "onRestore",
+        message,
+        cause,
+      });
       this.undo();
       this.#phase = { type: "rejecting", error };
-      this.#dependencies.onCondition(error);
+      this.#dependencies.onCondition(conditionOf(error));
     }
   }
 

@@ -323,7 +323,7 @@ export class Pipeline {
     } catch (error) {
       return this.#encodeAndHold(
         call.submission,
-        rejectedOutcome("QUORATE_BYTES_MALFORMED", messageOf(error)),
+        rejectedOutcome("QUORATE_INPUT_INVALID", messageOf(error), { reason: "malformedBytes" }),
       );
     }
     return this.#finishOrKeep(new RunningCall(call, bodies));
@@ -422,7 +422,8 @@ function abandoned(hasTimedOut: boolean): CallOutcome {
 
 function engineUnknown({ engine }: CallRequest): CallOutcome {
   return rejectedOutcome(
-    "QUORATE_BYTES_MALFORMED",
+    "QUORATE_INPUT_INVALID",
     `the leader has no engine with the number ${engine}`,
+    { reason: "malformedBytes" },
   );
 }

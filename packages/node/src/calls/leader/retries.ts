@@ -18,7 +18,7 @@
 //
 // SQL cannot be interrupted. worker/hang-notices.ts keeps a long statement from a second leader.
 
-import { QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 
 /**
@@ -102,11 +102,8 @@ export function reportingSurvival(submission: Submission): Submission {
     },
     onResult: (result) => submission.onResult(result),
     onFailure(error) {
-      const { code, message, hint, retryable, outcome, cause } = error;
       const details = { ...error.details, survivals };
-      submission.onFailure(
-        new QuorateError({ code, message, hint, retryable, outcome, details, cause }),
-      );
+      submission.onFailure(copyError(error, { details }));
     },
   };
 }

@@ -150,7 +150,7 @@ test("an answer that has arrived through the log needs no further attempt", asyn
   expect(member.attempts).toEqual([]);
 });
 
-test.each(["QUORATE_BUSY", "QUORATE_SESSION_WINDOW"])(
+test.each(["QUORATE_BUSY", "QUORATE_BUSY/sessionWindow"])(
   "after %s, a call keeps its number and acknowledges the answers that it has by then",
   async (code) => {
     const { member, clock } = await calling();
@@ -169,9 +169,9 @@ test("a call that the leader lacks gets a new number, and ignores the old one", 
   const first = member.run();
   member.calls.onNewLeader();
   const second = member.run();
-  await member.answer(rejected("QUORATE_COMMAND_UNKNOWN"), second);
+  await member.answer(rejected("QUORATE_NOT_DEFINED/command"), second);
   clock.runSync(10);
-  await member.answer(rejected("QUORATE_COMMAND_UNKNOWN"), first);
+  await member.answer(rejected("QUORATE_NOT_DEFINED/command"), first);
   clock.runSync(100);
   expect(member.attempts).toMatchObject([
     { isAbandoned: false, request: { isRetry: false, numbered: { sequence: 2 } } },

@@ -212,7 +212,11 @@ test.each([
   {
     name: "no facts",
     bytes: bytesOf((writer) => writer.values(4, undefined)),
-    failure: { code: "QUORATE_BYTES_MALFORMED", outcome: "unknown" },
+    failure: {
+      code: "QUORATE_INPUT_INVALID",
+      details: { reason: "malformedBytes" },
+      outcome: "unknown",
+    },
   },
 ])("a reply that has $name in place of its error fails the request", async ({ bytes, failure }) => {
   const link = new Link();

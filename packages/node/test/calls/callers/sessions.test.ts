@@ -43,8 +43,12 @@ describe("opening a session", () => {
   });
 
   test.each([
-    { answer: rejected("QUORATE_VERSION_UNKNOWN"), code: "QUORATE_VERSION_UNKNOWN" },
-    { answer: done, code: "QUORATE_ANSWER_INVALID" },
+    {
+      answer: rejected("QUORATE_VERSION_MISMATCH/log"),
+      code: "QUORATE_VERSION_MISMATCH",
+      details: { reason: "log" },
+    },
+    { answer: done, code: "QUORATE_RESPONSE_INVALID" },
   ])("$code rejects the waiting calls, and a later call asks again", async ({ answer, code }) => {
     const member = new ScriptedCaller();
     const ends = [member.call(), member.call()];
@@ -100,8 +104,10 @@ describe("keeping a session", () => {
     const end = endOf(member.calls.submit({ type: "keepSession" }, {}));
     await member.open();
     expect(member.requests).toEqual([keep(1)]);
-    await member.answer(rejected("QUORATE_VERSION_UNKNOWN"));
-    expect(end).toMatchObject({ error: { code: "QUORATE_VERSION_UNKNOWN" } });
+    await member.answer(rejected("QUORATE_VERSION_MISMATCH/log"));
+    expect(end).toMatchObject({
+      error: { code: "QUORATE_VERSION_MISMATCH", details: { reason: "log" } },
+    });
   });
 
   test("a request that fails has no effect, even if it has run", async () => {

@@ -68,7 +68,8 @@ describe("the effects of a batch", () => {
     const batch = batchOf({ sections: [noEffects, Uint8Array.of(1)] });
     expect(() => new CommittedState([]).apply(batch, place)).toThrow(
       expect.objectContaining({
-        code: "QUORATE_DATABASE_FOUND",
+        code: "QUORATE_STORAGE_MISMATCH",
+        details: { reason: "database" },
         message: "the log contains a SQLite database, but this node was started without it",
       }),
     );
@@ -80,7 +81,11 @@ describe("the effects of a batch", () => {
       "the data of the cluster has effects for the engine 2, " +
       "which this version of Quorate cannot read";
     expect(() => new CommittedState([]).apply(batch, place)).toThrow(
-      expect.objectContaining({ code: "QUORATE_VERSION_UNKNOWN", message }),
+      expect.objectContaining({
+        code: "QUORATE_VERSION_MISMATCH",
+        details: { reason: "log" },
+        message,
+      }),
     );
   });
 });

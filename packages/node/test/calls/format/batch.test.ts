@@ -49,7 +49,8 @@ test("a batch contains no bytes of the batch before it", () => {
 test("an outcome that is not bytes is malformed", () => {
   expect(() => readAnswer(new Decoder(encoded(7, null)))).toThrow(
     expect.objectContaining({
-      code: "QUORATE_BYTES_MALFORMED",
+      code: "QUORATE_INPUT_INVALID",
+      details: { reason: "malformedBytes" },
       message: "byte 2 of 2: an outcome expected",
     }),
   );

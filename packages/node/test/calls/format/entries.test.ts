@@ -43,7 +43,11 @@ test.each([0x33, 0x3f])("the reserved kind %i stops a member that does not know 
     `the data of the cluster has an entry of kind ${kind}, ` +
     "which this version of Quorate cannot read";
   expect(() => decodeEntry(encoded(kind))).toThrow(
-    expect.objectContaining({ code: "QUORATE_VERSION_UNKNOWN", message }),
+    expect.objectContaining({
+      code: "QUORATE_VERSION_MISMATCH",
+      details: { reason: "log" },
+      message,
+    }),
   );
 });
 

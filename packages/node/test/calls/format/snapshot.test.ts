@@ -191,7 +191,7 @@ describe("loading a snapshot", () => {
     await expect(load(withSection(2, piece))).rejects.toMatchObject({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: `the snapshot of the state cannot be read: ${problem}`,
-      cause: { code: "QUORATE_BYTES_MALFORMED" },
+      cause: { code: "QUORATE_INPUT_INVALID", details: { reason: "malformedBytes" } },
     });
   });
 
@@ -201,14 +201,16 @@ describe("loading a snapshot", () => {
     ["a snapshot with the section 16", withSection(16, encoded())],
   ])("asks for a later version for %s", async (found, chunks) => {
     await expect(load(chunks)).rejects.toMatchObject({
-      code: "QUORATE_VERSION_UNKNOWN",
+      code: "QUORATE_VERSION_MISMATCH",
+      details: { reason: "log" },
       message: `the data of the cluster has ${found}, which this version of Quorate cannot read`,
     });
   });
 
   test("recognises the pages of a database", async () => {
     await expect(load([new TextEncoder().encode("QSQL1")])).rejects.toMatchObject({
-      code: "QUORATE_DATABASE_FOUND",
+      code: "QUORATE_STORAGE_MISMATCH",
+      details: { reason: "database" },
       message: "the snapshot contains a SQLite database, but this node was started without it",
     });
   });

@@ -70,7 +70,7 @@ describe("a numbered call", () => {
     expect(deduplicator.keepSession(name, 3)).toEqual(done);
     const message = "the answer to call 2 was acknowledged and is no longer kept";
     expect(lookUp(numberOf(2))).toEqual(
-      rejected("QUORATE_ANSWER_DISCARDED", message, { sequence: 2 }),
+      rejected("QUORATE_RESULT_DISCARDED", message, { sequence: 2 }),
     );
   });
 
@@ -79,7 +79,7 @@ describe("a numbered call", () => {
     const message = "call 5 is 4 or more ahead of the oldest open call";
     expect([lookUp(numberOf(4)), lookUp(numberOf(5))]).toEqual([
       isNew,
-      rejected("QUORATE_SESSION_WINDOW", message, { maxInFlight: 4 }),
+      rejected("QUORATE_BUSY", message, { reason: "sessionWindow", maxInFlight: 4 }),
     ]);
   });
 });

@@ -119,7 +119,8 @@ test("if `onRestore` throws, the leader drops its writes and reports its rejecti
   await log.commitAll();
   expect(engine.undos).toBe(1);
   expect(leader.layer.rejection).toMatchObject({
-    code: "QUORATE_RESTORE_FAILED",
+    code: "QUORATE_COMMAND_FAILED",
+    details: { reason: "onRestore" },
     message: "onRestore threw an error, so writes are rejected: oops",
   });
 });

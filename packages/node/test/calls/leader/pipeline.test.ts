@@ -97,7 +97,9 @@ describe("a call", () => {
     const { run, sealOutcomes } = started();
     run(callOf(1, { engine: 2 }));
     expect(sealOutcomes()).toEqual([
-      rejectedOutcome("QUORATE_BYTES_MALFORMED", "the leader has no engine with the number 2"),
+      rejectedOutcome("QUORATE_INPUT_INVALID", "the leader has no engine with the number 2", {
+        reason: "malformedBytes",
+      }),
     ]);
   });
 
@@ -213,7 +215,9 @@ describe("a bundle", () => {
   test("is rejected as a whole if it is malformed", () => {
     const { engine, run, sealOutcomes } = started();
     run({ ...bundle, body: bundle.body.subarray(0, -1) });
-    expect(sealOutcomes()).toMatchObject([{ type: "rejected", code: "QUORATE_BYTES_MALFORMED" }]);
+    expect(sealOutcomes()).toMatchObject([
+      { type: "rejected", code: "QUORATE_INPUT_INVALID", details: { reason: "malformedBytes" } },
+    ]);
     expect(engine.runs).toEqual([]);
   });
 });

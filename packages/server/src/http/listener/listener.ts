@@ -28,8 +28,8 @@ export type HttpListener = {
   /** The address with the port that the system chose. */
   readonly address: HostPort;
   /**
-   * Replaces the certificate and the authorities of an HTTPS server. Throws `QUORATE_TLS_UNUSABLE`,
-   * and then changes nothing.
+   * Replaces the certificate and the authorities of an HTTPS server. Throws
+   * `QUORATE_TLS_FAILED/unusable`, and then changes nothing.
    */
   setTls(tls: CertificateSet): void;
   /**
@@ -55,8 +55,8 @@ type ListenOptions = {
 };
 
 /**
- * Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE`
- * or `QUORATE_TLS_UNUSABLE`.
+ * Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`,
+ * `QUORATE_OPTIONS_INVALID/address` or `QUORATE_TLS_FAILED/unusable`.
  */
 export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
   checkArgument(

@@ -63,7 +63,7 @@ export function originReporter(
     if (reported.has(origin) || reported.size >= ORIGIN_LOG.maxOrigins) return;
     reported.add(origin);
     const detail =
-      `QUORATE_ORIGIN_REJECTED: rejected a page of ${origin}; ` +
+      `QUORATE_FORBIDDEN/origin: rejected a page of ${origin}; ` +
       "if the page is yours, add its host name to http.hosts";
     onEvent({ type: "originRejected", detail });
   };
@@ -76,7 +76,9 @@ export function originReporter(
  * client therefore sends GET after such a failure, and reports this response.
  */
 function readableRejection(): Response {
-  const response = earlyProblem("QUORATE_ORIGIN_REJECTED", "Pages of this origin are rejected.");
+  const response = earlyProblem("QUORATE_FORBIDDEN", "Pages of this origin are rejected.", {
+    reason: "origin",
+  });
   response.headers.set("access-control-allow-origin", "*");
   return response;
 }

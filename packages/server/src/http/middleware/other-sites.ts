@@ -27,8 +27,8 @@ const loopbackUrl = /^https?:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?\//;
 const safeMethods = ["GET", "HEAD", "OPTIONS"];
 
 /**
- * Throws `QUORATE_HOST_REJECTED` for a request to a foreign host name, and
- * `QUORATE_ORIGIN_REJECTED` if a page of another site would change the state.
+ * Throws `QUORATE_FORBIDDEN/host` for a request to a foreign host name, and
+ * `QUORATE_FORBIDDEN/origin` if a page of another site would change the state.
  */
 export function rejectOtherSites(c: Context, service: Service, rules: SiteRules): void {
   const { hostRules, onOriginRejected } = rules;
@@ -42,7 +42,7 @@ export function rejectOtherSites(c: Context, service: Service, rules: SiteRules)
   onOriginRejected(origin ?? "null");
   const site = origin?.slice(0, 256) ?? "other sites";
   const message = `Pages of ${site} cannot change data of this cluster.`;
-  throw requestError("QUORATE_ORIGIN_REJECTED", message);
+  throw requestError("QUORATE_FORBIDDEN", message, { reason: "origin" });
 }
 
 /** Returns true if the request comes from a page of this node, of a member, or of a listed host. */
@@ -62,7 +62,7 @@ function checkHost(service: Service, url: string, rules: HostRules): void {
   const name = URL.parse(url)?.hostname;
   if (name !== undefined && isOwnName(service, name, rules)) return;
   const message = `${service.node.id} does not accept the host name "${name?.slice(0, 256)}".`;
-  throw requestError("QUORATE_HOST_REJECTED", message);
+  throw requestError("QUORATE_FORBIDDEN", message, { reason: "host" });
 }
 
 /** A browser sends one of these headers with every unsafe request. Other programs do not. */

@@ -34,8 +34,8 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
 
 /**
  * Reads a body of at most 1 MiB as any JSON value that the state can store. Returns undefined for
- * an empty body. Rejects with `QUORATE_CONTENT_TYPE`, `QUORATE_TOO_LARGE`, `QUORATE_JSON_INVALID`
- * or `QUORATE_REQUEST_INVALID`.
+ * an empty body. Rejects with `QUORATE_REQUEST_INVALID/contentType`, `QUORATE_TOO_LARGE`,
+ * `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`.
  */
 export async function readJson(c: Context): Promise<JsonValue | undefined> {
   // Throws if `c` is not the context of an authenticated request.
@@ -66,7 +66,7 @@ export async function readBody(
   rejectContentCoding(c);
   if (contentType !== undefined && !jsonType.test(contentType)) {
     const message = `The content type is "${contentType}", expected application/json.`;
-    throw requestError("QUORATE_CONTENT_TYPE", message);
+    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "contentType" });
   }
 
   const bytes = await readBytes(c, MAX_BODY_BYTES);
@@ -79,7 +79,7 @@ export async function readBody(
   }
   if (contentType === undefined) {
     const message = "The request has no content type, expected application/json.";
-    throw requestError("QUORATE_CONTENT_TYPE", message);
+    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "contentType" });
   }
   const text = decodeUtf8(bytes);
   keepForHono(c, text);
@@ -115,13 +115,16 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
   }
 }
 
-/** Throws `QUORATE_CONTENT_TYPE` if the body is compressed. */
+/** Throws `QUORATE_REQUEST_INVALID/contentType` if the body is compressed. */
 export function rejectContentCoding(c: Context): void {
   const codings = c.req.header("content-encoding");
   if (codings === undefined || /^(?:identity|[\t ,])*$/i.test(codings)) return;
   const contentEncoding = codings.slice(0, 64);
   const message = `The content encoding "${contentEncoding}" is not supported.`;
-  throw requestError("QUORATE_CONTENT_TYPE", message, { contentEncoding });
+  throw requestError("QUORATE_REQUEST_INVALID", message, {
+    reason: "contentType",
+    contentEncoding,
+  });
 }
 
 /**
@@ -166,7 +169,7 @@ function decodeUtf8(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes);
   } catch {
-    throw requestError("QUORATE_JSON_INVALID", "The body is not UTF-8.");
+    throw requestError("QUORATE_REQUEST_INVALID", "The body is not UTF-8.", { reason: "json" });
   }
 }
 
@@ -181,7 +184,9 @@ function parseJson(text: string, subject: string): JsonValue {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw requestError("QUORATE_JSON_INVALID", `${subject} is not JSON: ${messageOf(error)}.`);
+    throw requestError("QUORATE_REQUEST_INVALID", `${subject} is not JSON: ${messageOf(error)}.`, {
+      reason: "json",
+    });
   }
   const inexact = findInexactInteger(text);
   if (inexact !== undefined) {

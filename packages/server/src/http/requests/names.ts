@@ -9,8 +9,8 @@ import { pathOf, requestError } from "../responses/problem.ts";
 export const maxNameBytes = 256;
 
 /**
- * Works like `c.req.param`, but throws `QUORATE_NAME_INVALID` unless the parameter is 1 to 256
- * bytes of correctly encoded UTF-8.
+ * Works like `c.req.param`, but throws `QUORATE_REQUEST_INVALID/name` unless the parameter is 1 to
+ * 256 bytes of correctly encoded UTF-8.
  */
 export function nameParam(c: Context, parameter: string): string {
   // Throws if `c` is not the context of an authenticated request.
@@ -26,17 +26,19 @@ export function nameParam(c: Context, parameter: string): string {
   return checkName(name);
 }
 
-/** Returns a name that URLs can carry. Throws `QUORATE_NAME_INVALID` for any other name. */
+/** Returns a name that URLs can carry. Throws `QUORATE_REQUEST_INVALID/name` for any other name. */
 export function checkName(name: string): string {
   checkArgument(schema.string, "name", name);
   // URL parsers remove these segments, even if they are percent-encoded.
   if (name === "." || name === "..") {
-    throw requestError("QUORATE_NAME_INVALID", `The name "${name}" cannot be used.`);
+    throw requestError("QUORATE_REQUEST_INVALID", `The name "${name}" cannot be used.`, {
+      reason: "name",
+    });
   }
   const sizeBytes = Buffer.byteLength(name);
   if (sizeBytes < 1 || sizeBytes > maxNameBytes) {
     const message = `The name has ${sizeBytes} bytes; 1 to ${maxNameBytes} are allowed.`;
-    throw requestError("QUORATE_NAME_INVALID", message);
+    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "name" });
   }
   return name;
 }
@@ -46,7 +48,7 @@ function checkEncoding(url: string): void {
   const [path = ""] = pathOf(url).split(/[?#]/, 1);
   if (decoded(path) !== undefined) return;
   const message = "The name in the path is not valid percent-encoded UTF-8.";
-  throw requestError("QUORATE_NAME_INVALID", message);
+  throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "name" });
 }
 
 /** Returns the result because bundlers remove a call of `decodeURIComponent` that is not used. */

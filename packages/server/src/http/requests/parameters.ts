@@ -91,13 +91,13 @@ export const changesQuery: { after: Field<string>; prefix: Field<string> } = {
 
 /**
  * Returns the name that makes a write safe to repeat, if the request has an idempotency key.
- * Throws `QUORATE_KEY_INVALID` or `QUORATE_REQUEST_INVALID`.
+ * Throws `QUORATE_REQUEST_INVALID/idempotencyKey` or `QUORATE_REQUEST_INVALID`.
  */
 export function requestIdOf(c: Context): RequestId | undefined {
   const key = c.req.header("idempotency-key");
   if (key !== undefined && !v.is(idempotencyKey, key)) {
     const message = "The Idempotency-Key must be 1 to 128 visible ASCII characters.";
-    throw requestError("QUORATE_KEY_INVALID", message);
+    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "idempotencyKey" });
   }
   const hasRetryHeader = c.req.header("raft-retry") !== undefined;
   const isRetry = hasRetryHeader && checkHeaders(c, retryHeaders)["Raft-Retry"] === true;

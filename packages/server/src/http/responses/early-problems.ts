@@ -6,20 +6,22 @@
 
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
-import { codeOf } from "@quorate/contracts";
+import { codeOf, fullCodeOf } from "@quorate/contracts";
 import { problemHeaders } from "./problem.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
 /** The time that a client has to read its last response and to close the connection. */
 const LINGER_MS = 1000;
-const clientErrorCodes: Readonly<Record<string, string>> = {
-  HPE_HEADER_OVERFLOW: "QUORATE_HEADERS_TOO_LARGE",
-  ERR_HTTP_REQUEST_TIMEOUT: "QUORATE_REQUEST_TIMEOUT",
+const clientErrorReasons: Readonly<Record<string, string>> = {
+  HPE_HEADER_OVERFLOW: "headersTooLarge",
+  ERR_HTTP_REQUEST_TIMEOUT: "timeout",
 };
 
-export function earlyProblem(code: string, detail: string): Response {
-  return new Response(problemText(code, detail), {
-    status: describeProblem(code).status,
+type Details = { readonly reason?: string | undefined };
+
+export function earlyProblem(code: string, detail: string, details: Details = {}): Response {
+  return new Response(problemText(code, detail, details), {
+    status: describeProblem(fullCodeOf({ code, details })).status,
     headers: problemHeaders,
   });
 }
@@ -41,19 +43,26 @@ export function answerClientError(error: Error, socket: Duplex): void {
     socket.destroy();
     return;
   }
-  const code = clientErrorCodes[codeOf(error) ?? ""] ?? "QUORATE_REQUEST_INVALID";
+  const code = "QUORATE_REQUEST_INVALID";
+  const details = { reason: clientErrorReasons[codeOf(error) ?? ""] };
+  const { title } = describeProblem(fullCodeOf({ code, details }));
   // The parser's own explanation, such as "Invalid character in Content-Length".
-  const reason = "reason" in error && typeof error.reason === "string" ? `: ${error.reason}` : "";
-  endWithProblem(socket, code, `${describeProblem(code).title}${reason}.`);
+  const cause = "reason" in error && typeof error.reason === "string" ? `: ${error.reason}` : "";
+  endWithProblem(socket, code, `${title}${cause}.`, details);
 }
 
 /**
  * Sends one problem instead of all responses that the client still expects, and closes the
  * connection.
  */
-export function endWithProblem(socket: Duplex, code: string, detail: string): void {
-  const { status, title } = describeProblem(code);
-  const body = problemText(code, detail);
+export function endWithProblem(
+  socket: Duplex,
+  code: string,
+  detail: string,
+  details: Details = {},
+): void {
+  const { status, title } = describeProblem(fullCodeOf({ code, details }));
+  const body = problemText(code, detail, details);
   // The rest of the request is not read.
   socket.pause();
   const lines = [
@@ -68,8 +77,8 @@ export function endWithProblem(socket: Duplex, code: string, detail: string): vo
   setTimeout(() => socket.destroy(), LINGER_MS).unref();
 }
 
-function problemText(code: string, detail: string): string {
-  const { title, status, hint } = describeProblem(code);
+function problemText(code: string, detail: string, details: Details = {}): string {
+  const { title, status, hint } = describeProblem(fullCodeOf({ code, details }));
   const retryable = status === 503 || status === 408;
   const outcome = code === "QUORATE_INTERNAL" ? "unknown" : "none";
   const notKnown = { instance: null, leader: null, term: null, node: null };
@@ -79,6 +88,7 @@ function problemText(code: string, detail: string): string {
     status,
     detail,
     code,
+    ...details,
     hint,
     retryable,
     outcome,

@@ -51,14 +51,16 @@ export function settleOutcome(c: Context, service: Service): void {
 }
 
 export function routeProblem(c: Context, service: Service): Response {
-  const error = requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route.");
+  const error = requestError("QUORATE_REQUEST_INVALID", "There is no such route.", {
+    reason: "route",
+  });
   return problemResponse(c, service, error);
 }
 
 export function methodProblem(c: Context, service: Service, allowed: readonly string[]): Response {
   const allow = allowed.toSorted().join(", ");
   const message = `${c.req.method} is not allowed here; allowed: ${allow}.`;
-  const error = requestError("QUORATE_METHOD_NOT_ALLOWED", message);
+  const error = requestError("QUORATE_REQUEST_INVALID", message, { reason: "method" });
   return problemResponse(c, service, error, { headers: { allow } });
 }
 

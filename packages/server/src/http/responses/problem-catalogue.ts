@@ -1,6 +1,6 @@
 // The HTTP status of every error code. For codes that only HTTP has, also the title and the hint.
 
-import { errorCatalogue } from "@quorate/contracts";
+import { descriptionOf } from "@quorate/contracts/internal";
 import type { ContentfulStatusCode as Status } from "hono/utils/http-status";
 
 /** The parts of a problem that depend only on its code. */
@@ -24,7 +24,10 @@ function known(status: Status, hint?: string): Entry {
   return hint === undefined ? { status } : { status, hint };
 }
 
-/** An error of `errorCatalogue` that is missing here has the status 500. */
+/**
+ * An error of `errorCatalogue` that is missing here has the status of its code without the reason,
+ * or else 500.
+ */
 const entries: Readonly<Record<string, Entry>> = {
   QUORATE_NOT_LEADER: known(307),
   QUORATE_NO_LEADER: known(503),
@@ -40,14 +43,13 @@ const entries: Readonly<Record<string, Entry>> = {
     "Send the header Authorization: Bearer TOKEN. After a redirect, curl needs --location-trusted.",
   ),
   QUORATE_FORBIDDEN: known(403),
-  QUORATE_AUTHORIZATION_FAILED: known(503),
+  "QUORATE_INTERNAL/authorize": known(503),
   QUORATE_RATE_LIMITED: known(429),
   QUORATE_BUSY: known(503),
   QUORATE_TOO_LARGE: known(413, "Split the value: bodies are limited to 1 MiB."),
   QUORATE_STORAGE_FAILED: known(503),
   QUORATE_STORAGE_FULL: known(503),
   QUORATE_CLOSED: known(503),
-  QUORATE_NOT_BOOTSTRAPPED: known(503),
   QUORATE_CLUSTER_MISMATCH: known(503),
   QUORATE_STORE_OUTDATED: known(503),
   QUORATE_WRITES_LOST: known(503),
@@ -56,13 +58,15 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_TRANSFER_REJECTED: known(409),
   // Not 503, after which clients repeat the request: the leader rejects writes during each attempt.
   QUORATE_TRANSFER_ABORTED: known(504),
-  QUORATE_CHANGE_IN_PROGRESS: known(409),
-  QUORATE_WOULD_LOSE_QUORUM: known(422),
-  QUORATE_MEMBERS_OUTDATED: known(422),
-  // The route responds with 404 for an unknown member, and with 422 if waiting does not help.
+  "QUORATE_CHANGE_REJECTED/wouldLoseQuorum": known(422),
+  "QUORATE_CHANGE_REJECTED/listsTooFew": known(422),
+  "QUORATE_CHANGE_REJECTED/noVotersLeft": known(422),
+  "QUORATE_CHANGE_REJECTED/addressTooLong": known(422),
+  "QUORATE_CHANGE_REJECTED/unknownServer": known(404),
+  // Waiting may help after the other reasons.
   QUORATE_CHANGE_REJECTED: known(409),
   // 503 and not 504: another node may answer at once.
-  QUORATE_INDEX_NOT_REACHED: known(503),
+  "QUORATE_MEMBER_BEHIND/minIndex": known(503),
   QUORATE_STALE_TOO_OLD: known(503, "Read from the leader, or raise max_age_ms."),
 
   QUORATE_NOT_FOUND: entry(404, "There is nothing with this name", "Check the name."),
@@ -85,69 +89,58 @@ const entries: Readonly<Record<string, Entry>> = {
   // 500 and not 503: only a corrected release helps.
   QUORATE_COMMAND_FAILED: known(500),
   QUORATE_COMMAND_ABANDONED: known(500),
-  QUORATE_RESTORE_FAILED: known(500),
   QUORATE_STATE_CORRUPT: known(503),
-  QUORATE_BATCH_FULL: known(413),
+  "QUORATE_TOO_LARGE/batch": known(413),
   QUORATE_CURSOR_EXPIRED: known(410),
-  QUORATE_COMMAND_UNKNOWN: known(404),
-  QUORATE_QUERY_UNKNOWN: known(404),
+  QUORATE_NOT_DEFINED: known(404),
   QUORATE_INPUT_INVALID: known(400),
-  QUORATE_BYTES_MALFORMED: known(400),
-  QUORATE_DATA_INVALID: known(400),
   QUORATE_REQUEST_INVALID: entry(
     400,
     "The request is not valid",
     "Correct the request; it had no effect.",
   ),
-  QUORATE_JSON_INVALID: entry(400, "The body is not JSON", "Send one JSON object in UTF-8."),
-  QUORATE_NAME_INVALID: entry(
+  "QUORATE_REQUEST_INVALID/json": entry(
+    400,
+    "The body is not JSON",
+    "Send one JSON object in UTF-8.",
+  ),
+  "QUORATE_REQUEST_INVALID/name": entry(
     400,
     "The name is not valid",
     "Names are 1 to 256 bytes of UTF-8, percent-encoded.",
   ),
-  QUORATE_KEY_INVALID: entry(
+  "QUORATE_REQUEST_INVALID/idempotencyKey": entry(
     400,
     "The idempotency key is not valid",
     "Use 1 to 128 visible ASCII characters.",
   ),
-  QUORATE_CONTENT_TYPE: entry(
+  "QUORATE_REQUEST_INVALID/contentType": entry(
     415,
     "The content type is not supported",
     "Send the header content-type: application/json, and the body without compression.",
   ),
-  QUORATE_ROUTE_NOT_FOUND: entry(
+  "QUORATE_REQUEST_INVALID/route": entry(
     404,
     "There is no such route",
     "GET /openapi.json lists the routes. Write a slash within a name or key as %2F.",
   ),
-  QUORATE_METHOD_NOT_ALLOWED: entry(
+  "QUORATE_REQUEST_INVALID/method": entry(
     405,
     "The method is not allowed here",
     "Use one of the methods of the Allow header.",
   ),
-  QUORATE_HOST_REJECTED: entry(
-    403,
-    "The host name is not allowed",
-    "Use an address of the node, or add the name to http.hosts in its configuration.",
-  ),
-  QUORATE_ORIGIN_REJECTED: entry(
-    403,
-    "Pages of other sites cannot change data",
-    "Add the host name of the page to http.hosts in the configuration of each node.",
-  ),
-  QUORATE_HEADERS_TOO_LARGE: entry(
+  "QUORATE_REQUEST_INVALID/headersTooLarge": entry(
     431,
     "The URL and headers are too large",
     "Send a shorter URL or fewer headers, or raise http.maxHeaderBytes.",
   ),
-  QUORATE_REQUEST_TIMEOUT: entry(
+  "QUORATE_REQUEST_INVALID/timeout": entry(
     408,
     "The request did not arrive in time",
     "Send the request without pauses, or raise http.headersTimeoutMs and http.requestTimeoutMs.",
   ),
-  QUORATE_INTERNAL: entry(
+  QUORATE_INTERNAL: known(
     500,
-    "Internal error",
     "The node's log has the exception. Its stack shows which route or middleware has thrown it.",
   ),
 };
@@ -158,12 +151,14 @@ const unlisted = entry(422, "The request was rejected", "Correct the request; it
 export const problemCodes: readonly string[] = Object.keys(entries);
 
 /**
- * Returns the HTTP status, title and hint of an error code. A code that Quorate does not define
- * belongs to the application, and gets a general description with status 422.
+ * Returns the HTTP status, title and hint of a result of `fullCodeOf`. A code that Quorate does not
+ * define belongs to the application, and gets a general description with status 422.
  */
-export function describeProblem(code: string): ProblemDescription {
-  const described = Object.hasOwn(errorCatalogue, code) ? errorCatalogue[code] : undefined;
-  const own = Object.hasOwn(entries, code) ? entries[code] : undefined;
+export function describeProblem(fullCode: string): ProblemDescription {
+  const [code = ""] = fullCode.split("/");
+  const described = descriptionOf(fullCode);
+  const key = Object.hasOwn(entries, fullCode) ? fullCode : code;
+  const own = Object.hasOwn(entries, key) ? entries[key] : undefined;
   if (described === undefined) return { ...unlisted, ...own };
   return { status: 500, title: described.title, hint: described.hint, ...own };
 }

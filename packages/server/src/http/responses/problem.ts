@@ -1,8 +1,8 @@
 // Turns errors into problem details (RFC 9457), with the members that every Quorate error has.
 
 import { clientPath } from "@quorate/client/internal";
-import { errorCatalogue, QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
+import { checkArgument, copyError, schema } from "@quorate/contracts/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
@@ -43,7 +43,7 @@ export function problemResponse(
   if (scope !== undefined) {
     scope.errorWithoutEffect = failure.outcome === "none" ? failure : undefined;
   }
-  const entry = describeProblem(failure.code);
+  const entry = describeProblem(fullCodeOf(failure));
   const isMisleading = failure.outcome === "unknown" && impliesNoEffect(c, entry.status);
   const usualStatus = isMisleading ? 504 : entry.status;
   const status = options.status ?? usualStatus;
@@ -89,16 +89,16 @@ export function impliesNoEffect(c: Context, status: number): boolean {
 export function rejectionMembers(error: QuorateError): object {
   checkArgument(schema.object({ code: schema.string, details: schema.anyObject }), "error", error);
   const { code, details } = error;
-  const { status } = describeProblem(code);
+  const { status } = describeProblem(fullCodeOf(error));
   return { ...details, status, code, detail: publicMessageOf(error) };
 }
 
 /** The text of an exception may contain data that the caller must not see. The node logs it. */
 function publicMessageOf({ code, message, details }: QuorateError): string {
-  switch (code) {
+  switch (fullCodeOf({ code, details })) {
     case "QUORATE_COMMAND_FAILED":
       return `The command ${String(details["path"])} threw an error. The leader's log has it.`;
-    case "QUORATE_RESTORE_FAILED":
+    case "QUORATE_COMMAND_FAILED/onRestore":
       return "onRestore threw an error, so writes are rejected. The leader's log has it.";
     default:
       return message;
@@ -117,7 +117,7 @@ export function requestError(
   return new QuorateError({
     code,
     message,
-    hint: describeProblem(code).hint,
+    hint: describeProblem(fullCodeOf({ code, details })).hint,
     details,
     outcome: "none",
   });
@@ -166,9 +166,8 @@ function afterWrite(error: QuorateError): QuorateError {
   // An application's error is unknown by default, so its `retryable` does not allow for the write.
   const invitesRetry = error.retryable && !Object.hasOwn(errorCatalogue, error.code);
   if (error.outcome === "unknown" && !invitesRetry) return error;
-  const { code, message, details } = error;
   const hint = "A write of this request may have taken effect. Read back before you retry.";
-  return new QuorateError({ code, message, hint, details, retryable: false, outcome: "unknown" });
+  return copyError(error, { hint, retryable: false, outcome: "unknown" });
 }
 
 /** The exception may come from the application or from Quorate, so the text blames neither. */

@@ -29,6 +29,7 @@ export const changeMembers: v.ObjectEntries = {
 export const problem: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["type", "title", "detail", "code", "hint"], text),
   status: whole,
+  reason: v.optional(v.pipe(text, v.description("Distinguishes the causes of one code."))),
   retryable: v.boolean(),
   outcome: v.pipe(
     v.picklist(["none", "unknown"]),

@@ -112,7 +112,9 @@ async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   rejectContentCoding(c);
   // A page of another origin can send this type only after a successful preflight.
   if (c.req.header("content-type") !== contentType) {
-    throw requestError("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);
+    throw requestError("QUORATE_REQUEST_INVALID", `Clients send ${contentType}.`, {
+      reason: "contentType",
+    });
   }
   const body = await readBytes(c, maxRequestBytes);
   if (body === undefined) {

@@ -1,10 +1,9 @@
 // Commits a change of the members for an HTTP request, if the conditions of the request hold.
 
-import { codeOf } from "@quorate/contracts";
+import { codeOf, reasonOf } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/raft";
 import { emptyQuery } from "@quorate/state/internal";
 import type { Context } from "hono";
-import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { scopeOf } from "../context.ts";
 import { parseClusterIndex } from "../requests/cluster-index.ts";
@@ -14,18 +13,9 @@ import {
   failedCondition,
   type Tags,
 } from "../requests/conditions.ts";
-import { detailOf, problemResponse, requestError } from "../responses/problem.ts";
+import { problemResponse, requestError } from "../responses/problem.ts";
 import type { Service } from "../service.ts";
 import { memberListEtag, memberListResponse } from "./member-list.ts";
-
-/**
- * Waiting does not help after these rejections. All others are temporary, and have the status 409.
- */
-const lastingRejections: Record<string, ContentfulStatusCode> = {
-  unknownServer: 404,
-  noVotersLeft: 422,
-  addressTooLong: 422,
-};
 
 /**
  * Commits changes through any member, and responds with the new list of members. A follower
@@ -109,11 +99,7 @@ function changeProblem(c: Context, service: Service, error: unknown): Response |
       "List the members before you repeat the request: the change may have taken effect.";
     return problemResponse(c, service, error, { hint });
   }
-  if (codeOf(error) !== "QUORATE_CHANGE_REJECTED") return undefined;
-  const reason = String(detailOf(error, "reason"));
-  if (reason !== "configurationChanged") {
-    return problemResponse(c, service, error, { status: lastingRejections[reason] ?? 409 });
-  }
+  if (reasonOf(error) !== "configurationChanged") return undefined;
   const { configurationIndex: index } = service.node.raft.currentStatus();
   const message = `The members are not as expected: the configuration index is ${index}.`;
   const failure = requestError("QUORATE_PRECONDITION", message, { configurationIndex: index });

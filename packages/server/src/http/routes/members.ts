@@ -170,7 +170,7 @@ function changeOperation(summary: string): MiddlewareHandler {
 function nameInPath(c: Context): string {
   const id = c.req.param("id");
   if (v.is(idOrName, id)) return id;
-  throw requestError("QUORATE_NAME_INVALID", `The id of a node ${idRule}.`);
+  throw requestError("QUORATE_REQUEST_INVALID", `The id of a node ${idRule}.`, { reason: "name" });
 }
 
 /** Returns the role of a member. Throws `QUORATE_CHANGE_REJECTED` if there is no such member. */

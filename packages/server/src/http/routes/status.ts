@@ -66,7 +66,13 @@ export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
 
 const text = v.string();
 const lastError = v.optional(
-  v.object({ code: text, detail: text, timeMs: v.number(), current: v.boolean() }),
+  v.object({
+    code: text,
+    reason: v.optional(text),
+    detail: text,
+    timeMs: v.number(),
+    current: v.boolean(),
+  }),
 );
 const certificate = v.object({
   fingerprint: text,

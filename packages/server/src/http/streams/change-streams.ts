@@ -1,7 +1,14 @@
 // Change feeds as server-sent events. Each event is one item of the feed, and its id is the cursor
 // of that item.
 
-import { type Clock, codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import {
+  type Clock,
+  codeOf,
+  isQuorateError,
+  messageOf,
+  QuorateError,
+  reasonOf,
+} from "@quorate/contracts";
 import type { Change, Data } from "@quorate/state";
 import { type Call, followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../../node/watches.ts";
@@ -104,7 +111,10 @@ export class ChangeStreams {
 export function problemEvent(error: unknown): ServerSentEvent {
   const code = codeOf(error) ?? "QUORATE_INTERNAL";
   const hint = isQuorateError(error) ? error.hint : undefined;
-  return { type: "problem", data: { code, detail: messageOf(error), hint } };
+  return {
+    type: "problem",
+    data: { code, reason: reasonOf(error), detail: messageOf(error), hint },
+  };
 }
 
 /** Watches a query until it answers with a page. Resolves with undefined if the signal aborts. */

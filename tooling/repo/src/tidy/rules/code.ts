@@ -6,6 +6,7 @@ import { lineAt, type SourceFile } from "../source.ts";
 
 const catalogues = [
   "packages/contracts/src/error-catalogue.ts",
+  "packages/contracts/src/condition-catalogue.ts",
   "packages/server/src/http/responses/problem-catalogue.ts",
   "packages/cli/src/program/exit-codes.ts",
 ];
@@ -175,7 +176,7 @@ export function* errorCodes({ sources }: Repository): Findings {
   // An entry of the service that takes its title from the other catalogue is no declaration.
   const declared = find(
     inCatalogues,
-    /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|rejection|rejectionForNow|entry)\(/gm,
+    /^ {2}(QUORATE_[A-Z_]+): (?:\{|(?:permanent|retryable|rejection|rejectionForNow|entry)\()/gm,
   );
   const named = find(others, /(?<!(?:env|variables)\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
   // The state of an application describes its own rejections.

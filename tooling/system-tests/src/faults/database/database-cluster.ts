@@ -26,7 +26,7 @@ export const ids: readonly string[] = ["n1", "n2", "n3"];
 const usualCodes = [
   /^ended$/,
   /^QUORATE_(TRANSACTION_LOST|COMMAND_ABANDONED|NO_LEADER|NOT_LEADER)$/,
-  /^QUORATE_(INDEX_NOT_REACHED|\w+_TIMEOUT)$/,
+  /^QUORATE_(MEMBER_BEHIND|\w+_TIMEOUT)$/,
 ];
 
 type Options = {

@@ -40,8 +40,8 @@ const app = defineState({
 const outcomesByCode: Readonly<Record<string, string>> = {
   EMPTY: "Rejected",
   QUORATE_COMMAND_FAILED: "Failed",
-  QUORATE_COMMAND_UNKNOWN: "UnknownCommand",
-  QUORATE_ANSWER_DISCARDED: "Forgotten",
+  QUORATE_NOT_DEFINED: "UnknownCommand",
+  QUORATE_RESULT_DISCARDED: "Forgotten",
 };
 
 /** Every batch fits one entry of this size. */

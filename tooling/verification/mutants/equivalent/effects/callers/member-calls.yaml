@@ -23,7 +23,7 @@
     The opening, `answerOf` and the constructor of `CallerSession` fail only with a `QuorateError`,
     which `failureOf` returns unchanged.
   mutants:
-    - '(error: unknown) => this.#onOpened(failureOf(error, ⟦"QUORATE_CALL_FAILED" → ""⟧)),'
+    - '(error: unknown) => this.#onOpened(failureOf(error, ⟦"QUORATE_INTERNAL" → ""⟧)),'
 - reason: >-
     A task about a session has no `holdsLock`. The condition narrows the type.
   mutants:

@@ -1,0 +1,89 @@
+// The codes that only conditions have. No call fails with one of them.
+
+import type { ErrorDescription } from "./error-catalogue.ts";
+
+/** The title and the default remedy of each condition whose code is not in `errorCatalogue`. */
+export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
+  QUORATE_NOT_BOOTSTRAPPED: {
+    title: "The node has no data and bootstraps no cluster",
+    hint:
+      "Start the members that have the data. After a restore, run quorate members add. " +
+      "For a new cluster, give all initial voters the same members.",
+  },
+  QUORATE_RUNS_ALONE: {
+    title: "An instance with a secret runs alone",
+    hint:
+      "In a cluster, set peers, and move the data directories of all instances but one aside. " +
+      "On a laptop, unset the secret.",
+  },
+  QUORATE_EPHEMERAL_MISMATCH: {
+    title: "Ephemeral nodes and nodes with disks are mixed",
+    hint: "Set the option ephemeral on all instances or on none.",
+  },
+  QUORATE_MEMBERS_OUTDATED: {
+    title: "A member lists too few of the voters",
+    hint: "Restart that member with all members in its list, or with a bootstrapUntil that has passed.",
+  },
+  QUORATE_MEMBER_REPLACED: {
+    title: "A member has lost or replaced its disk",
+    hint: "Wait until the member is readmitted. If readmission is manual, readmit the member.",
+  },
+  QUORATE_COMMIT_STALLED: {
+    title: "No majority stores new entries",
+    hint: "Check the disks and the network of the voters.",
+  },
+  QUORATE_PLAIN_TEXT: {
+    title: "Connections are not encrypted",
+    hint: "Configure certificates, unless the network is trusted.",
+  },
+  QUORATE_CERTIFICATE_EXPIRING: {
+    title: "The certificate expires soon",
+    hint: "Replace the certificate. Running nodes load the new file.",
+  },
+  QUORATE_CERTIFICATE_EXPIRED: {
+    title: "The certificate has expired",
+    hint: "Replace the certificate. Running nodes load the new file.",
+  },
+  QUORATE_NO_SNAPSHOTS: {
+    title: "The log grows without limit",
+    hint: "Configure a snapshot store.",
+  },
+  QUORATE_STATE_DIVERGED: {
+    title: "The checksum of the state differs from that of the leader",
+    hint: "Start all voters. The member that differs from a majority then stops, and names the remedy.",
+  },
+  QUORATE_PAGE_CORRUPT: {
+    title: "A page of the database is corrupted, and is being repaired",
+    hint: "Check the disk of this member.",
+  },
+  QUORATE_PAGE_REPAIRED: {
+    title: "Corrupted pages of the database were repaired",
+    hint: "Check the disk of this member, and replace it if the corruption returns.",
+  },
+  QUORATE_CLOSE_HOOK_FAILED: {
+    title: "A hook of beforeClose failed",
+    hint: "Handle the error in the hook. The node closes anyway.",
+  },
+  QUORATE_SLOW: {
+    title: "A part of the cluster is slow",
+    hint: "Check disks, network and CPU load.",
+    reasons: {
+      disk: {
+        title: "Many writes to a disk are slow",
+        hint: "Check whether the volume is throttled or shared, or move the data to a faster disk.",
+      },
+      link: {
+        title: "A round trip to a member takes longer than the election timeout",
+        hint: "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
+      },
+      eventLoop: {
+        title: "The event loop of a node is blocked, or stalls repeatedly",
+        hint: "Check the CPU limit, the memory, and long synchronous work in the process.",
+      },
+      election: {
+        title: "Votes take longer than the election timeout",
+        hint: "Wait: the timeouts grow until a leader is elected. Check disks, network and CPU load.",
+      },
+    },
+  },
+};
