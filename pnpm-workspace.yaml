@@ -17,6 +17,10 @@ catalog:
   "@nestjs/common": 12.7.2
   "@nestjs/core": 12.7.0
   "@nestjs/schedule": 12.0.2
+  "@opentelemetry/api": 1.10.0
+  "@opentelemetry/context-async-hooks": 3.1.2
+  "@opentelemetry/core": 3.1.2
+  "@opentelemetry/sdk-trace": 3.1.2
   "@preact/signals": 2.11.4
   "@stryker-mutator/api": 10.1.1
   "@stryker-mutator/core": 10.1.1

@@ -21,9 +21,10 @@ import {
   encodeCall,
   encodeRequest,
   type NumberedCall,
-  type Request,
   type OutgoingRequest,
+  type Request,
   TABLES,
+  traceparentsOf,
 } from "@quorate/state/internal";
 import { tooManyCalls } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
@@ -35,7 +36,7 @@ import type { ClientRequest } from "./protocol/requests.ts";
 import { randomKey } from "./random-key.ts";
 
 /** An encoded call, batch or bundle, with the caller's idempotency key if there is one. */
-type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry">;
+type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry" | "traceparents">;
 
 type Session = {
   readonly caller: CallerSession;
@@ -74,33 +75,34 @@ export class Commands {
   }
 
   /** Sends one command, in a bundle if possible, and resolves with its answer. */
-  call(call: Call, options: ClientCallOptions = {}): Promise<unknown> {
+  call(call: Call, options: ClientCallOptions = {}, traceparent?: string): Promise<unknown> {
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
     const canBundle =
       this.#sessions !== undefined &&
       signal === undefined &&
       idempotencyKey === undefined &&
       onResult === undefined;
-    if (canBundle) return this.#bundler.call(call, timeoutMs);
-    return this.submit(call.path, call, options).then(answerOf);
+    if (canBundle) return this.#bundler.call(call, timeoutMs, traceparent);
+    return this.submit(call, options, traceparent);
   }
 
-  /** Sends a command or a batch as a request of its own. `name` describes it in errors. */
+  /** Sends a command or a batch as a request of its own, and resolves with its answer. */
   submit(
-    name: string,
     call: Call | readonly Call[],
     options: ClientCallOptions = {},
-  ): Promise<CallResult> {
+    traceparent?: string,
+  ): Promise<unknown> {
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
-    const command = { body: encodeBody(call), key: idempotencyKey };
+    const traceparents = traceparentsOf(traceparent);
+    const command = { body: encodeBody(call), key: idempotencyKey, traceparents };
     // Earlier commands that still wait for their bundle are sent first.
     this.#bundler.flush();
+    const name = "path" in call ? call.path : "a batch";
     const kind: CallKind = { name, needsLeader: true, effect: "once" };
     const sent = this.#send(kind, command, { timeoutMs, signal });
-    if (onResult === undefined) return sent;
     return sent.then((result) => {
-      onResult({ index: result.index, term: result.term, replayed: result.replayed });
-      return result;
+      onResult?.({ index: result.index, term: result.term, replayed: result.replayed });
+      return answerOf(result);
     });
   }
 
@@ -114,10 +116,11 @@ export class Commands {
     else this.#clusterIdRequest.wait(pending, () => this.whenClusterKnown(pending, send));
   }
 
-  #sendBundle({ path, body, isBundle, isRetry, timeoutMs }: OutgoingRequest): Promise<CallResult> {
+  #sendBundle(request: OutgoingRequest): Promise<CallResult> {
+    const { path, body, isBundle, isRetry, traceparents, timeoutMs } = request;
     const name = isBundle ? `${path} and other calls` : path;
     const kind: CallKind = { name, needsLeader: true, effect: "once", isRetry };
-    return this.#send(kind, { body, isBundle, isRetry }, { timeoutMs });
+    return this.#send(kind, { body, isBundle, isRetry, traceparents }, { timeoutMs });
   }
 
   #send(kind: CallKind, command: Command, bounds: CallBounds): Promise<CallResult> {
@@ -323,10 +326,11 @@ class KeyedCommand implements Identity {
   release(): void {}
 
   #request(): ClientRequest {
-    const { body } = this.#command;
+    const { body, traceparents } = this.#command;
+    const key = this.#key;
     const { beganMs } = this.start;
     this.#sentBeganMs = beganMs;
-    return toClientRequest({ type: "call", engine: TABLES, body, key: this.#key, beganMs });
+    return toClientRequest({ type: "call", engine: TABLES, body, key, beganMs, traceparents });
   }
 }
 

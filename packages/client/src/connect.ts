@@ -2,7 +2,7 @@
 // the arguments of each call. Commands continue in `commands.ts`, watches in `query-watch.ts`, and
 // all other requests in `pending-call.ts`.
 
-import { checkArgument, needsLeader, schema } from "@quorate/contracts/internal";
+import { checkArgument, needsLeader, rethrowAtCaller, schema } from "@quorate/contracts/internal";
 import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
 import {
   answerOf,
@@ -11,6 +11,8 @@ import {
   encodeCall,
   followChanges,
   isReservedName,
+  traced,
+  traceparentsOf,
   withOptionalInput,
 } from "@quorate/state/internal";
 import { ClientCalls } from "./calls.ts";
@@ -115,6 +117,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     this.#timeoutMs = settings.timeoutMs;
     this.#calls = new ClientCalls(settings);
     this.#commands = new Commands(this.#calls, settings);
+    const sendBatch = traced(undefined, this.#commands.submit.bind(this.#commands));
     const commands = functionsByPath((path) => this.#command(path));
     const planned = functionsByPath((path) => (input?: unknown) => ({ path, input }));
     const queries = functionsByPath((path) => withOptionalInput(this.#query(path)));
@@ -131,7 +134,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     this.changes = feeds as Changes<S, ClientChangesOptions>;
     this.batch = batchCaller(planned as PlannedCalls<S>, (calls, given?: ClientCallOptions) => {
       checkArgument(argumentSchemas.call, "options", given);
-      return this.#commands.submit("a batch", calls, given);
+      return sendBatch(calls, given);
     });
   }
 
@@ -183,7 +186,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
       endpoints,
       isForAnyCluster: true,
     };
-    const result = await this.#begin(kind, options, STATUS_TIMEOUT_MS).send({ type: "status" });
+    const pending = this.#begin(kind, options, STATUS_TIMEOUT_MS);
+    const result = await pending.send({ type: "status" }).catch(rethrowAtCaller);
     return answerOf(result) as ServerStatus; // made by `@quorate/server`
   }
 
@@ -201,7 +205,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     checkArgument(argumentSchemas.bounds, "options", options);
     const pending = this.#begin(transferring, options);
     this.#commands.whenClusterKnown(pending, () => void pending.send({ type: "transfer", to }));
-    return answerOf(await pending.result) as Transferred; // made by `@quorate/server`
+    const result = await pending.result.catch(rethrowAtCaller);
+    return answerOf(result) as Transferred; // made by `@quorate/server`
   }
 
   /**
@@ -230,11 +235,12 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   #command(path: string) {
-    // Not `async`, which would cost a second promise for each command.
+    const send = traced(undefined, this.#commands.call.bind(this.#commands));
+    // Not `async`: its frame would stay in memory until the command is committed.
     return (input?: unknown, options?: ClientCallOptions): Promise<unknown> => {
       try {
         checkArgument(argumentSchemas.call, "options", options);
-        return this.#commands.call({ path, input }, options);
+        return send({ path, input }, options).catch(rethrowAtCaller);
       } catch (error) {
         return Promise.reject(error);
       }
@@ -242,39 +248,42 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   #query(path: string) {
-    return async (input?: unknown, options: ClientReadOptions = {}): Promise<unknown> => {
-      checkArgument(argumentSchemas.read, "options", options);
-      const {
-        consistency = "linearizable",
-        forward = false,
-        minIndex = 0,
-        maxAgeMs = Infinity,
-      } = options;
-      const { timeoutMs = this.#timeoutMs } = options;
-      // The node waits no longer than its client. It waits only half as long for `minIndex`, so
-      // that QUORATE_MEMBER_BEHIND/minIndex arrives before the client gives up. The client then
-      // asks again.
-      const conditions = {
-        consistency,
-        forward,
-        minIndex,
-        maxAgeMs,
-        timeoutMs: minIndex > 0 ? timeoutMs / 2 : timeoutMs,
-      };
-      const kind: CallKind = {
-        name: path,
-        needsLeader: needsLeader[consistency] && !forward,
-        effect: "none",
-      };
-      const call = encodeCall({ path, input });
-      const result = await this.#begin(kind, options).send({ type: "query", call, conditions });
-      options.onResult?.({
-        index: result.index,
-        term: result.term,
-        consistency: result.wasLeaseMissing === true ? "linearizable" : consistency,
-      });
-      return answerOf(result);
+    const read = traced(undefined, this.#read.bind(this));
+    return (input?: unknown, options: ClientReadOptions = {}) => read({ path, input }, options);
+  }
+
+  async #read(query: Call, options: ClientReadOptions, traceparent?: string): Promise<unknown> {
+    checkArgument(argumentSchemas.read, "options", options);
+    const {
+      consistency = "linearizable",
+      forward = false,
+      minIndex = 0,
+      maxAgeMs = Infinity,
+    } = options;
+    const { timeoutMs = this.#timeoutMs } = options;
+    // The node waits no longer than its client. It waits only half as long for `minIndex`, so
+    // that QUORATE_MEMBER_BEHIND arrives before the client gives up. The client then asks again.
+    const conditions = {
+      consistency,
+      forward,
+      minIndex,
+      maxAgeMs,
+      timeoutMs: minIndex > 0 ? timeoutMs / 2 : timeoutMs,
     };
+    const kind: CallKind = {
+      name: query.path,
+      needsLeader: needsLeader[consistency] && !forward,
+      effect: "none",
+    };
+    const call = encodeCall(query, { traceparents: traceparentsOf(traceparent) });
+    const pending = this.#begin(kind, options);
+    const result = await pending.send({ type: "query", call, conditions }).catch(rethrowAtCaller);
+    options.onResult?.({
+      index: result.index,
+      term: result.term,
+      consistency: result.wasLeaseMissing === true ? "linearizable" : consistency,
+    });
+    return answerOf(result);
   }
 
   #watch(call: Call, options: ClientWatchOptions = {}): AsyncGenerator {

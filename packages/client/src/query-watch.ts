@@ -2,6 +2,7 @@
 // buffers only the latest answer.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Data, isSameData } from "@quorate/state";
 import { answerOf, type Call, decodeResult, encodeCall } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
@@ -55,7 +56,7 @@ export class QueryWatch implements Receiver {
     const { signal } = this.#options;
     const { watches, isClosed, failure } = this.#calls;
     if (signal?.aborted === true) return;
-    if (failure !== undefined) throw failure;
+    if (failure !== undefined) rethrowAtCaller(failure);
     if (isClosed) return;
     watches.add(this.#stop);
     signal?.addEventListener("abort", this.#stop);
@@ -64,7 +65,7 @@ export class QueryWatch implements Receiver {
       for (;;) {
         await this.#changed.promise;
         this.#changed = Promise.withResolvers();
-        if (this.#ending?.error !== undefined) throw this.#ending.error;
+        if (this.#ending?.error !== undefined) rethrowAtCaller(this.#ending.error);
         if (this.#ending !== undefined) return;
         // The reader gets a copy. It may change that copy, and the next answer is compared with the
         // original.

@@ -2,7 +2,7 @@
 // The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, nodeOf, schema } from "@quorate/contracts/internal";
+import { checkArgument, nodeOf, rethrowAtCaller, schema } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
 import { jobLogOf } from "./jobs/log.ts";
 import { jobMembers, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
@@ -224,7 +224,7 @@ export class Locks {
         await this.#checkLeasesAfter(lease.release());
       }
     }
-    if (isQuorateError(stopped.reason)) throw stopped.reason;
+    if (isQuorateError(stopped.reason)) rethrowAtCaller(stopped.reason);
   }
 
   /**
@@ -356,7 +356,7 @@ export class Locks {
 
   async #wait(lease: Lease, signal?: AbortSignal): Promise<Lock> {
     const lock = await this.#acquire(lease, { waits: true, signal });
-    if (lock === undefined) throw lease.signal.reason;
+    if (lock === undefined) rethrowAtCaller(lease.signal.reason);
     return lock;
   }
 
@@ -369,7 +369,7 @@ export class Locks {
     const input = { ...lease.claim, waits };
     const retryForMs = waits ? Number.POSITIVE_INFINITY : TRY_RETRY_MS;
     const granting = lease.obtain((options) => acquire(input, options), retryForMs);
-    const { token } = await granting.finally(unlink);
+    const { token } = await granting.finally(unlink).catch(rethrowAtCaller);
     if (token === undefined) return undefined;
     const release = () => this.#checkLeasesAfter(lease.release());
     return {

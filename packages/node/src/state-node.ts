@@ -13,6 +13,7 @@ import {
   concatBytes,
   conditionOf,
   remedyOf,
+  rethrowAtCaller,
   schema,
 } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
@@ -53,6 +54,8 @@ import {
   queryCallers,
   queryWatchers,
   TABLES,
+  traced,
+  traceparentsOf,
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
@@ -187,17 +190,23 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.machine = parts.machine;
     this.addresses = parts.addresses;
     this.#bundler = new Bundler(
-      ({ body, isBundle, isRetry, timeoutMs }) =>
-        this.#calls.call({ type: "call", engine: TABLES, body, isBundle, isRetry }, { timeoutMs }),
+      ({ body, isBundle, isRetry, traceparents, timeoutMs }) =>
+        this.#calls.call(
+          { type: "call", engine: TABLES, body, isBundle, isRetry, traceparents },
+          { timeoutMs },
+        ),
       parts.clock,
     );
+    const callCommand = traced(parts, this.#callCommand.bind(this));
+    const callBatch = traced(parts, this.#call.bind(this));
+    const read = traced(parts, this.#read.bind(this));
     this.call = commandCallers(state, (call, options) =>
-      parts.monitor.observeWrite(this.#callCommand(call, options ?? {})),
+      parts.monitor.observeWrite(callCommand(call, options ?? {})).catch(rethrowAtCaller),
     );
     this.batch = batchCaller(commandPlanners(state), (calls, options) =>
-      parts.monitor.observeWrite(this.#call(calls, options ?? {})),
+      parts.monitor.observeWrite(callBatch(calls, options ?? {})),
     );
-    this.read = queryCallers(state, (call, options) => this.#read(call, options ?? {}));
+    this.read = queryCallers(state, (call, options) => read(call, options ?? {}));
     const watch = queryWatcher({
       raft: parts.raft,
       machine: parts.machine,
@@ -244,7 +253,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
-    await this.#closing.rejectLast(this.#untilReady(options));
+    await this.#closing.rejectLast(this.#untilReady(options)).catch(rethrowAtCaller);
   }
 
   /**
@@ -261,10 +270,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const migrator = {
       member: this.#parts,
       leaderChanges: this.#leaderChanges,
-      call: (call: Call, bounds: CallOptions) => this.#call(call, bounds).then(answerOf),
+      call: (call: Call, bounds: CallOptions) => this.#call(call, bounds),
       read: (call: Call, bounds: CallOptions) => this.#read(call, bounds),
     };
-    await this.#closing.rejectLast(migrate(migrator, options));
+    await this.#closing.rejectLast(migrate(migrator, options)).catch(rethrowAtCaller);
   }
 
   /**
@@ -314,7 +323,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * @internal
    */
   callExtension(
-    request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs">,
+    request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs" | "traceparents">,
     options: StateCallOptions & MemberCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;
@@ -479,7 +488,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     if (suspicion !== undefined) this.warn(conditionOf(suspicion.error));
   }
 
-  #callCommand(call: Call, options: StateCallOptions): Promise<unknown> {
+  #callCommand(call: Call, options: StateCallOptions, traceparent?: string): Promise<unknown> {
     try {
       this.#checkCall(options);
       const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, idempotencyKey } = options;
@@ -487,21 +496,25 @@ export class StateNode<S extends State> implements AsyncDisposable {
       // call.
       const canShare = signal === undefined && idempotencyKey === undefined;
       return canShare
-        ? this.#bundler.call(call, timeoutMs)
-        : this.#call(call, options).then(answerOf);
+        ? this.#bundler.call(call, timeoutMs, traceparent)
+        : this.#call(call, options, traceparent);
     } catch (error) {
       return Promise.reject(error);
     }
   }
 
-  async #call(call: Call | readonly Call[], options: StateCallOptions): Promise<CallResult> {
+  async #call(
+    call: Call | readonly Call[],
+    options: StateCallOptions,
+    traceparent?: string,
+  ): Promise<unknown> {
     this.#checkCall(options);
     const body = encodeBody(call);
     this.#bundler.flush();
-    return this.#calls.call(
-      { type: "call", engine: TABLES, body, key: options.idempotencyKey },
-      options,
-    );
+    const key = options.idempotencyKey;
+    const traceparents = traceparentsOf(traceparent);
+    const request = { type: "call", engine: TABLES, body, key, traceparents } as const;
+    return this.#calls.call(request, options).then(answerOf);
   }
 
   #checkCall(options: StateCallOptions): void {
@@ -523,6 +536,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
       this.raft.query(call, { forward: true, ...options, ...bounds });
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
     const repeating = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
-    return repeat(repeating, attempt);
+    return repeat(repeating, attempt).catch(rethrowAtCaller);
   }
 }

@@ -3,7 +3,7 @@
 
 import { isPromise } from "node:util/types";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, rethrowAtCaller, schema } from "@quorate/contracts/internal";
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
@@ -159,7 +159,8 @@ export class Database<S extends State = State>
     rejectPromises(built);
     checkArgument(batchStatements, "the result of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
-    const results = await this.driver.run({ place: "transaction", statements }, options);
+    const work = { place: "transaction", statements } as const;
+    const results = await this.driver.run(work, options).catch(rethrowAtCaller);
     return results.map((result) => executedOf(result));
   }
 
@@ -192,11 +193,12 @@ export class Database<S extends State = State>
     let value: Value;
     try {
       value = await this.driver.during(open, () => callback(tx));
-      await pending.finish();
+      await pending.finish().catch(rethrowAtCaller);
     } catch (error) {
+      open.span?.fail(error);
       throw await rollBack(open, error);
     }
-    await open.commit();
+    await open.commit().catch(rethrowAtCaller);
     return value;
   }
 
@@ -215,7 +217,8 @@ export class Database<S extends State = State>
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(schema.listOf(schema.string), "steps", steps);
     checkArgument(migrateOptions, "options", options);
-    await runSteps({ driver: this.driver, engine: this.extension.engine }, steps, options ?? {});
+    const parts = { driver: this.driver, engine: this.extension.engine };
+    await runSteps(parts, steps, options ?? {}).catch(rethrowAtCaller);
   }
 
   /**
@@ -225,9 +228,10 @@ export class Database<S extends State = State>
   async backup(path: string, options?: CallOptions): Promise<void> {
     checkArgument(schema.text, "path", path);
     checkArgument(bounds, "options", options);
-    await this.driver.catchUp(options);
+    await this.driver.catchUp(options).catch(rethrowAtCaller);
     const write = () => writeBackup(this.extension, path, options?.signal);
-    await this.extension.repair.whenIntact(write, this.driver.link.boundsOf(options ?? {}));
+    const limits = this.driver.link.boundsOf(options ?? {});
+    await this.extension.repair.whenIntact(write, limits).catch(rethrowAtCaller);
   }
 
   /** Like `close` of its node. Also completes the database file, within that time. Idempotent. */
@@ -285,10 +289,11 @@ function fromBatch({ sql, values }: BatchStatement, index: number): Statement {
  */
 async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown> {
   try {
-    await open.rollback();
+    await open.rollback().catch(rethrowAtCaller);
     return thrown;
   } catch (failure) {
-    if (failure === thrown || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
+    const isReported = thrown instanceof QuorateError && thrown.message === messageOf(failure);
+    if (isReported || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
     // Callers repeat a lost transaction, which is useless after their abort.
     if (codeOf(failure) === "QUORATE_ABORTED") return failure;
     return transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);

@@ -1,7 +1,7 @@
 // The two ways to write a statement: the tag `sql`, and `execute` for a string. The database, its
 // stale reads and its transactions offer both.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, rethrowAtCaller, schema } from "@quorate/contracts/internal";
 import { noResult, type Result, type Statement } from "./sql/statement.ts";
 import {
   fromValue,
@@ -54,11 +54,13 @@ export function queriesOf<Options>(
 ): Queries<Options> {
   return {
     async sql(strings, ...values) {
-      const [result = noResult] = await run(statementOf(sqlOf(strings), values), undefined);
+      const statement = statementOf(sqlOf(strings), values);
+      const [result = noResult] = await run(statement, undefined).catch(rethrowAtCaller);
       return rowsOf(result);
     },
     async execute(sql, values, options) {
-      const [result = noResult] = await run(fromString(sql, values), options);
+      const statement = fromString(sql, values);
+      const [result = noResult] = await run(statement, options).catch(rethrowAtCaller);
       return executedOf(result);
     },
   };

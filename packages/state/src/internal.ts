@@ -20,10 +20,11 @@ export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
-export { type Call, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
+export { type Call, copyCall, decodeBody, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {
   type CallOutcome,
   decodeOutcome,
+  decodeOutcomes,
   dependsOnRelease,
   encodeOutcome,
   errorOf,
@@ -44,6 +45,8 @@ export {
   type Request,
   type SessionName,
   TABLES,
+  traceBytesOf,
+  traceparentsOf,
 } from "./protocol/request.ts";
 export {
   answerOf,
@@ -68,3 +71,13 @@ export { TableEngine, type TableEngineOptions } from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { Watches } from "./watches/watches.ts";
+
+// Tracing.
+export {
+  batchName,
+  callSpan,
+  nodeAttributes,
+  traced,
+  type TracedNode,
+} from "./tracing/call-spans.ts";
+export { continueTrace, isTracing, Span } from "./tracing/span.ts";

@@ -71,7 +71,9 @@ export function localState<S extends State>(
   const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(answerOf));
   const batch: Batch<S, never> = (plan) =>
     withCauses(async (causes) => {
-      const submitBatch = batchCaller<S, never>(planners, (calls) => log.submit(calls, causes));
+      const submitBatch = batchCaller<S, never>(planners, (calls) =>
+        log.submit(calls, causes).then(answerOf),
+      );
       const results = await submitBatch(plan);
       for (const result of results) {
         if (result.status === "rejected") addCause(result.reason, causes);

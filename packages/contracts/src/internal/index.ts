@@ -45,3 +45,4 @@ export { conditionOf, remedyOf } from "../conditions.ts";
 export { descriptionOf } from "../error-catalogue.ts";
 export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
 export { replaceIds } from "./replace-ids.ts";
+export { rethrowAtCaller } from "./caller-stack.ts";

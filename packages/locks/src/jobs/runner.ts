@@ -2,7 +2,8 @@
 // repeats the interrupted runs of other instances. state/jobs.ts contains the rules of the cluster.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { inEmptyContext } from "@quorate/contracts/internal";
+import { inEmptyContext, rethrowAtCaller } from "@quorate/contracts/internal";
+import { Span } from "@quorate/state/internal";
 import type { CallOptions } from "../caller.ts";
 import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "../leases/lease.ts";
 import {
@@ -50,12 +51,20 @@ export class Runner {
       throw new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
     }
     if (!activity.startsRuns) return false;
+    let hasBegun = false;
+    const begin: Work = (context) => {
+      hasBegun = true;
+      return work(context);
+    };
     // Any instance may get this run, so the work must not depend on the context of this caller.
-    const run = inEmptyContext(() => this.#start({ name, options, work }));
+    const run = inEmptyContext(() => this.#start({ name, options, work: begin }));
     activity.addRun(run);
     // Its writes must still count in the outcome of an HTTP request, even if the work fails later.
     void this.#parts.caller.monitor?.observeWrite(Promise.allSettled([run]));
-    return run;
+    // An error of the work keeps its stack, which has the awaiting functions of that work.
+    return run.catch((error: unknown) =>
+      hasBegun ? Promise.reject(error) : rethrowAtCaller(error),
+    );
   }
 
   async #start(request: Request): Promise<boolean> {
@@ -134,7 +143,14 @@ export class Runner {
       for (const found of incomplete) {
         onIncomplete({ name, ...found });
       }
-      await work({ token, signal: lease.signal, dueAt, attempt });
+      const attributes = {
+        "quorate.job.name": name,
+        "quorate.job.due_at": dueAt,
+        "quorate.job.attempt": attempt,
+        "quorate.node.id": this.#parts.caller.id,
+      };
+      const span = new Span(`job ${name}`, { kind: "internal", attributes });
+      await span.around(() => work({ token, signal: lease.signal, dueAt, attempt }));
     } catch (error) {
       hasFailed = true;
       isDropped = error instanceof Interruption;

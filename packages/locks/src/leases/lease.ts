@@ -206,7 +206,8 @@ export class Lease {
       } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
         this.#extend(leftMs);
         this.#stopWatching();
-        this.#keepRenewed({ key, token }).catch((error: unknown) =>
+        // The renewals may outlast the request that took the lock, so they leave its trace.
+        inEmptyContext(() => this.#keepRenewed({ key, token })).catch((error: unknown) =>
           this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
         );
         return answer;

@@ -16,7 +16,13 @@ import {
   stopped,
   stoppedBy,
 } from "@quorate/raft/internal";
-import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/internal";
+import {
+  type CallRequest,
+  type CallResult,
+  type Request,
+  TABLES,
+  traceBytesOf,
+} from "@quorate/state/internal";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { type ClientOptions, ClientRequests } from "./callers/client-requests.ts";
@@ -27,11 +33,13 @@ import {
   messageLimits,
 } from "./callers/forwarding.ts";
 import { decodeKeepAlive } from "./callers/keep-alives.ts";
+import { leaderSpans } from "./callers/leader-spans.ts";
 import { type MemberCallOptions, MemberCalls } from "./callers/member-calls.ts";
 import { RemoteCallers } from "./callers/remote-callers.ts";
 
 type NodeCallsDependencies = {
   readonly id: NodeId;
+  readonly cluster: string;
   readonly layer: CallLayer;
   readonly raft: Pick<
     StateRaft,
@@ -92,7 +100,9 @@ export class NodeCalls {
     const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
       // Check the size before forwarding, because a transport would silently drop the message.
-      if (call.body.length > maxCommandBytes) throw tooLarge(call.body.length, maxCommandBytes);
+      // The calls of a bundle that is too large are sent again, each on its own.
+      const sizeBytes = call.body.length + (call.isBundle ? traceBytesOf(call) : 0);
+      if (sizeBytes > maxCommandBytes) throw tooLarge(sizeBytes, maxCommandBytes);
       return this.#memberCalls.submit(call, options);
     } catch (error) {
       if (!call.isBundle) this.#writes.failed(error);
@@ -113,7 +123,12 @@ export class NodeCalls {
     if (options?.signal?.aborted === true) this.#reject(aborted(options.signal.reason, "none"));
     // Other engines trust their requests, because only members make them.
     if (request.type === "call" && request.engine !== TABLES) this.#reject(notForClients(request));
-    return this.#clientRequests.submit(request, options);
+    // The redirect of a follower is routine, and must not appear as an error in a trace.
+    const isLeader = this.#dependencies.layer.leadingTerm !== undefined;
+    const spans = isLeader ? leaderSpans(request, this.#dependencies) : undefined;
+    const running = this.#clientRequests.submit(request, options);
+    if (spans !== undefined) running.then(({ result }) => spans.onResult(result), spans.onFailure);
+    return running;
   }
 
   /** Answers the requests that another member has forwarded. */
@@ -121,6 +136,7 @@ export class NodeCalls {
     const { id, layer } = this.#dependencies;
     try {
       return await answerForwarded(message, {
+        node: this.#dependencies,
         layer,
         callers: this.#remoteCallers,
         limits: this.#messageLimits,

@@ -2,7 +2,13 @@
 // runs it and reports its result.
 
 import type { QuorateError } from "@quorate/contracts";
-import { bundleSize, type NumberedCall, type Place, type Request } from "@quorate/state/internal";
+import {
+  bundleSize,
+  type NumberedCall,
+  type Place,
+  type Request,
+  traceBytesOf,
+} from "@quorate/state/internal";
 
 /** A committed outcome, still as bytes. A provisional outcome has the index 0. */
 export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
@@ -124,5 +130,6 @@ export class SubmissionQueue {
 
 /** Returns the estimated memory of a waiting submission. */
 export function sizeOf({ request }: Submission): number {
-  return OVERHEAD_BYTES + (request.type === "call" ? request.body.length : 0);
+  if (request.type !== "call") return OVERHEAD_BYTES;
+  return OVERHEAD_BYTES + request.body.length + traceBytesOf(request);
 }

@@ -1,6 +1,7 @@
 // Presents a watch as an async iterable. A slow reader misses answers, but never the latest answer.
 
 import { isQuorateError } from "@quorate/contracts";
+import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
 import type { WatchOptions } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
@@ -69,7 +70,7 @@ async function* watchQuery(
       await news.promise;
       news = Promise.withResolvers();
       if (ending === "aborted") return;
-      if (ending !== undefined) throw ending.error;
+      if (ending !== undefined) rethrowAtCaller(ending.error);
       yield latest;
     }
   } finally {

@@ -7,6 +7,7 @@ import {
   checkArgument,
   encodeError,
   type Port,
+  rethrowAtCaller,
   schema,
 } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
@@ -112,7 +113,7 @@ export class RemoteRaft implements StateRaft {
       return raft;
     } catch (error) {
       await thread.end();
-      throw error;
+      return rethrowAtCaller(error);
     }
   }
 
@@ -129,7 +130,7 @@ export class RemoteRaft implements StateRaft {
     checkCommand(data);
     checkArgument(optionsOf.call, "options", options);
     this.#admit(options);
-    return this.#calls.propose(data, options);
+    return this.#calls.propose(data, options).catch(rethrowAtCaller);
   }
 
   query(query: Call, options: api.QueryOptions = {}): Promise<api.Queried<unknown>> {
@@ -140,12 +141,12 @@ export class RemoteRaft implements StateRaft {
       return Promise.reject(error);
     }
     const operation = this.#operations[options.consistency ?? "linearizable"];
-    return measure(operation, () => this.#calls.query(query, options));
+    return measure(operation, () => this.#calls.query(query, options)).catch(rethrowAtCaller);
   }
 
   async takeSnapshot(): Promise<api.LogPosition | undefined> {
     this.#admit({});
-    return this.#channel.call("takeSnapshot", undefined);
+    return this.#channel.call("takeSnapshot", undefined).catch(rethrowAtCaller);
   }
 
   async changeMembership(
@@ -158,7 +159,7 @@ export class RemoteRaft implements StateRaft {
     const request = { changes: changes.map(scalarsOf), options: scalarsOf(options) };
     return measure(this.#operations.membership, () =>
       this.#channel.call("changeMembership", request, bounds),
-    );
+    ).catch(rethrowAtCaller);
   }
 
   async transferLeadership(to?: NodeId, options: api.CallOptions = {}): Promise<api.Transferred> {
@@ -167,7 +168,7 @@ export class RemoteRaft implements StateRaft {
     const bounds = this.#admit(options);
     return measure(this.#operations.transfer, () =>
       this.#channel.call("transferLeadership", { to, options: scalarsOf(options) }, bounds),
-    );
+    ).catch(rethrowAtCaller);
   }
 
   leave(step: Leaving): Promise<void> {

@@ -34,6 +34,7 @@ function started({ maxUncommittedBytes = MIB, ending = new AbortController() } =
   const measurements = new Measurements(clock);
   const calls = new NodeCalls({
     id: "a",
+    cluster: "shop",
     layer,
     // The limits and the status have only the fields that calls use.
     raft: raft as unknown as Raft,

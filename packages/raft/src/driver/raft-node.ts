@@ -16,7 +16,7 @@ import {
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, rethrowAtCaller, schema } from "@quorate/contracts/internal";
 import {
   type Entry,
   type EntryId,
@@ -304,7 +304,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     } else {
       this.#input(proposal);
     }
-    return caller.promise;
+    return caller.promise.catch(rethrowAtCaller);
   }
 
   /**
@@ -329,7 +329,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       return Promise.reject(error);
     }
     const { consistency = "linearizable" } = options;
-    return measure(this.#operations?.[consistency], () => this.#reads.run(query, options));
+    const result = measure(this.#operations?.[consistency], () => this.#reads.run(query, options));
+    return result.catch(rethrowAtCaller);
   }
 
   /**
@@ -339,7 +340,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    */
   async takeSnapshot(): Promise<LogPosition | undefined> {
     this.#beginCall();
-    const stored = await this.#snapshots?.take();
+    const stored = await this.#snapshots?.take().catch(rethrowAtCaller);
     return stored && { index: stored.index, term: stored.term };
   }
 
@@ -363,7 +364,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     checkArgument(optionsOf.change, "options", options);
     this.#beginCall(options);
     const route = this.#routeOfChanges();
-    return measure(this.#operations?.membership, () => route.changeMembership(changes, options));
+    const result = measure(this.#operations?.membership, () =>
+      route.changeMembership(changes, options),
+    );
+    return result.catch(rethrowAtCaller);
   }
 
   /**
@@ -381,7 +385,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     checkArgument(optionsOf.call, "options", options);
     this.#beginCall(options);
     const route = this.#routeOfChanges();
-    return measure(this.#operations?.transfer, () => route.transferLeadership(to, options));
+    const result = measure(this.#operations?.transfer, () => route.transferLeadership(to, options));
+    return result.catch(rethrowAtCaller);
   }
 
   /**

@@ -2,6 +2,7 @@
 // and then the first route that matches.
 
 import { clientPath } from "@quorate/client/internal";
+import { continueTrace, isTracing } from "@quorate/state/internal";
 import { Hono, type MiddlewareHandler } from "hono";
 import { methodNotAllowed } from "hono/method-not-allowed";
 import { getPath } from "hono/utils/url";
@@ -94,7 +95,11 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
     }),
   );
 
-  return { handle: (request, bindings = {}) => app.fetch(request, bindings), routes };
+  const handle: HttpApp["handle"] = (request, bindings = {}) => {
+    if (!isTracing()) return app.fetch(request, bindings);
+    return continueTrace(request.headers, () => app.fetch(request, bindings));
+  };
+  return { handle, routes };
 }
 
 function appWithProblems(service: Service): Hono {

@@ -2,13 +2,18 @@
 // take the idempotency key, the consistency level and the user from the context of the request.
 
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
-import { checkArgument, copyError, needsLeader, schema } from "@quorate/contracts/internal";
+import {
+  checkArgument,
+  copyError,
+  needsLeader,
+  rethrowAtCaller,
+  schema,
+} from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import {
   type AnswerOf,
   batchCaller,
   type Call,
-  type RequestId,
   type CallResult,
   checkState,
   commandCallers,
@@ -16,6 +21,9 @@ import {
   errorOf,
   type InputOf,
   queryCallers,
+  type RequestId,
+  traced,
+  traceparentsOf,
 } from "@quorate/state/internal";
 import type { Context } from "hono";
 import { routePath } from "hono/route";
@@ -78,9 +86,8 @@ export function callersOf<S extends State>(state: S): StateCallers<S> {
 
 /** Runs a command once for each `Idempotency-Key`. Rejects if the command rejects or fails. */
 export async function callCommand(c: Context, call: Call): Promise<unknown> {
-  const result = await runRequest(c, call);
-  if (result.type === "rejected") throw explainRejection(scopeOf(c).service, errorOf(result));
-  return result.answer;
+  const run = traced(scopeOf(c).service.node, runRequest);
+  return await run(call, c);
 }
 
 /**
@@ -92,7 +99,8 @@ export async function callBatch(
   calls: readonly Call[],
 ): Promise<readonly PromiseSettledResult<unknown>[]> {
   const { service } = scopeOf(c);
-  const submit = batchCaller<object, never>({}, (checked) => runRequest(c, checked));
+  const run = traced(service.node, runRequest);
+  const submit = batchCaller<object, never>({}, (checked) => run(checked, c));
   // The types of the commands are unknown here.
   const results: readonly PromiseSettledResult<unknown>[] = await submit(() => calls as []);
   return results.map((result) =>
@@ -109,8 +117,9 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const options = queryOptionsOf(c);
   const { permissions } = scope.caller;
   if (permissions !== undefined) await permissions.require(queryActions(call));
+  const query = traced(scope.service.node, () => countedQuery(raft, call, options));
   // Without a valid lease, the node answers a lease read as linearizable and returns that level.
-  const result = await countedQuery(raft, call, options);
+  const result = await query(call, options);
   const { index, term, consistency } = result;
   const ageMs = needsLeader[consistency] ? undefined : raft.currentStatus().stateAgeMs;
   scope.details = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
@@ -194,7 +203,11 @@ function withContextLast(run: (c: Context, call: Call) => Promise<unknown>) {
   };
 }
 
-async function runRequest(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
+async function runRequest(
+  call: Call | readonly Call[],
+  c: Context,
+  traceparent: string | undefined,
+): Promise<unknown> {
   const scope = scopeOf(c);
   // A queued command is dropped when its client leaves. But a client must not be able to cut a
   // series of writes in half, or to keep a handler that continues alone from recording its work.
@@ -205,6 +218,7 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
   const calls = "path" in call ? [call] : call;
   let name: RequestId = requestIdOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
+  const traceparents = traceparentsOf(traceparent);
   let result: CallResult;
   let stage: Stage = "denied";
   try {
@@ -217,19 +231,20 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
     const start =
       name.key === undefined ? undefined : (scope.start ?? node.machine.layer.noteStart());
     do {
-      const request = encodeCall(call, { ...name, beganMs: start?.beganMs });
+      const request = encodeCall(call, { ...name, beganMs: start?.beganMs, traceparents });
       const proposal = await scope.writes.track(() => node.runRequest(request, { hasLeft }));
       result = proposal.result;
       if (result.type === "rejected") scope.writes.onRejected();
     } while (start?.correctBy(result) === true);
   } catch (error) {
     audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
-    throw error;
+    rethrowAtCaller(error);
   }
   audit?.(result.type === "rejected" ? result.code : "ok", stage);
   scope.details = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
   if (result.replayed) c.header("idempotency-replayed", "true");
-  return result;
+  if (result.type === "rejected") throw explainRejection(scope.service, errorOf(result));
+  return result.answer;
 }
 
 async function permitStream(c: Context, actions: readonly Action[]): Promise<void> {

@@ -6,9 +6,12 @@ import type { ClientRequest } from "@quorate/client/internal";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
+import type { Queried, QueryOptions } from "@quorate/raft";
 import type { Data, State } from "@quorate/state";
 import {
+  type Call,
   type CallResult,
+  callSpan,
   decodeCall,
   decodeCalls,
   encodeFailure,
@@ -135,7 +138,7 @@ export class NodeAnswers {
           conditions.timeoutMs > MAX_WAIT_MS
             ? { ...conditions, timeoutMs: MAX_WAIT_MS }
             : conditions;
-        const queried = await countedQuery(this.#node.raft, decodeCall(call), options);
+        const queried = await this.#query(decodeCall(call), options);
         const result = answered(queried, queried.answer);
         const wasLeaseMissing = queried.consistency !== conditions.consistency;
         return encodeResult(wasLeaseMissing ? { ...result, wasLeaseMissing } : result);
@@ -172,6 +175,12 @@ export class NodeAnswers {
     // A client does not wait for this node to find a leader: it asks the next node.
     const watch = this.watches.follow(call, callbacks, { startMs: 0 });
     return watch;
+  }
+
+  #query(call: Call, options: QueryOptions): Promise<Queried<unknown>> {
+    const query = () => countedQuery(this.#node.raft, call, options);
+    if (call.traceparent === undefined) return query();
+    return callSpan(call, this.#node, call.traceparent).around(query);
   }
 
   /** Encodes an error, with the details that a client needs to continue at another node. */

@@ -11,10 +11,11 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
 import { rejected } from "../sql/errors.ts";
 import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
-import type { LeaderLink } from "./leader-link.ts";
+import type { LeaderLink, SendOptions } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
 import { OpenTransaction } from "./open-transaction.ts";
 import { ReadTransaction } from "./read-transaction.ts";
+import { SqlSpans } from "./sql-spans.ts";
 import { StartGate } from "./start-gate.ts";
 import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
 
@@ -38,6 +39,7 @@ export class Driver {
   readonly #engine: SqlEngine;
   readonly #repair: Repair;
   readonly #clock: Clock;
+  readonly #spans: SqlSpans;
   /** The transaction in whose callback the present code runs. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
   readonly #runId: string;
@@ -52,6 +54,7 @@ export class Driver {
     this.#engine = engine;
     this.#repair = repair;
     this.#clock = clock;
+    this.#spans = new SqlSpans(link.node);
     this.#runId = runId;
   }
 
@@ -61,38 +64,21 @@ export class Driver {
     options: StateCallOptions = {},
     client: string = LOCAL_CLIENT,
   ): Promise<readonly Result[]> {
-    const position = this.strayWrites.positionOf(client);
-    if (options.idempotencyKey !== undefined) {
-      // The key may expire while the write waits for a transaction of its client.
-      const keyed = { ...options, start: this.link.node.machine.layer.noteStart() };
-      return this.#write(work, keyed, position);
-    }
-    const mayOnlyRead = work.place !== "migration" && !work.statements.some(beginsLikeWrite);
-    if (mayOnlyRead) return this.#readOrWrite(work, options, position);
-    return this.#write(work, options, position);
+    return this.#spans.around(work.statements, (traceparent) =>
+      this.#run(work, traceparent === undefined ? options : { ...options, traceparent }, client),
+    );
   }
 
   /** Reads linearizably. Rejects with `SQLITE_READONLY` for a statement that writes. */
-  async read(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
-    await this.catchUp(options);
-    return this.#readFile(statements, options);
+  read(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+    return this.#spans.around(statements, () => this.#read(statements, options));
   }
 
   /** Reads this member's committed state, which includes its own writes. */
   readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
-    return this.gate.pass(options, (remaining) => this.#readStale(statements, remaining));
-  }
-
-  #readStale(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
-    const { link } = this;
-    return measure(link.node.monitor.measurements.operations.stale, async () => {
-      const minIndex = link.unappliedIndex;
-      link.node.machine.noteRead();
-      // The `await` is needed in any case: the caller may be a function inside a running statement.
-      await (minIndex && link.untilApplied(minIndex, options));
-      if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
-      return this.#readFile(statements, options);
-    });
+    return this.#spans.around(statements, () =>
+      this.gate.pass(options, (remaining) => this.#readStale(statements, remaining)),
+    );
   }
 
   /** Resolves when this member has every write that was acknowledged before the call. */
@@ -118,16 +104,21 @@ export class Driver {
     const { strayWrites } = this;
     const atBegin = strayWrites.positionOf(client);
     let position: Position | undefined;
-    const open: OpenTransaction = new OpenTransaction(this.newLockSession(), options, (send) => {
-      position ??= strayWrites.positionOfOpen(open) ?? atBegin;
-      return strayWrites.run(position, options, (remaining) => this.gate.pass(remaining, send));
+    const open: OpenTransaction = new OpenTransaction({
+      session: this.newLockSession(),
+      spans: this.#spans.begin(),
+      options,
+      admit: (send) => {
+        position ??= strayWrites.positionOfOpen(open) ?? atBegin;
+        return strayWrites.run(position, options, (remaining) => this.gate.pass(remaining, send));
+      },
     });
     return open;
   }
 
   /** Returns a read-only transaction on this member's file. */
   beginRead(): ReadTransaction {
-    return new ReadTransaction(async () => {
+    return new ReadTransaction(this.#spans.begin(), async () => {
       await this.catchUp();
       return this.#repair.whenIntact(() => this.#engine.openView(), this.link.boundsOf({}));
     });
@@ -135,7 +126,8 @@ export class Driver {
 
   /** Calls `callback`, in which other writes of this driver are rejected while `open` is open. */
   during<Value>(open: OpenTransaction, callback: () => Value): Value {
-    return this.#inCallback.run(open, callback);
+    const run = () => this.#inCallback.run(open, callback);
+    return open.span === undefined ? run() : open.span.activate(run);
   }
 
   newLockSession(): LockSession {
@@ -143,6 +135,35 @@ export class Driver {
     this.#sessions += 1;
     const owner = { member: this.link.node.id, runId: this.#runId };
     return new LockSession(this.link, ticketId(owner, this.#sessions));
+  }
+
+  #run(work: Work, options: SendOptions, client: string): Promise<readonly Result[]> {
+    const position = this.strayWrites.positionOf(client);
+    if (options.idempotencyKey !== undefined) {
+      // The key may expire while the write waits for a transaction of its client.
+      const keyed = { ...options, start: this.link.node.machine.layer.noteStart() };
+      return this.#write(work, keyed, position);
+    }
+    const mayOnlyRead = work.place !== "migration" && !work.statements.some(beginsLikeWrite);
+    if (mayOnlyRead) return this.#readOrWrite(work, options, position);
+    return this.#write(work, options, position);
+  }
+
+  async #read(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
+    await this.catchUp(options);
+    return this.#readFile(statements, options);
+  }
+
+  #readStale(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
+    const { link } = this;
+    return measure(link.node.monitor.measurements.operations.stale, async () => {
+      const minIndex = link.unappliedIndex;
+      link.node.machine.noteRead();
+      // The `await` is needed in any case: the caller may be a function inside a running statement.
+      await (minIndex && link.untilApplied(minIndex, options));
+      if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
+      return this.#readFile(statements, options);
+    });
   }
 
   #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
@@ -154,29 +175,25 @@ export class Driver {
 
   async #readOrWrite(
     work: Work,
-    options: StateCallOptions,
+    options: SendOptions,
     position: Position,
   ): Promise<readonly Result[]> {
     try {
-      return await this.read(work.statements, options);
+      return await this.#read(work.statements, options);
     } catch (error) {
       if (codeOf(error) !== "SQLITE_READONLY") throw error;
     }
     return this.#write(work, options, position);
   }
 
-  async #write(
-    work: Work,
-    options: StateCallOptions,
-    position: Position,
-  ): Promise<readonly Result[]> {
+  async #write(work: Work, options: SendOptions, position: Position): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
     const send = (remaining: CallOptions) =>
       this.gate.pass(remaining, (left) => this.#send(work, left));
     return this.link.node.monitor.observeWrite(this.strayWrites.run(position, options, send));
   }
 
-  async #send(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
+  async #send(work: Work, options: SendOptions): Promise<readonly Result[]> {
     const payload = encodePayload(work);
     const { sliceBytes } = this.link;
     if (payload.length > sliceBytes && options.idempotencyKey !== undefined) {
@@ -194,7 +211,7 @@ export class Driver {
    * A new leader lacks the slices that its predecessor has received, so the write begins again.
    * It does so only once, because the write itself may be what stops each leader.
    */
-  async #writeInSlices(payload: Uint8Array, options: StateCallOptions): Promise<unknown> {
+  async #writeInSlices(payload: Uint8Array, options: SendOptions): Promise<unknown> {
     try {
       return await this.newLockSession().send("write", payload, options);
     } catch (error) {

@@ -4,7 +4,7 @@
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
-import type { CallResult } from "@quorate/state/internal";
+import { type CallResult, traceparentsOf } from "@quorate/state/internal";
 import { answerOf } from "../engine/outcomes.ts";
 import { encodeRequest, OVERHEAD_BYTES, type SqlRequest } from "../engine/requests.ts";
 
@@ -13,6 +13,9 @@ export type DatabaseNode = Omit<
   StateNode<State>,
   "call" | "batch" | "read" | "watch" | "changes" | "state"
 >;
+
+/** The options of a request, with the caller's span. */
+export type SendOptions = StateCallOptions & { readonly traceparent?: string | undefined };
 
 /** The options of `openDatabase` with these names. */
 type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number };
@@ -48,13 +51,13 @@ export class LeaderLink {
   }
 
   /** Resolves with the answer, or rejects with the error of the request. */
-  send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
+  send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const sending = this.#send(request, options);
     // The driver reports the other writes, which may wait before they are sent.
     return request.type === "commit" ? this.node.monitor.observeWrite(sending) : sending;
   }
 
-  async #send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
+  async #send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const bounds = this.boundsOf(options);
     const { ticket } = request;
     // Other requests may wait for the write lock, so they must not share a message with its holder.
@@ -62,7 +65,8 @@ export class LeaderLink {
     // A ticket gets its token together with the lock.
     const holdsLock = ticket !== undefined && ticket.token !== 0;
     const limitMs = this.#limitMsOf(options);
-    const call = { body: encodeRequest(request), travelsAlone, holdsLock, limitMs };
+    const traceparents = traceparentsOf(options.traceparent);
+    const call = { body: encodeRequest(request), travelsAlone, holdsLock, limitMs, traceparents };
     const result = await this.node.callExtension(call, { ...options, ...bounds });
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);

@@ -3,12 +3,10 @@
 
 import { codeOf, isQuorateError, messageOf, type QuorateError } from "@quorate/contracts";
 import { concatBytes, copyError } from "@quorate/contracts/internal";
-import type { StateCallOptions } from "@quorate/node";
-import type { CallOptions } from "@quorate/raft";
 import { aborted } from "@quorate/raft/internal";
 import type { RequestType, Step, Ticket } from "../engine/requests.ts";
 import { transactionLost } from "../sql/errors.ts";
-import type { LeaderLink } from "./leader-link.ts";
+import type { LeaderLink, SendOptions } from "./leader-link.ts";
 
 const nothing = new Uint8Array(0);
 
@@ -31,12 +29,12 @@ export class LockSession {
   }
 
   /** Takes the lock. Other methods do that too. */
-  async begin(options: CallOptions): Promise<void> {
+  async begin(options: SendOptions): Promise<void> {
     await this.#sendStep("upload", nothing, options);
   }
 
   /** Runs statements in the open transaction. Resolves with the bytes of their outcome. */
-  async execute(payload: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+  async execute(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
     const lastSlice = await this.#upload(payload, options);
     let step = await this.#sendStep("execute", lastSlice, options);
     if (!step.hasMore) return step.bytes;
@@ -49,7 +47,7 @@ export class LockSession {
   }
 
   /** Sends a request that is logged. Resolves with its answer when it is committed. */
-  async send(type: RequestType, payload: Uint8Array, options: StateCallOptions): Promise<unknown> {
+  async send(type: RequestType, payload: Uint8Array, options: SendOptions): Promise<unknown> {
     const lastSlice = await this.#upload(payload, options);
     if (this.#failure !== undefined) throw this.#failure;
     try {
@@ -68,7 +66,7 @@ export class LockSession {
   }
 
   /** Sends all slices of a payload except the last, and resolves with that slice. */
-  async #upload(payload: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+  async #upload(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
     const { sliceBytes } = this.#link;
     let rest = payload;
     while (rest.length > sliceBytes) {
@@ -79,7 +77,7 @@ export class LockSession {
   }
 
   /** A failure ends the session, because the statement may or may not have run. */
-  async #sendStep(type: RequestType, payload: Uint8Array, options: CallOptions): Promise<Step> {
+  async #sendStep(type: RequestType, payload: Uint8Array, options: SendOptions): Promise<Step> {
     if (this.#failure !== undefined) throw this.#failure;
     const request = { type, ticket: this.#ticket(), payload };
     this.#step += 1;

@@ -3,17 +3,26 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import { decodeOutcome } from "@quorate/state/internal";
+import { decodeOutcome, type Span } from "@quorate/state/internal";
 import { answerOf } from "../engine/outcomes.ts";
 import { encodePayload } from "../engine/requests.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { LockSession } from "./lock-session.ts";
+import type { SqlSpans } from "./sql-spans.ts";
 
 type Send = (options: CallOptions) => Promise<Uint8Array>;
 /** Delays a statement while its transaction may be nested in another one. See stray-writes.ts. */
 type Admit = (send: Send) => Promise<Uint8Array>;
 
+type Parts = {
+  readonly session: LockSession;
+  readonly spans: SqlSpans;
+  readonly options: CallOptions;
+  readonly admit: Admit;
+};
+
 export class OpenTransaction {
+  readonly #spans: SqlSpans;
   readonly #session: LockSession;
   readonly #options: CallOptions;
   readonly #admit: Admit;
@@ -25,11 +34,16 @@ export class OpenTransaction {
   };
 
   /** The options apply to each statement, and to the commit. */
-  constructor(session: LockSession, options: CallOptions, admit: Admit) {
+  constructor({ session, spans, options, admit }: Parts) {
+    this.#spans = spans;
     this.#admit = admit;
     this.#session = session;
     this.#options = options;
     options.signal?.addEventListener("abort", this.#onAbort);
+  }
+
+  get span(): Span | undefined {
+    return this.#spans.transaction;
   }
 
   /** False from the call of `commit` or `rollback` on. */
@@ -41,13 +55,15 @@ export class OpenTransaction {
    * Runs statements until one fails. The transaction can continue after an error of SQLite, but not
    * after `QUORATE_TRANSACTION_LOST`. The first call takes the write lock.
    */
-  async execute(statements: readonly Statement[]): Promise<readonly Result[]> {
-    this.#checkOpen();
-    const payload = encodePayload(statements);
-    const send: Send = (options) => this.#session.execute(payload, options);
-    const outcome = await this.#inOrder(() => this.#admit(send));
-    // The engine answers these statements with their results.
-    return answerOf(decodeOutcome(outcome)) as Result[];
+  execute(statements: readonly Statement[]): Promise<readonly Result[]> {
+    return this.#spans.around(statements, async (traceparent) => {
+      this.#checkOpen();
+      const payload = encodePayload(statements);
+      const send: Send = (options) => this.#session.execute(payload, { ...options, traceparent });
+      const outcome = await this.#inOrder(() => this.#admit(send));
+      // The engine answers these statements with their results.
+      return answerOf(decodeOutcome(outcome)) as Result[];
+    });
   }
 
   /** Resolves when a majority has the writes. After an error, the transaction is over too. */
@@ -68,9 +84,12 @@ export class OpenTransaction {
     this.#checkOpen();
     this.#isOpen = false;
     this.#options.signal?.removeEventListener("abort", this.#onAbort);
-    await this.#inOrder(async () => {
-      if (this.#session.hasBegun) await this.#session.send(type, new Uint8Array(0), options);
-    });
+    await this.#spans.end(type, (traceparent) =>
+      this.#inOrder(async () => {
+        if (!this.#session.hasBegun) return;
+        await this.#session.send(type, new Uint8Array(0), { ...options, traceparent });
+      }),
+    );
   }
 
   #inOrder<Value>(send: () => Promise<Value>): Promise<Value> {

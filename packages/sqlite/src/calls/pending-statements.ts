@@ -2,6 +2,8 @@
 // forgets an `await` never sees the error of that statement, and would commit the other statements
 // without it.
 
+import { rethrowAtCaller } from "@quorate/contracts/internal";
+
 export class PendingStatements {
   readonly #pending = new Set<Promise<unknown>>();
   #previous: Promise<unknown> = Promise.resolve();
@@ -26,12 +28,15 @@ export class PendingStatements {
 
 /** Reports each use of its result. `await` calls `then` only for a subclass of `Promise`. */
 class ObservedPromise<Value> extends Promise<Value> {
-  #onUse = (): void => {};
+  #use: (() => Promise<Value>) | undefined;
 
   static of<Value>(source: Promise<Value>, onUse: () => void): Promise<Value> {
     const promise = new ObservedPromise<Value>((resolve) => resolve(source));
     promise.catch(() => {});
-    promise.#onUse = onUse;
+    promise.#use = () => {
+      onUse();
+      return source.catch(rethrowAtCaller);
+    };
     return promise;
   }
 
@@ -40,7 +45,7 @@ class ObservedPromise<Value> extends Promise<Value> {
     onFulfilled?: ((value: Value) => Fulfilled | PromiseLike<Fulfilled>) | null,
     onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
   ): Promise<Fulfilled | Rejected> {
-    this.#onUse();
-    return super.then(onFulfilled, onRejected);
+    if (this.#use === undefined) return super.then(onFulfilled, onRejected);
+    return this.#use().then(onFulfilled, onRejected);
   }
 }

@@ -3,27 +3,36 @@
 
 import type { ReadView } from "../engine/read-views.ts";
 import type { Result, Statement } from "../sql/statement.ts";
+import type { SqlSpans } from "./sql-spans.ts";
 
 /** Has the methods of `OpenTransaction`. Do not call `execute` after the end. */
 export class ReadTransaction {
+  readonly #spans: SqlSpans;
   readonly #openView: () => Promise<ReadView>;
   #view: Promise<ReadView> | undefined;
 
-  constructor(openView: () => Promise<ReadView>) {
+  constructor(spans: SqlSpans, openView: () => Promise<ReadView>) {
+    this.#spans = spans;
     this.#openView = openView;
   }
 
-  async execute(statements: readonly Statement[]): Promise<readonly Result[]> {
-    this.#view ??= this.#openView();
-    const view = await this.#view;
-    return view.read(statements);
+  execute(statements: readonly Statement[]): Promise<readonly Result[]> {
+    return this.#spans.around(statements, async () => {
+      this.#view ??= this.#openView();
+      const view = await this.#view;
+      return view.read(statements);
+    });
   }
 
   commit(): Promise<void> {
-    return this.rollback();
+    return this.#spans.end("commit", () => this.#close());
   }
 
-  async rollback(): Promise<void> {
+  rollback(): Promise<void> {
+    return this.#spans.end("rollback", () => this.#close());
+  }
+
+  async #close(): Promise<void> {
     // The first statement has already reported why the view did not open.
     const view = await this.#view?.catch(() => undefined);
     view?.close();

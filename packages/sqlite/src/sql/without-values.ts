@@ -1,5 +1,5 @@
-// The text of a statement for logs. Literals and comments may contain private data, so they are
-// left out.
+// The text of a statement for logs and spans. Literals and comments may contain private data, so
+// they are left out.
 
 const MAX_LENGTH = 1000;
 
@@ -7,7 +7,7 @@ const MAX_LENGTH = 1000;
 const TOKEN = new RegExp(
   [
     /((?:\s|--[^\n]*|\/\*[^]*?(?:\*\/|$))+)/, // blanks
-    /(x?(?:'[^']*'?)+|\.?\d[\w.]*)/, // a literal
+    /(x?(?:'[^']*'?)+|\.?\d[\w.]*|(?:true|false)\b)/, // a literal
     /"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|[\w$?\u0080-\uffff]+/, // a name or a parameter
   ]
     .map(({ source }) => source)

@@ -4,27 +4,27 @@
 // the network treat a batch like a single call.
 
 import { QuorateError } from "@quorate/contracts";
+import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Call, maxBatchCalls } from "../protocol/call.ts";
 import { type CallOutcome, decodeOutcomes, errorOf } from "../protocol/outcome.ts";
-import { answerOf, type CallResult } from "../protocol/result.ts";
 import type { Batch, PlannedCalls } from "./caller-types.ts";
 
 /**
  * Returns the function `batch` of a node, a client or a local state.
  *
  * @param planners The commands of the state, as functions that return their `Call`.
- * @param submit Sends the calls as one request.
+ * @param submit Sends the calls as one request, and resolves with its answer.
  */
 export function batchCaller<S, Options>(
   planners: PlannedCalls<S>,
-  submit: (calls: readonly Call[], options: Options | undefined) => Promise<CallResult>,
+  submit: (calls: readonly Call[], options: Options | undefined) => Promise<unknown>,
 ): Batch<S, Options> {
   const batch = async (plan: (call: PlannedCalls<S>) => unknown, options?: Options) => {
     if (typeof plan !== "function") throw invalidPlan();
     const calls = checkedCalls(plan(planners));
     if (calls.length === 0) return [];
-    const result = await submit(calls, options);
-    return decodeOutcomes(answerOf(result), calls.length).map(settledResultOf);
+    const answer = await submit(calls, options).catch(rethrowAtCaller);
+    return decodeOutcomes(answer, calls.length).map(settledResultOf);
   };
   return batch as Batch<S, Options>; // each result has the type of its command
 }

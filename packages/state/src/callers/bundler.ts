@@ -14,6 +14,7 @@ import {
   dependsOnRelease,
   errorOf,
 } from "../protocol/outcome.ts";
+import { type CallRequest, traceparentsOf } from "../protocol/request.ts";
 import { answerOf, type CallResult } from "../protocol/result.ts";
 
 /** A single call or a bundle. The sender repeats it until it has a result. */
@@ -25,11 +26,13 @@ export type OutgoingRequest = {
   /** True if an earlier attempt may have stopped a leader. See `RequestId.isRetry`. */
   readonly isRetry: boolean;
   readonly timeoutMs: number;
+  readonly traceparents: CallRequest["traceparents"];
 };
 
 type WaitingCall = {
   readonly path: string;
   readonly body: Uint8Array;
+  readonly traceparent: string | undefined;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
 };
@@ -65,7 +68,7 @@ export class Bundler {
    * Resolves with the answer of the command. Throws `QUORATE_INPUT_INVALID/notPlainData` or
    * `QUORATE_BUSY`.
    */
-  call(call: Call, timeoutMs: number): Promise<unknown> {
+  call(call: Call, timeoutMs: number, traceparent?: string): Promise<unknown> {
     if (this.#callsInFlight >= MAX_CALLS) throw tooManyCalls();
     const body = encodeBody(call);
     // This path keeps no reference to the body, so a rejected call frees its bytes at once. A loop
@@ -73,14 +76,14 @@ export class Bundler {
     if (body.length > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
       this.flush();
       const request = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
-      return this.#send(request).then(answerOf);
+      return this.#send({ ...request, traceparents: traceparentsOf(traceparent) }).then(answerOf);
     }
     const bundle = this.#bundleFor(body.length, timeoutMs);
     this.#callsInFlight += 1;
     this.#bytesInFlight += body.length;
     bundle.sizeBytes += body.length;
     return new Promise((resolve, reject) => {
-      bundle.calls.push({ path: call.path, body, resolve, reject });
+      bundle.calls.push({ path: call.path, body, traceparent, resolve, reject });
     });
   }
 
@@ -120,10 +123,13 @@ export class Bundler {
   async #sendBundle(path: string, { calls, timeoutMs }: Bundle): Promise<void> {
     const deadlineMs = this.#clock.now() + timeoutMs;
     const body = encodeBundle(calls.map((call) => call.body));
+    const isTraced = calls.some((call) => call.traceparent !== undefined);
+    const traceparents = isTraced ? calls.map((call) => call.traceparent) : undefined;
+    const request = { path, body, isBundle: true, isRetry: false, timeoutMs, traceparents };
     let outcomes: readonly CallOutcome[] = [];
     let isRetry = false;
     try {
-      const result = await this.#send({ path, body, isBundle: true, isRetry: false, timeoutMs });
+      const result = await this.#send(request);
       outcomes = decodeOutcomes(answerOf(result), 0);
       // A leader runs no call of a bundle that is a retry. One of the calls may have stopped the
       // previous leader, so each call is sent again on its own, marked as a retry.
@@ -150,7 +156,8 @@ export class Bundler {
 
   #sendAlone(call: WaitingCall, timeoutMs: number, isRetry: boolean): void {
     const { path, body } = call;
-    const sending = this.#send({ path, body, isBundle: false, isRetry, timeoutMs });
+    const traceparents = traceparentsOf(call.traceparent);
+    const sending = this.#send({ path, body, isBundle: false, isRetry, timeoutMs, traceparents });
     sending.then(
       (result) => this.#settle(call, result),
       (error: unknown) => this.#reject(call, error),

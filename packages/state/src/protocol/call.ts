@@ -15,6 +15,12 @@ export type Call = {
   readonly input?: unknown;
   /** Set for a query that a client repeats, because it may have blocked another member. */
   readonly isRetry?: true;
+  /**
+   * The span of the client that has sent this query.
+   *
+   * @internal
+   */
+  readonly traceparent?: string;
 };
 
 /** A call whose input is known to be plain data. */

@@ -1,14 +1,16 @@
 // The requests that callers send to the leader, and their bytes. Requests are not written to the
 // log. The parts in brackets are optional.
 //
-//   call      kind and flags · [survivals] · engine · [limit] · [number] · [key · began] · body
+//   call      kind and flags · [survivals] · engine · [limit] · [number] · [key · began] ·
+//             [traces] · body
+//   traces    number of calls · the traceparent of each call, or an empty string
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
 import { schema } from "@quorate/contracts/internal";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
-import { decodeBundle } from "./bundle.ts";
+import { decodeBundle, maxBundleCalls } from "./bundle.ts";
 import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 
 /** The id of a session, and the secret that proves that the caller has opened it. */
@@ -54,6 +56,11 @@ export type CallRequest = RequestId & {
   /** True if `body` is a bundle of several calls, as `bundle.ts` describes. */
   readonly isBundle?: boolean | undefined;
   /**
+   * The caller's span, or one for each call of a bundle. They are not part of the body, because a
+   * retry under the same key may belong to another trace.
+   */
+  readonly traceparents?: readonly (string | undefined)[] | undefined;
+  /**
    * For how many milliseconds the call may block the leader. Calls of tables have no such limit. It
    * is not part of the body, because a repetition under the same key may have another limit.
    */
@@ -80,6 +87,7 @@ export type Request =
 export const TABLES = 0;
 
 const MAX_KEY_BYTES = 128;
+const TRACEPARENT_LENGTH = 55;
 
 const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
 /** The bits that are added to the kind of a call. */
@@ -90,7 +98,8 @@ const flags = {
   bundle: 8,
   lostTwice: 16,
   survived: 32,
-  all: 63,
+  traced: 128,
+  all: 0b1011_1111,
 } as const;
 
 const utf8 = new TextEncoder();
@@ -105,7 +114,10 @@ export const keySchema: schema.Schema = schema.is(
  * Returns the bytes of a request for a call or a batch. Without a number or a key in `name`, a
  * repetition takes effect again. Throws `QUORATE_INPUT_INVALID/notPlainData`.
  */
-export function encodeCall(call: Call | readonly Call[], name: RequestId = {}): Uint8Array {
+export function encodeCall(
+  call: Call | readonly Call[],
+  name: RequestId & Pick<CallRequest, "traceparents"> = {},
+): Uint8Array {
   const plain = copyCallOrBatch(call);
   return bytesOf((writer) => {
     writeCallHeader(writer, TABLES, name);
@@ -121,7 +133,7 @@ export function decodeCall(bytes: Uint8Array): Call {
   const request = decodeRequest(bytes);
   if (request.type === "call" && request.engine === TABLES && !request.isBundle) {
     const call = decodeBody(request.body);
-    if ("path" in call) return request.isRetry ? { ...call, isRetry: true } : call;
+    if ("path" in call) return withHeader(call, request);
   }
   return new Decoder(bytes).fail("expected a single call");
 }
@@ -135,6 +147,16 @@ export function decodeCalls(bytes: Uint8Array): readonly Call[] {
   if (request.type !== "call" || request.engine !== TABLES) return [];
   const bodies = request.isBundle ? decodeBundle(request.body) : [request.body];
   return bodies.flatMap((body) => decodeBody(body));
+}
+
+/** Returns the `traceparents` of a request that is no bundle. */
+export function traceparentsOf(traceparent: string | undefined): CallRequest["traceparents"] {
+  return traceparent === undefined ? undefined : [traceparent];
+}
+
+/** Returns the most bytes that tracing adds to a request. */
+export function traceBytesOf({ traceparents }: Pick<CallRequest, "traceparents">): number {
+  return (traceparents?.length ?? 0) * (TRACEPARENT_LENGTH + 5);
 }
 
 export function isBundleRequest(bytes: Uint8Array): boolean {
@@ -184,17 +206,24 @@ export function decodeRequest(bytes: Uint8Array): Request {
   return request;
 }
 
+function withHeader(call: Call, { isRetry, traceparents }: CallRequest): Call {
+  const marked: Call = isRetry ? { ...call, isRetry: true } : call;
+  const traceparent = traceparents?.[0];
+  return traceparent === undefined ? marked : { ...marked, traceparent };
+}
+
 function writeCallHeader(
   writer: Encoder,
   engine: number,
-  name: RequestId & Pick<CallRequest, "isBundle" | "limitMs">,
+  name: RequestId & Pick<CallRequest, "isBundle" | "limitMs" | "traceparents">,
 ): void {
-  const { numbered, key, isRetry = false, isBundle = false } = name;
+  const { numbered, key, traceparents, isRetry = false, isBundle = false } = name;
   let first: number = kinds.call;
   if (numbered !== undefined) first |= flags.numbered;
   if (key !== undefined) first |= flags.keyed;
   if (isRetry) first |= flags.retry;
   if (isBundle) first |= flags.bundle;
+  if (traceparents !== undefined) first |= flags.traced;
   writeFlags(writer, first, name);
   writer.value(engine);
   if (engine !== TABLES) writer.value(name.limitMs);
@@ -202,6 +231,9 @@ function writeCallHeader(
     writer.values(numbered.session, numbered.secret, numbered.sequence, numbered.acknowledgedBelow);
   }
   if (key !== undefined) writer.values(key, name.beganMs ?? 0);
+  if (traceparents !== undefined) {
+    writer.values(traceparents.length, ...traceparents.map((each) => each ?? ""));
+  }
 }
 
 /** Writes the first byte of a call, with what its earlier attempts have shown. */
@@ -227,6 +259,7 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
     reader.fail(`expected a key of 1 to ${MAX_KEY_BYTES} bytes`);
   }
   const beganMs = key === undefined ? undefined : reader.wholeNumber(0);
+  const traceparents = (first & flags.traced) === 0 ? undefined : readTraceparents(reader);
   const isRetry = (first & flags.retry) !== 0;
   const isBundle = (first & flags.bundle) !== 0;
   const wasLostTwice = (first & flags.lostTwice) !== 0;
@@ -241,9 +274,20 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
     wasLostTwice,
     survivals,
     isBundle,
+    traceparents,
     limitMs: typeof limit === "number" ? limit : undefined,
     body,
   };
+}
+
+/** Ignores a traceparent of another format, because tracing must not fail a call. */
+function readTraceparents(reader: Decoder): (string | undefined)[] {
+  const count = reader.wholeNumber(1);
+  if (count > maxBundleCalls) reader.fail(`more than ${maxBundleCalls} traces`);
+  return Array.from({ length: count }, () => {
+    const traceparent = reader.string();
+    return traceparent.length === TRACEPARENT_LENGTH ? traceparent : undefined;
+  });
 }
 
 function readNumber(reader: Decoder): NumberedCall {

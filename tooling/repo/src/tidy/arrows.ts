@@ -29,7 +29,12 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/conformance": { mayImport: ["core", "contracts"] },
   "packages/memory": { mayImport: ["contracts"], testsMayImport: ["conformance"] },
   "packages/raft": { mayImport: ["core", "contracts"], testsMayImport: ["conformance", "memory"] },
-  "packages/state": { mayImport: ["contracts"], testsMayImport: ["memory"] },
+  "packages/state": {
+    mayImport: ["contracts"],
+    testsMayImport: ["memory"],
+    // Only its types are imported.
+    bundles: ["@opentelemetry/api"],
+  },
   "packages/locks": {
     mayImport: ["contracts", "state"],
     testsMayImport: ["node", "raft", "memory", "simulator", "linearizability"],

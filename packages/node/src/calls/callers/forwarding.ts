@@ -9,16 +9,19 @@ import type { NodeId } from "@quorate/core";
 import { callTypes, failureOf, outcomeUnknown, type PeerCalls } from "@quorate/raft/internal";
 import {
   Decoder,
-  Encoder,
   decodeRequest,
   decodeResult,
   encodeFailure,
+  Encoder,
   encodeRequest,
   TABLES,
+  traceBytesOf,
+  type TracedNode,
 } from "@quorate/state/internal";
 import type { CallLayer } from "../call-layer.ts";
 import { numberOf, type Submission } from "../submission.ts";
 import { type CallNumber, KeepAlives } from "./keep-alives.ts";
+import { leaderSpans } from "./leader-spans.ts";
 import { type RemoteCallers, RemoteRequest, type Reply } from "./remote-callers.ts";
 
 export type ForwardedSubmission = Submission & {
@@ -38,6 +41,7 @@ type ForwarderDependencies = {
 };
 
 type ForwardingLeader = {
+  readonly node: TracedNode;
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
   readonly callers: RemoteCallers;
   readonly limits: MessageLimits;
@@ -162,7 +166,7 @@ export class Forwarder {
 /** Submits forwarded requests on the leader. Resolves with the response when all have ended. */
 export async function answerForwarded(
   message: Uint8Array,
-  { layer, callers, limits, notLeading }: ForwardingLeader,
+  { node, layer, callers, limits, notLeading }: ForwardingLeader,
 ): Promise<Uint8Array> {
   const reader = new Decoder(message);
   reader.byte(); // the type of the message
@@ -181,6 +185,7 @@ export async function answerForwarded(
     });
   });
   for (const submission of submissions) {
+    submission.spans = leaderSpans(submission.request, node);
     // A rejection promises that the request has no effect. Suppose that this member rejects the
     // message, is elected again, and then receives a duplicate of it. Without this check of the
     // term, the duplicate would run.
@@ -215,7 +220,7 @@ function* inMessages(
   let sizeBytes = 0;
   for (const submission of submissions) {
     const { request } = submission;
-    const bodyBytes = request.type === "call" ? request.body.length : 0;
+    const bodyBytes = request.type === "call" ? request.body.length + traceBytesOf(request) : 0;
     const isFull = message.length === requests || sizeBytes + bodyBytes > payloadBytes;
     if (isFull && message.length > 0) {
       yield message;

@@ -235,6 +235,7 @@ export class MemberCalls implements CallOwner {
       travelsAlone,
       holdsLock: task.holdsLock,
       limitMs: task.limitMs,
+      traceparents: task.traceparents,
     };
   }
 

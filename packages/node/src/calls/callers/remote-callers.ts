@@ -7,9 +7,10 @@
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { outcomeUnknown } from "@quorate/raft/internal";
-import type { Request } from "@quorate/state/internal";
+import { decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
 import { type EncodedResult, numberOf, type Submission } from "../submission.ts";
 import { type CallNumber, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
+import type { LeaderSpans } from "./leader-spans.ts";
 
 /** The leader's reply to one request. */
 export type Reply = EncodedResult | QuorateError;
@@ -90,6 +91,7 @@ export class RemoteRequest implements Submission {
   readonly isOfMember = true;
   isAbandoned = false;
   silentTicks = 0;
+  spans: LeaderSpans | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
 
   constructor(request: Request, onReply: (reply: Reply) => void) {
@@ -98,10 +100,12 @@ export class RemoteRequest implements Submission {
   }
 
   onResult(result: EncodedResult): void {
+    this.spans?.onResult(resultOf(decodeOutcome(result.outcome), result, result.replayed));
     this.#reply(result);
   }
 
   onFailure(error: QuorateError): void {
+    this.spans?.onFailure(error);
     this.#reply(error);
   }
 
@@ -110,12 +114,13 @@ export class RemoteRequest implements Submission {
     if (this.#onReply === undefined) return;
     this.isAbandoned = true;
     // The outcome is not `none`, because the request may have run, and only wait for its commit.
-    this.#reply(outcomeUnknown("the leader lost contact with the caller while the call waited"));
+    this.onFailure(outcomeUnknown("the leader lost contact with the caller while the call waited"));
   }
 
   #reply(reply: Reply): void {
     this.#onReply?.(reply);
     this.#onReply = undefined;
+    this.spans = undefined;
   }
 }
 

@@ -36,7 +36,13 @@ class Link {
       this.messages.push({ to, timeoutMs, submissions });
       const submit = (submission: Submission) => void submissions.push(submission);
       const layer = { leadingTerm: this.leadingTerm, submit };
-      const leader = { layer, callers: this.callers, limits, notLeading: () => noLeader };
+      const leader = {
+        node: { id: "b", cluster: "shop" },
+        layer,
+        callers: this.callers,
+        limits,
+        notLeading: () => noLeader,
+      };
       return this.respond?.() ?? answerForwarded(data, leader);
     };
     const { clock, findLeader } = this;
@@ -144,7 +150,13 @@ test("a leader rejects the requests that were meant for another term", async () 
 test("a message without requests has an empty response", async () => {
   const layer = { leadingTerm: 2, submit: () => {} };
   const { callers } = new Link();
-  const leader = { layer, callers, limits: messageLimits(4096), notLeading: () => noLeader };
+  const leader = {
+    node: { id: "b", cluster: "shop" },
+    layer,
+    callers,
+    limits: messageLimits(4096),
+    notLeading: () => noLeader,
+  };
   const message = bytesOf((writer) => writer.values(callTypes.requests, 2, "a"));
   expect(await answerForwarded(message, leader)).toHaveLength(0);
 });

@@ -1,0 +1,54 @@
+// The spans of commands, queries and batches, after OpenTelemetry's conventions for databases.
+
+import type { Call } from "../protocol/call.ts";
+import { isTracing, Span, type SpanAttributes } from "./span.ts";
+
+/** The node on which a span is recorded. */
+export type TracedNode = { readonly id: string; readonly cluster: string };
+
+/** Sends a call. `traceparent` names the span that the receiving node continues. */
+type Send<Calls, Options, Result> = (
+  call: Calls,
+  options: Options,
+  traceparent: string | undefined,
+) => Promise<Result>;
+
+/** Returns a function that calls `send` in a span. A client has no `node`. */
+export function traced<Calls extends Call | readonly Call[], Options, Result>(
+  node: TracedNode | undefined,
+  send: Send<Calls, Options, Result>,
+): (call: Calls, options: Options) => Promise<Result> {
+  return (call, options) => {
+    if (!isTracing()) return send(call, options, undefined);
+    const span = callSpan(call, node);
+    return span.around(() => send(call, options, span.traceparent));
+  };
+}
+
+/** Starts the span of a caller or, with the caller's `traceparent`, that of the serving node. */
+export function callSpan(
+  call: Call | readonly Call[],
+  node: TracedNode | undefined,
+  traceparent?: string,
+): Span {
+  const name = "path" in call ? call.path : batchName(call.map(({ path }) => path));
+  const attributes = {
+    ...(node && nodeAttributes(node)),
+    "db.system.name": "quorate",
+    "db.operation.name": name,
+    "db.operation.batch.size": "path" in call || call.length < 2 ? undefined : call.length,
+  };
+  const kind = traceparent === undefined ? "client" : "server";
+  return new Span(name, { kind, attributes, parent: traceparent });
+}
+
+export function nodeAttributes({ id, cluster }: TracedNode): SpanAttributes {
+  return { "db.namespace": cluster, "quorate.node.id": id };
+}
+
+/** Returns the conventional name for several operations. A single operation is no batch. */
+export function batchName(names: readonly string[]): string {
+  const [first] = names;
+  if (first === undefined || names.some((name) => name !== first)) return "BATCH";
+  return names.length === 1 ? first : `BATCH ${first}`;
+}
