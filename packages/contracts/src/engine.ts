@@ -3,6 +3,13 @@
 // Only the leader runs calls. The log carries their effects as bytes, and every other member
 // applies those bytes without running user code.
 
+import type { Clock } from "./clock.ts";
+import type { Condition } from "./conditions.ts";
+import type { DatabaseStatus } from "./database-status.ts";
+import type { DurableStateMachine } from "./durable-state-machine.ts";
+import type { SnapshotStore } from "./snapshot-store.ts";
+import type { StateMachine } from "./state-machine.ts";
+
 /** The values that the call layer passes to a call or a query. */
 export type EngineContext = {
   /** For a call, the first unused revision. For a query, the last committed revision. */
@@ -37,6 +44,22 @@ export type EngineRun = {
    * repetition of the call itself.
    */
   readonly isProvisional?: boolean;
+};
+
+/** The first rows of a query, formatted for people. */
+export type Inspection = {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly (string | null)[])[];
+  /** True if the query has further rows. */
+  readonly hasMore: boolean;
+};
+
+/** The place and the pace of a node's snapshots. */
+export type SnapshotParts = {
+  /** Undefined to keep no snapshots. The node loads and closes the store. */
+  readonly store: SnapshotStore | undefined;
+  /** Its `defer` lets other work run between two chunks. */
+  readonly clock: Clock;
 };
 
 /**
@@ -114,4 +137,25 @@ export type Engine<Query = never, Answer = unknown> = {
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
   /** 16 hexadecimal digits that are equal on members with equal committed states. */
   readonly hash: string;
+
+  // An engine whose data is in memory needs none of the following methods.
+
+  /**
+   * Stores the snapshots of `machine`, which contains this engine. The engine's own files can then
+   * be part of a snapshot, without a second copy.
+   */
+  makeDurable?<Q, A, R>(
+    machine: StateMachine<Q, A, R>,
+    parts: SnapshotParts,
+  ): DurableStateMachine<Q, A, R>;
+  /** Describes the files, for the status and the metrics. */
+  status?(): DatabaseStatus;
+  /** Returns the conditions that need an operator now. */
+  conditions?(): Iterable<Condition>;
+  /** Runs an operator's query on this node's copy. It can neither write nor stall the node. */
+  inspect?(query: string): Promise<Inspection>;
+  /** The last work of an orderly close, after the hand-over. Must not reject. */
+  beforeStop?(): Promise<void>;
+  /** Responds to the same engine on another node, outside the log. Must not throw. */
+  respond?(request: Uint8Array): Uint8Array;
 };

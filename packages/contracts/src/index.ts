@@ -17,6 +17,7 @@ export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
 export { conditionCatalogue } from "./condition-catalogue.ts";
 export type { Condition, ConditionEvent } from "./conditions.ts";
+export type * from "./database-status.ts";
 export type * from "./durable-state-machine.ts";
 export type * from "./engine.ts";
 export {

@@ -7,5 +7,5 @@ export type { StartNodeOptions } from "./options.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 export type { StateRaft } from "./state/state-raft.ts";
 export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/options.ts";
-export type { DatabaseStatus } from "./state/database-status.ts";
+export type { DatabaseStatus } from "@quorate/contracts";
 export { restoreCommand } from "./calls/format/entries.ts";

@@ -4,7 +4,6 @@
 export { optionRules } from "@quorate/core/internal";
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { optionNames } from "./start-node.ts";
-export type { Extension, Inspection } from "./state/extension.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
 export { HangNotices } from "./worker/hang-notices.ts";

@@ -15,7 +15,7 @@ import {
 } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import type { TimeLimit } from "./calls/leader/time-limit.ts";
-import type { Extension } from "./state/extension.ts";
+import type { ReplicatedStateParts } from "./state/replicated-state.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 
 /** The options that `startNode` takes over from `RaftNode.start`. */
@@ -112,7 +112,7 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
 
 /** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
 export type NodeHost = {
-  readonly extension?: Extension;
+  readonly database?: ReplicatedStateParts["database"];
   /** Ends the start of a worker, which may wait for the directory of another process. */
   readonly startSignal?: AbortSignal | undefined;
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;

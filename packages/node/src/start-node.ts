@@ -225,7 +225,7 @@ function newMachine<S extends State>(
     random,
     timeLimit,
     isEphemeral: isEphemeral(options),
-    extension: host.extension,
+    database: host.database,
     around: host.around,
     onCommandFailed:
       options.onCommandFailed ?? ((failure) => logCommandFailure(failure, options.monitor?.logger)),

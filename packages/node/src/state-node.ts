@@ -59,8 +59,8 @@ import {
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
+import { DATABASE } from "./calls/format/batch.ts";
 import { repeat } from "./repeat.ts";
-import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";
 import { migrate } from "./migrations/migrate.ts";
@@ -311,38 +311,40 @@ export class StateNode<S extends State> implements AsyncDisposable {
     if (data[0] === callTypes.keepAlive) return this.#calls.answerKeepAlive(data);
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
     if (data[0] === callTypes.stateHash) return this.#divergence.answer(data);
-    const { extension, hangNotices } = this.machine;
+    const { database, hangNotices } = this.machine;
     if (data[0] === callTypes.hangNotice) hangNotices.receive(data, this.#parts.onCondition);
-    if (data[0] === callTypes.extension && extension) return extension.answer(data.subarray(1));
+    if (data[0] === callTypes.database && database?.respond) {
+      return database.respond(data.subarray(1));
+    }
     return this.#reports.answer(data) ?? new Uint8Array(0);
   }
 
   /**
-   * Like `call`, for a request of the extension's engine. A rejection is a result too.
+   * Like `call`, for a request of the database's engine. A rejection is a result too.
    *
    * @internal
    */
-  callExtension(
+  callDatabase(
     request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs" | "traceparents">,
     options: StateCallOptions & MemberCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;
-    return this.#calls.call({ type: "call", engine: EXTENSION, ...request, key }, options);
+    return this.#calls.call({ type: "call", engine: DATABASE, ...request, key }, options);
   }
 
   /**
-   * Sends a question to the extension of another member. A member without an extension responds
+   * Sends a question to the database of another member. A member without a database responds
    * with no bytes.
    *
    * @internal
    */
-  askExtension(to: NodeId, question: Uint8Array, options: CallOptions): Promise<Uint8Array> {
-    const data = concatBytes([Uint8Array.of(callTypes.extension), question]);
+  askDatabase(to: NodeId, question: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+    const data = concatBytes([Uint8Array.of(callTypes.database), question]);
     return this.#parts.peers.call(to, data, options);
   }
 
   /**
-   * Reports a condition of the extension as the event `condition`.
+   * Reports a condition of the database as the event `condition`.
    *
    * @internal
    */

@@ -64,5 +64,5 @@ export type { Readings } from "./monitor/monitor.ts";
 export { rejecting } from "./monitor/health.ts";
 export { chunksOf } from "./snapshots/bytes.ts";
 export { ChecksumReader } from "./snapshots/checksum.ts";
-export { type SnapshotParts, withSnapshots } from "./snapshots/with-snapshots.ts";
+export { withSnapshots } from "./snapshots/with-snapshots.ts";
 export { withLogging } from "./monitor/logging.ts";

@@ -9,24 +9,24 @@ import { nodeFileSystem, type OpenFile } from "@quorate/storage-file/internal";
 import { PAGE_BYTES, setJournalMode } from "./pages/page.ts";
 import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
 import { checkFits, spaceIn } from "./space/disk.ts";
-import type { SqlExtension } from "./start/extension.ts";
+import type { DatabaseEngine } from "./start/database-engine.ts";
 
 const PAGES_PER_READ = 256;
 /** One large sync would stall the writes of the log, if both are on the same disk. */
 const PAGES_PER_SYNC = 16 * PAGES_PER_READ;
 
 export async function writeBackup(
-  extension: SqlExtension,
+  engine: DatabaseEngine,
   path: string,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const unfinished = `${path}.${randomUUID()}.tmp`;
   try {
-    await checkTarget(path, extension.directory);
-    checkSpace(dirname(path), extension);
+    await checkTarget(path, engine.directory);
+    checkSpace(dirname(path), engine);
     const file = await nodeFileSystem.open(unfinished, "create");
     try {
-      await copySnapshot(extension, file, signal);
+      await copySnapshot(engine, file, signal);
     } finally {
       await file.close();
     }
@@ -49,15 +49,16 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
 }
 
 /** A backup that filled the member's own disk would stop its writes. */
-function checkSpace(directory: string, { engine, directory: own }: SqlExtension): void {
+function checkSpace(directory: string, engine: DatabaseEngine): void {
+  const own = engine.directory;
   const isOwnDisk = statSync(directory).dev === statSync(own).dev;
   const keptBytes = isOwnDisk ? spaceIn(own).reserveBytes + engine.owedFrames * PAGE_BYTES : 0;
   const sizeBytes = engine.summary.pageCount * PAGE_BYTES + keptBytes;
   checkFits({ work: "the backup", directory, sizeBytes });
 }
 
-async function copySnapshot(extension: SqlExtension, file: OpenFile, signal?: AbortSignal) {
-  const reader = await extension.openSnapshot();
+async function copySnapshot(engine: DatabaseEngine, file: OpenFile, signal?: AbortSignal) {
+  const reader = await engine.openSnapshot();
   try {
     await copyPages(reader, file, signal);
   } finally {

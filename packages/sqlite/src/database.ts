@@ -23,7 +23,7 @@ import {
 } from "./queries.ts";
 import { inBatch, transactionLost } from "./sql/errors.ts";
 import type { Statement } from "./sql/statement.ts";
-import type { SqlExtension } from "./start/extension.ts";
+import type { DatabaseEngine } from "./start/database-engine.ts";
 import type { SqlArguments, SqlInput, SqlRow } from "./values.ts";
 
 /** A statement of a batch: the result of its tag `sql`, or a string with values. */
@@ -94,11 +94,11 @@ export class Database<S extends State = State>
   /** @internal */
   readonly driver: Driver;
   /** @internal */
-  readonly extension: SqlExtension;
+  readonly engine: DatabaseEngine;
   #isBuildingBatch = false;
 
   /** @internal */
-  constructor(node: StateNode<S>, driver: Driver, extension: SqlExtension) {
+  constructor(node: StateNode<S>, driver: Driver, engine: DatabaseEngine) {
     const queries = queriesOf<StateCallOptions>((statement, options) => {
       checkArgument(writeOptions, "options", options);
       if (this.#isBuildingBatch) throw outsideOfBatch();
@@ -112,7 +112,7 @@ export class Database<S extends State = State>
     });
     this.node = node;
     this.driver = driver;
-    this.extension = extension;
+    this.engine = engine;
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
@@ -217,7 +217,7 @@ export class Database<S extends State = State>
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(schema.listOf(schema.string), "steps", steps);
     checkArgument(migrateOptions, "options", options);
-    const parts = { driver: this.driver, engine: this.extension.engine };
+    const parts = { driver: this.driver, engine: this.engine };
     await runSteps(parts, steps, options ?? {}).catch(rethrowAtCaller);
   }
 
@@ -229,9 +229,9 @@ export class Database<S extends State = State>
     checkArgument(schema.text, "path", path);
     checkArgument(bounds, "options", options);
     await this.driver.catchUp(options).catch(rethrowAtCaller);
-    const write = () => writeBackup(this.extension, path, options?.signal);
+    const write = () => writeBackup(this.engine, path, options?.signal);
     const limits = this.driver.link.boundsOf(options ?? {});
-    await this.extension.repair.whenIntact(write, limits).catch(rethrowAtCaller);
+    await this.engine.repair.whenIntact(write, limits).catch(rethrowAtCaller);
   }
 
   /** Like `close` of its node. Also completes the database file, within that time. Idempotent. */

@@ -115,7 +115,7 @@ async function openIn<S extends State>(
     clock: systemClock,
     random: secureRandom,
     limits: pageLimits,
-    startNode: (extension) => launch({ ...composed, host: { extension, startSignal: signal } }),
+    startNode: (engine) => launch({ ...composed, host: { database: engine, startSignal: signal } }),
     async onCreated() {
       await markDatabaseIn(data);
       rmSync(restored, { force: true });

@@ -49,7 +49,8 @@ it("a cached statement does not keep its large values", async () => {
 it("the WAL stays small while read and write transactions follow without a gap", async () => {
   const cluster = await VirtualCluster.start(schema, { limits: { checkpointFrames: 4 } });
   const db = cluster.leader;
-  const { engine, directory } = db.extension;
+  const { engine } = db;
+  const { directory } = engine;
   const begin = engine.beginCheckpoint.bind(engine);
   vi.spyOn(engine, "beginCheckpoint").mockImplementation(() => {
     const checkpoint = begin();
@@ -75,7 +76,7 @@ it("the WAL of the leader does not grow to the size of an imported file", async 
 
   const cluster = await VirtualCluster.start([], { from, limits: { checkpointFrames: 250 } });
 
-  const wal = statSync(join(cluster.leader.extension.directory, "open-wal"));
+  const wal = statSync(join(cluster.leader.engine.directory, "open-wal"));
   expect(wal.size).toBeLessThan(800 * FRAME_BYTES);
   await expectEqualFiles(cluster);
 });
@@ -83,7 +84,7 @@ it("the WAL of the leader does not grow to the size of an imported file", async 
 it("writes slow down during a slow checkpoint, instead of stopping until its end", async () => {
   const cluster = await VirtualCluster.start(schema, { limits: { checkpointFrames: 400 } });
   const { leader, clock } = cluster;
-  const { engine } = leader.extension;
+  const { engine } = leader;
   const begin = engine.beginCheckpoint.bind(engine);
   vi.spyOn(engine, "beginCheckpoint").mockImplementationOnce(() => {
     const { chunks, end } = begin();

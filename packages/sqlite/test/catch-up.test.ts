@@ -35,6 +35,6 @@ it("the log stays until the receiver of a large database has caught up", async (
 
   cluster.isLost = () => false;
   const receiver = await cluster.settle(starting);
-  expect(receiver.extension.engine.generation).toBe(transferred);
+  expect(receiver.engine.generation).toBe(transferred);
   await expectEqualFiles(cluster);
 });

@@ -17,9 +17,9 @@ it("a member that is elected while an answer is on its way reads that write", as
     if (message.type === "heartbeatRequest") return message.commitIndex > commitIndex;
     return message.type === "appendResponse";
   };
-  const callExtension = node.callExtension.bind(node);
-  vi.spyOn(node, "callExtension").mockImplementation(async (request, options) => {
-    const result = await callExtension(request, options);
+  const callDatabase = node.callDatabase.bind(node);
+  vi.spyOn(node, "callDatabase").mockImplementation(async (request, options) => {
+    const result = await callDatabase(request, options);
     leader.node.raft.transferLeadership(node.id).catch(() => {});
     while (node.machine.layer.leadingTerm === undefined) await nextMillisecond(cluster);
     return result;

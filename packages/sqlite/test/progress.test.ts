@@ -6,9 +6,9 @@ import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 it("reports applying the log only if the member is far behind", async () => {
   const cluster = await VirtualCluster.start(["create table t (a)"]);
-  const { node, extension } = cluster.follower;
+  const { node, engine } = cluster.follower;
   const warn = vi.spyOn(node, "warn");
-  using _ = reportProgress(node, extension.engine, cluster.clock);
+  using _ = reportProgress(node, engine, cluster.clock);
 
   await cluster.settle(cluster.leader.sql`insert into t values (1)`);
   await cluster.clock.run(3500);

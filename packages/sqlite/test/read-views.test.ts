@@ -8,7 +8,7 @@ it("gives a read-only transaction a small page cache, whatever setup asks for", 
     setup: (connection) => connection.exec("pragma cache_size = -64000"),
   });
 
-  const view = leader.extension.engine.openView();
+  const view = leader.engine.openView();
 
   expect(view.read([{ sql: "pragma cache_size" }])).toMatchObject([{ rows: [[-256n]] }]);
   view.close();

@@ -95,7 +95,7 @@ describe("checkpoints", () => {
 
     const replaced = await cluster.settle(cluster.start(id));
 
-    expect(replaced.extension.engine.generation).toBeGreaterThan(0);
+    expect(replaced.engine.generation).toBeGreaterThan(0);
     expect(await replaced.stale.sql`select count(*) as n from orders`).toEqual([{ n: 50 }]);
     await cluster.settle(replaced.sql`delete from orders`);
     await cluster.settle(replaced.sql`vacuum`);

@@ -6,9 +6,8 @@
 //
 // One time limit covers all steps, because a supervisor kills a slow process.
 
-import { type Clock, messageOf } from "@quorate/contracts";
+import { type Clock, type Engine, messageOf } from "@quorate/contracts";
 import type { ConditionEvent } from "@quorate/raft";
-import type { Extension } from "./extension.ts";
 import type { StateRaft } from "./state-raft.ts";
 
 /** Work that must end before the node stops. The signal aborts when the time is over. */
@@ -37,7 +36,7 @@ const SHARE_WITH_CLEAN_UP = 0.95;
 
 type Parts = {
   readonly raft: Pick<StateRaft, "close" | "leave">;
-  readonly machine: { readonly extension?: Extension | undefined };
+  readonly machine: { readonly database?: Engine | undefined };
   readonly clock: Clock;
   /** Aborted when the node is closed or has failed. */
   readonly ending: AbortController;
@@ -126,15 +125,15 @@ export class Closing {
       await this.#runHooks();
     }
     const leaving = raft.leave("cluster");
-    if (machine.extension?.beforeStop === undefined) {
+    if (machine.database?.beforeStop === undefined) {
       await leaving;
     } else if (this.#hookTime.signal.aborted) {
       // The hooks have used up their time, so both steps share the rest.
-      await Promise.all([leaving, machine.extension.beforeStop()]);
+      await Promise.all([leaving, machine.database.beforeStop()]);
     } else {
       // A voter that the majority needs is never released, and would leave no time for this step.
       await Promise.race([leaving, this.#endOfHookTime()]);
-      await machine.extension.beforeStop();
+      await machine.database.beforeStop();
     }
     this.#stop();
   }

@@ -1,12 +1,10 @@
 // The conditions and metrics of tables, sessions, jobs and the database.
 
-import { type QuorateError, reasonOf } from "@quorate/contracts";
+import { type DatabaseStatus, type Engine, type QuorateError, reasonOf } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
 import { rejecting } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
-import type { DatabaseStatus } from "./database-status.ts";
-import type { Extension } from "./extension.ts";
 import type { Job } from "./jobs.ts";
 
 export type StateDiagnostics = MachineDiagnostics<{
@@ -21,7 +19,7 @@ type Observed = {
   readonly outdated: QuorateError | undefined;
   readonly divergence: Condition | undefined;
   readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
-  readonly extension: Extension | undefined;
+  readonly database: Engine | undefined;
   size(): Readonly<Record<"keys" | "bytes" | "sessions" | "answerBytes", number>>;
   reachedLimit(): keyof StateLimits | undefined;
   jobs(): readonly Job[];
@@ -30,7 +28,7 @@ type Observed = {
 export function diagnosticsOf(machine: Observed): StateDiagnostics {
   return {
     conditions: (id) => stateConditions(machine, id),
-    health: () => (machine.extension ? { database: machine.extension.status() } : {}),
+    health: () => (machine.database?.status ? { database: machine.database.status() } : {}),
     metrics: () => ({
       ...stateMetrics(machine),
       ...jobMetrics(machine),
@@ -50,7 +48,7 @@ function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
     const { code, detail } = divergence;
     yield { code, detail: `the state of ${id} differs from that of the leader: ${detail}` };
   }
-  yield* machine.extension?.conditions() ?? [];
+  yield* machine.database?.conditions?.() ?? [];
   const limit = machine.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
@@ -106,9 +104,8 @@ function jobMetrics(machine: Observed): MetricTable {
 }
 
 function databaseMetrics(machine: Observed): MetricTable {
-  const extension = machine.extension;
-  if (extension === undefined) return {};
-  const now = () => extension.status();
+  const now = machine.database?.status?.bind(machine.database);
+  if (now === undefined) return {};
   return {
     quorate_database_bytes: ["Size of the database", () => now().sizeBytes],
     quorate_database_wal_bytes: ["Changed pages that wait for a checkpoint", () => now().walBytes],

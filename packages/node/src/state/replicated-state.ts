@@ -6,12 +6,14 @@ import {
   type CommittedCommand,
   type Condition,
   type DurableStateMachine,
+  type Engine,
   type EntryId,
   QuorateError,
   type Random,
+  type SnapshotParts,
   type StateMachine,
 } from "@quorate/contracts";
-import { type SnapshotParts, withSnapshots } from "@quorate/raft/internal";
+import { withSnapshots } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import {
   type Call,
@@ -28,7 +30,6 @@ import type { TimeLimit } from "../calls/leader/time-limit.ts";
 import { HangNotices } from "../worker/hang-notices.ts";
 import { LongWork } from "../worker/long-work.ts";
 import { diagnosticsOf, type StateDiagnostics } from "./diagnostics.ts";
-import type { Extension } from "./extension.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
 import { QueryGuard } from "./query-guard.ts";
 
@@ -39,7 +40,10 @@ export type ReplicatedStateParts = {
   readonly random: Random;
   readonly timeLimit: TimeLimit;
   readonly isEphemeral?: boolean;
-  readonly extension?: Extension | undefined;
+  /** A second engine. It may bring the objects through which the worker supervises its work. */
+  readonly database?:
+    | (Engine & Partial<Pick<ReplicatedState, "longWork" | "hangNotices">>)
+    | undefined;
   /** Wraps all code of the user. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
@@ -57,8 +61,6 @@ export type StateSize = AnswersSize & {
 /** The runs of one command on this member, and the size of their writes and answers. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
-type Hashes = { readonly tables: string; readonly extension: string | undefined };
-
 /** One member's copy of the state: its records, sessions, limits and watches. */
 export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
@@ -67,12 +69,13 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly tables: TableEngine;
   /** The name of `locks.state` among the definitions, if the state has it. */
   readonly nameOfLocks: string | undefined;
-  readonly extension: Extension | undefined;
+  readonly database: Engine | undefined;
   readonly layer: CallLayer;
   readonly longWork: LongWork;
   readonly hangNotices: HangNotices;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
+  readonly #engines: readonly Engine[];
   readonly #queries: QueryGuard;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
@@ -81,7 +84,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
    * partly applied. The present hashes are those of no index, so a healthy member would look
    * corrupted to an operator who compares it with another.
    */
-  #hashesBefore: Hashes | undefined;
+  #hashesBefore: readonly string[] | undefined;
   #wasRead = false;
   #isRestoring = false;
   #isInUserCode = false;
@@ -89,8 +92,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   constructor(state: State, parts: ReplicatedStateParts) {
     const { limits, clock, around = (run) => run(), onCommandFailed, onCondition } = parts;
     this.limits = limits;
-    this.longWork = parts.extension?.longWork ?? new LongWork();
-    this.hangNotices = parts.extension?.hangNotices ?? new HangNotices(clock);
+    this.longWork = parts.database?.longWork ?? new LongWork();
+    this.hangNotices = parts.database?.hangNotices ?? new HangNotices(clock);
     this.#queries = new QueryGuard({ ...parts, longWork: this.longWork });
     this.tables = new TableEngine(state, {
       limits,
@@ -107,9 +110,9 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
       around: (run) => this.#runUserCode(around, run),
     });
     this.nameOfLocks = nameOfLocksIn(state);
-    this.extension = parts.extension;
-    const engines = parts.extension ? [this.tables, parts.extension.engine] : [this.tables];
-    this.layer = new CallLayer({ ...parts, engines });
+    this.database = parts.database;
+    this.#engines = parts.database ? [this.tables, parts.database] : [this.tables];
+    this.layer = new CallLayer({ ...parts, engines: this.#engines });
     const pages = new ChangePages(state, this.tables);
     this.#watches = new Watches({
       clock,
@@ -157,7 +160,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
 
   /** Returns the machine that the Raft node drives. */
   makeDurable(parts: SnapshotParts): DurableStateMachine<Call, unknown, undefined> {
-    const durable = this.extension?.makeDurable(this, parts) ?? withSnapshots(this, parts);
+    const durable = this.database?.makeDurable?.(this, parts) ?? withSnapshots(this, parts);
     return {
       snapshots: durable.snapshots,
       apply: (batch) => durable.apply(batch),
@@ -175,8 +178,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
     if (this.#isInUserCode) return this.#applyLater(entries);
     const results = entries.map(() => undefined);
-    // Only an extension applies asynchronously.
-    const hashes = this.extension && this.#presentHashes();
+    // Only a database applies asynchronously.
+    const hashes = this.database && this.#presentHashes();
     const applying = this.layer.apply(entries);
     if (applying === undefined) return results;
     this.#hashesBefore = hashes;
@@ -227,9 +230,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
 
   /** Returns 16 hexadecimal digits that are equal on members with equal `lastApplied`. */
   stateHash(): string {
-    const { tables, extension } = this.#hashesBefore ?? this.#presentHashes();
-    if (extension === undefined) return tables;
-    const combined = BigInt(`0x${tables}`) ^ BigInt(`0x${extension}`);
+    const hashes = this.#hashesBefore ?? this.#presentHashes();
+    const combined = hashes.reduce((all, hash) => all ^ BigInt(`0x${hash}`), 0n);
     return combined.toString(16).padStart(16, "0");
   }
 
@@ -255,8 +257,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     this.#watches.close();
   }
 
-  #presentHashes(): Hashes {
-    return { tables: this.tables.hash, extension: this.extension?.engine.hash };
+  #presentHashes(): readonly string[] {
+    return this.#engines.map(({ hash }) => hash);
   }
 
   #read(call: Call, observer?: Parameters<TableEngine["read"]>[2]): unknown {

@@ -35,7 +35,7 @@ export const callTypes = {
   leaderReport: 0x02,
   migrationSteps: 0x03,
   changes: 0x04,
-  extension: 0x05,
+  database: 0x05,
   keepAlive: 0x06,
   hangNotice: 0x07,
   stateHash: 0x08,

@@ -6,6 +6,7 @@ import {
   type CommittedCommand,
   type DurableStateMachine,
   QuorateError,
+  type SnapshotParts,
   type SnapshotPosition,
   type SnapshotReader,
   type SnapshotStore,
@@ -16,14 +17,6 @@ import {
 import { isDurable } from "../driver/arguments.ts";
 import type { RaftNodeOptions } from "../driver/options.ts";
 import { chunksOf, restoreFailed, CHUNK_BYTES, SnapshotChunks } from "./bytes.ts";
-
-/** The second argument of `withSnapshots`. */
-export type SnapshotParts = {
-  /** Undefined to keep no snapshots. The node loads and closes the store. */
-  readonly store: SnapshotStore | undefined;
-  /** Its `defer` lets other work run between two chunks. */
-  readonly clock: Clock;
-};
 
 /**
  * Returns a durable machine that keeps its snapshots in `parts.store`.

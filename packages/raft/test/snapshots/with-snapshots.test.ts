@@ -74,7 +74,7 @@ async function largeState(changes: Partial<StateMachine<never, never, never>> = 
     setImmediate(work);
   };
   const clock = { now: () => 0, wallTime: () => 0, schedule: () => () => {}, defer };
-  const inner = { apply: () => [], query: () => undefined, restore, ...changes };
+  const inner = { apply: () => [], query: () => undefined, snapshot, restore, ...changes };
   return { machine: withSnapshots(inner, { store, clock }), store, done };
 }
 

@@ -67,7 +67,7 @@ export class LeaderLink {
     const limitMs = this.#limitMsOf(options);
     const traceparents = traceparentsOf(options.traceparent);
     const call = { body: encodeRequest(request), travelsAlone, holdsLock, limitMs, traceparents };
-    const result = await this.node.callExtension(call, { ...options, ...bounds });
+    const result = await this.node.callDatabase(call, { ...options, ...bounds });
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);
     return answerOf(result);

@@ -3,12 +3,13 @@
 
 import type {
   DurableStateMachine,
+  SnapshotParts,
   SnapshotReader,
   SnapshotStore,
   StateMachine,
 } from "@quorate/contracts";
 import { snapshotChunks } from "@quorate/contracts/internal";
-import { type SnapshotParts, withSnapshots } from "@quorate/raft/internal";
+import { withSnapshots } from "@quorate/raft/internal";
 import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { concatenated } from "../replication/chunks.ts";

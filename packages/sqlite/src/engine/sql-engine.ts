@@ -94,7 +94,7 @@ export class SqlEngine implements Engine {
     this.#hasStarted = true;
   }
 
-  // The state, for the extension and the monitor
+  // The state, for `DatabaseEngine` and the monitor
 
   /** True while a committed change waits for space on the disk. */
   get isWaitingForSpace(): boolean {

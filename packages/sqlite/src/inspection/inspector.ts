@@ -12,8 +12,7 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { QuorateError } from "@quorate/contracts";
-import type { Inspection } from "@quorate/node/internal";
+import { type Inspection, QuorateError } from "@quorate/contracts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { removeScratchFiles } from "../wal/database-files.ts";
 import { LINK_NAME, type Report, type Task } from "./protocol.ts";

@@ -1,7 +1,7 @@
 // The messages between a member and the process of one query. The task is JSON on the standard
 // input, and the report is one line of JSON on the standard output.
 
-import type { Inspection } from "@quorate/node/internal";
+import type { Inspection } from "@quorate/contracts";
 import type { FilesName } from "../pages/file-names.ts";
 import type { FrameVersion } from "../replication/versions.ts";
 

@@ -32,7 +32,7 @@ export async function askForPages(
   for (const [at, pageNumber] of pageNumbers.entries()) {
     question.writeUInt32LE(pageNumber, 1 + NUMBER_BYTES * at);
   }
-  const asked = node.askExtension(peer, question, { timeoutMs: TIMEOUT_MS });
+  const asked = node.askDatabase(peer, question, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return undefined;
   const length = Math.floor(response.length / RECORD_BYTES);

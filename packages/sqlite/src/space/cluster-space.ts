@@ -134,7 +134,7 @@ function isSilent({ raft }: DatabaseNode, peer: string): boolean {
 /** Resolves with undefined if the peer does not respond, or has no database. */
 export async function askForSpace(node: DatabaseNode, peer: string): Promise<Space | undefined> {
   const question = Uint8Array.of(questionTypes.space);
-  const asked = node.askExtension(peer, question, { timeoutMs: TIMEOUT_MS });
+  const asked = node.askDatabase(peer, question, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response?.length !== RESPONSE_BYTES) return undefined;
   const bytes = Buffer.from(response);

@@ -12,12 +12,12 @@ type Parts = Sender & { readonly directory: string };
 
 /** Rejects with `QUORATE_STORAGE_FULL`. */
 export async function checkImportFits(from: string, parts: Parts): Promise<void> {
-  const { directory, driver, extension } = parts;
+  const { directory, driver, engine } = parts;
   const { node } = driver.link;
   const work = `the import of ${from}`;
   const fileBytes = sizeOf(from) + sizeOf(`${from}-wal`);
   // An interrupted import continues.
-  const missingBytes = Math.max(0, fileBytes - extension.engine.summary.pageCount * PAGE_BYTES);
+  const missingBytes = Math.max(0, fileBytes - engine.summary.pageCount * PAGE_BYTES);
   // This member keeps a plain copy of the file until the end.
   const ownBytes = fileBytes + missingBytes + spaceIn(directory).reserveBytes;
   checkFits({ work, directory, sizeBytes: ownBytes });

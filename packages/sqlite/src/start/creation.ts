@@ -15,11 +15,11 @@ import {
 import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
-import type { ExtensionSettings, SqlExtension } from "./extension.ts";
+import type { DatabaseSettings, DatabaseEngine } from "./database-engine.ts";
 import { importFile, removeCopy } from "./import-file.ts";
 import { type Origin, originOf } from "./origin.ts";
 
-type Parts = ExtensionSettings & { readonly driver: Driver; readonly extension: SqlExtension };
+type Parts = DatabaseSettings & { readonly driver: Driver; readonly engine: DatabaseEngine };
 
 const PAUSE_MS = 200;
 /** The members of a new cluster start at about the same time, so a short wait is normal. */
@@ -33,23 +33,23 @@ const obstacles: Readonly<Partial<Record<Origin, string>>> = {
 
 /** Resolves when the database exists, and this member has caught up with it. */
 export async function untilCreated(parts: Parts, options: CallOptions): Promise<void> {
-  const { driver, extension, clock } = parts;
+  const { driver, engine, clock } = parts;
   const warnAtMs = clock.now() + WARN_AFTER_MS;
   let reported: string | undefined;
   removeCopy(parts.directory);
   for (;;) {
     await driver.link.node.catchUp(options);
-    if (extension.engine.summary.catalog.isCreated) break;
+    if (engine.summary.catalog.isCreated) break;
     const obstacle = await tryToCreate(parts, options);
     if (obstacle === undefined) continue;
     if (obstacle !== reported && clock.now() >= warnAtMs) {
-      extension.monitor.notCreated = notCreated(obstacle);
-      driver.link.node.warn(extension.monitor.notCreated);
+      engine.monitor.notCreated = notCreated(obstacle);
+      driver.link.node.warn(engine.monitor.notCreated);
       reported = obstacle;
     }
     await pause(clock);
   }
-  if (parts.from !== undefined && extension.engine.summary.catalog.isImported !== true) {
+  if (parts.from !== undefined && engine.summary.catalog.isImported !== true) {
     throw notImported(parts.from);
   }
 }

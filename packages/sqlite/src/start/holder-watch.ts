@@ -70,7 +70,7 @@ export class HolderWatch {
     const { node, engine } = this.#parts;
     const { member, runId } = ownerOfTicket(holder.id);
     const question = Uint8Array.of(questionTypes.runId);
-    const asking = node.askExtension(member, question, { timeoutMs: NO_CONTACT_MS });
+    const asking = node.askDatabase(member, question, { timeoutMs: NO_CONTACT_MS });
     const response = await asking.catch(() => undefined);
     if (response === undefined || new TextDecoder().decode(response) === runId) return;
     engine.abortTransaction(holder, "its member has restarted");

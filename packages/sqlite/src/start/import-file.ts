@@ -12,11 +12,11 @@ import { checkImportFits } from "../space/import-space.ts";
 import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
-import type { ExtensionSettings } from "./extension.ts";
+import type { DatabaseSettings } from "./database-engine.ts";
 import { checkImport, checkNoWalIsMissing } from "./import-check.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
-type Parts = ExtensionSettings & Sender;
+type Parts = DatabaseSettings & Sender;
 type Copying = {
   readonly to: string;
   readonly setup: Setup | undefined;

@@ -21,7 +21,7 @@ export function encodeOrigin(from: string | undefined): Uint8Array {
 
 export async function originOf(node: DatabaseNode, member: string): Promise<Origin> {
   const question = Uint8Array.of(questionTypes.origin);
-  const asked = node.askExtension(member, question, { timeoutMs: TIMEOUT_MS });
+  const asked = node.askDatabase(member, question, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return "silent";
   if (response.length === 0) return "noDatabase";

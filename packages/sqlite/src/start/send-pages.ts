@@ -12,7 +12,7 @@ import type { OpenFile } from "../wal/open-file.ts";
 export type Sender = {
   readonly driver: Driver;
   readonly clock: Clock;
-  readonly extension: { readonly engine: SqlEngine };
+  readonly engine: SqlEngine;
 };
 
 /** One page less than a slice, so that a request is one message. */
@@ -43,7 +43,7 @@ async function sendMissingPages(file: OpenFile, sender: Sender, options: CallOpt
   const session = sender.driver.newLockSession();
   await session.begin(options);
   const send = (pages: ImportedPages) => session.send("import", encodePayload(pages), options);
-  for (const pages of missingPages(file, firstPage.readUInt32BE(28), sender.extension.engine)) {
+  for (const pages of missingPages(file, firstPage.readUInt32BE(28), sender.engine)) {
     // engine/importer.ts describes the answers.
     let answer = await send(pages);
     while (answer === "pause") {

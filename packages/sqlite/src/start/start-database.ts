@@ -8,12 +8,12 @@ import { LeaderLink } from "../calls/leader-link.ts";
 import { Database } from "../database.ts";
 import { peersOf } from "../repair/fetch.ts";
 import { untilCreated } from "./creation.ts";
-import { type ExtensionSettings, SqlExtension } from "./extension.ts";
+import { type DatabaseSettings, DatabaseEngine } from "./database-engine.ts";
 import { reportProgress } from "./progress.ts";
 
-type StartSettings<S extends State> = ExtensionSettings & {
+type StartSettings<S extends State> = DatabaseSettings & {
   /** Starts the node. Its snapshot store must be a `databaseStore` in `directory`. */
-  readonly startNode: (extension: SqlExtension) => Promise<StateNode<S>>;
+  readonly startNode: (engine: DatabaseEngine) => Promise<StateNode<S>>;
   readonly timeoutMs?: number | undefined;
   readonly statementHangMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -35,35 +35,35 @@ export async function startDatabase<S extends State>(
 ): Promise<{ readonly database: Database<S>; readonly opened: Promise<void> }> {
   const { clock, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
   const { statementHangMs = DEFAULT_STATEMENT_HANG_MS } = settings;
-  const extension = new SqlExtension(settings);
-  const { engine, runId } = extension;
+  const engine = new DatabaseEngine(settings);
+  const { runId } = engine;
   let node: StateNode<S> | undefined;
   try {
-    node = await settings.startNode(extension);
-    extension.attach(node);
+    node = await settings.startNode(engine);
+    engine.attach(node);
   } catch (error) {
     await node?.close({ timeoutMs: 0 });
     engine.close();
     throw error;
   }
   const link = new LeaderLink(node, { timeoutMs, statementHangMs });
-  const driver = new Driver({ link, engine, repair: extension.repair, clock, runId });
-  const database = new Database(node, driver, extension);
+  const driver = new Driver({ link, engine, repair: engine.repair, clock, runId });
+  const database = new Database(node, driver, engine);
   return { database, opened: open(database, settings) };
 }
 
 async function open<S extends State>(
-  { node, driver, extension }: Database<S>,
+  { node, driver, engine }: Database<S>,
   settings: StartSettings<S>,
 ): Promise<void> {
   const { clock, signal } = settings;
   const patient = { timeoutMs: Infinity, ...(signal !== undefined && { signal }) };
   try {
-    using _ = reportProgress(node, extension.engine, clock);
+    using _ = reportProgress(node, engine, clock);
     await node.ready(patient);
-    await untilCreated({ ...settings, driver, extension }, patient);
+    await untilCreated({ ...settings, driver, engine }, patient);
     // Without a peer, corruption ends in a stop. The start must report it, and not the first query.
-    if (peersOf(node).length === 0) await extension.repair.whenIntact(() => {}, patient);
+    if (peersOf(node).length === 0) await engine.repair.whenIntact(() => {}, patient);
     await settings.onCreated?.();
     driver.gate.open();
   } catch (error) {

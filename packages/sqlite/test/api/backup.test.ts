@@ -44,7 +44,7 @@ describe("backup", () => {
       db.backup(join(directory, "missing", "shop.db")),
       db.backup(join(directory, "folder")),
       db.backup(join(directory, "used.db")),
-      db.backup(join(db.extension.directory, "database-0.sqlite")),
+      db.backup(join(db.engine.directory, "database-0.sqlite")),
     ]);
 
     expect(settled).toMatchObject([

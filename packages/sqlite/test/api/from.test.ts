@@ -302,9 +302,9 @@ describe("a member that imports", () => {
 
   it("removes the copy that a killed import has left, even if the database exists", async () => {
     const cluster = await VirtualCluster.start();
-    const { node, extension } = cluster.follower;
+    const { node, engine } = cluster.follower;
     await cluster.crash(node.id);
-    const copy = join(extension.directory, "scratch-import");
+    const copy = join(engine.directory, "scratch-import");
     writeFileSync(copy, "pages");
 
     await cluster.settle(cluster.start(node.id));

@@ -50,15 +50,13 @@ it("an import waits for the slow checkpoints of its leader", async () => {
   onTestFinished(() => slow.mockRestore());
   slow.mockImplementation(function (this: SqlEngine) {
     const { chunks, end } = begin.call(this);
-    const node = [...cluster.nodes.values()].find(
-      ({ machine }) => machine.extension?.engine === this,
-    );
+    const node = [...cluster.nodes.values()].find(({ machine }) => machine.database === this);
     if (node?.raft.currentStatus().role !== "leader") return { chunks, end };
     return { chunks, end: (isStored) => clock.schedule(clock.now() + 6000, () => end(isStored)) };
   });
   let peakBytes = 0;
   cluster.isLost = ({ from }) => {
-    const { walBytes = 0 } = cluster.nodes.get(from)?.machine.extension?.status() ?? {};
+    const { walBytes = 0 } = cluster.nodes.get(from)?.machine.database?.status?.() ?? {};
     peakBytes = Math.max(peakBytes, walBytes);
     return false;
   };

@@ -36,8 +36,8 @@ async function start(options: MemberOptions = {}, more: readonly string[] = []) 
   return { cluster, leader, follower, other };
 }
 
-function nameOf({ extension }: Database) {
-  return { directory: extension.directory, generation: extension.engine.generation };
+function nameOf({ engine }: Database) {
+  return { directory: engine.directory, generation: engine.generation };
 }
 
 function overwrite(path: string, position: number, bytes: Uint8Array): void {
@@ -49,7 +49,7 @@ function overwrite(path: string, position: number, bytes: Uint8Array): void {
 /** Changes bytes as a faulty disk does, which leaves no trace in the modification time. */
 function decay(database: Database, position: number, bytes: Uint8Array): void {
   overwrite(databasePath(nameOf(database)), position, bytes);
-  if (!database.node.signal.aborted) database.extension.engine.corruption.outsideWrites.take();
+  if (!database.node.signal.aborted) database.engine.corruption.outsideWrites.take();
 }
 
 /** Changes the text of the first row, which SQLite does not notice. */
@@ -63,8 +63,8 @@ function zero(database: Database, firstPage: number, count = 1): void {
 }
 
 /** Changes the versions of the page `HOT` in the WAL. */
-function corruptFrame({ extension }: Database): void {
-  const path = join(extension.directory, "open-wal");
+function corruptFrame({ engine }: Database): void {
+  const path = join(engine.directory, "open-wal");
   const frames = readFileSync(path, "latin1").replaceAll("hot and intact", "hot and broken");
   overwrite(path, 0, Buffer.from(frames, "latin1"));
 }
@@ -108,8 +108,8 @@ describe("Corrupted page", () => {
       { code: repaired[0], detail: expect.stringContaining(`page ${HOT} in `) },
       { code: repaired[1], member: follower.node.id },
     ]);
-    expect(follower.extension.status().repairedPages).toBe(1);
-    expect(follower.extension.conditions()).toEqual([]);
+    expect(follower.engine.status().repairedPages).toBe(1);
+    expect(follower.engine.conditions()).toEqual([]);
   });
 
   test("a leader finds it before it proposes, and runs the write again", async () => {
@@ -124,7 +124,7 @@ describe("Corrupted page", () => {
 
   test("a write that has only read the page is undone if the corruption is found in time", async () => {
     const { cluster, leader } = await start();
-    const { engine } = leader.extension;
+    const { engine } = leader;
     const run = engine.run.bind(engine);
     // The scrub can run between a call and its seal if two batches are in flight.
     engine.run = (...call) => {
@@ -194,8 +194,8 @@ describe("Corrupted page, in unusual places", () => {
     corruption(follower, HOT);
     // The response with the page arrives after the member has received later changes.
     const { node } = follower;
-    const ask = node.askExtension.bind(node);
-    node.askExtension = async (...question) => {
+    const ask = node.askDatabase.bind(node);
+    node.askDatabase = async (...question) => {
       const response = await ask(...question);
       await count(leader);
       await leader.sql`insert into hot values (0, 'more')`;
@@ -214,7 +214,7 @@ describe("Corrupted page, in unusual places", () => {
     corruption(follower, HOT);
     cluster.isLost = ({ to, type }) => to === follower.node.id && type === "appendRequest";
     for (let done = 0; done < 3; done += 1) await cluster.settle(count(leader));
-    follower.extension.engine.corruption.check(HOT);
+    follower.engine.corruption.check(HOT);
     await cluster.clock.run(50);
     expect(codesOf(cluster, follower)).toEqual([repaired[0]]);
     loseQuestionsOf(cluster, follower);
@@ -284,7 +284,7 @@ describe("Corrupted page, in unusual places", () => {
     await cluster.settle(count(leader));
     const reading = follower.sql`select count(*) as n from large where content like 'b%'`;
     expect(await cluster.settle(reading)).toEqual([{ n: 2000 }]);
-    expect(follower.extension.repair.repairedPages).toBe(2001);
+    expect(follower.engine.repair.repairedPages).toBe(2001);
     await expectIntact(cluster, 1);
   });
 
@@ -294,7 +294,7 @@ describe("Corrupted page, in unusual places", () => {
     loseQuestionsOf(cluster, follower);
     await cluster.settle(count(leader));
     await cluster.clock.run(100);
-    expect(follower.extension.conditions()).toMatchObject([{ code: repaired[0] }]);
+    expect(follower.engine.conditions()).toMatchObject([{ code: repaired[0] }]);
     const backup = () => follower.backup(join(temporaryDirectory(), "backup.db"));
     await expect(cluster.settle(follower.stale.sql`select 1`)).rejects.toMatchObject(corrupt);
     await expect(cluster.settle(follower.sql`select 1`)).rejects.toMatchObject(corrupt);
@@ -308,7 +308,7 @@ describe("Corrupted page, in unusual places", () => {
   test("a member stops after a minute if no peer has an intact copy", async () => {
     const { cluster, follower } = await start(rareHeartbeats);
     for (const database of cluster.running.values()) corruption(database, COLD);
-    follower.extension.engine.corruption.check(COLD);
+    follower.engine.corruption.check(COLD);
     await cluster.clock.run(55_000);
     expect(failuresOf(cluster)).toEqual([]);
     await cluster.clock.run(10_000);

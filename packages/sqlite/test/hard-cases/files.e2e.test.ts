@@ -21,8 +21,7 @@ const schema = ["create table t (a)"];
 const count = "select count(*) as n from t";
 const blobs = (rows: number) => insertBlobs("t", { count: rows, sizeBytes: 3000 });
 
-const fileOf = ({ extension: { directory, engine } }: Database) =>
-  databasePath({ directory, generation: engine.generation });
+const fileOf = ({ engine }: Database) => databasePath(engine);
 
 describe("Large transaction", () => {
   const options = { limits: smallLimits, node: { limits: { maxCommandBytes: 16_384 } } };
@@ -35,7 +34,7 @@ describe("Large transaction", () => {
     cluster.isLost = (message) => {
       if (message.type !== "appendRequest") return false;
       sizes.push(...message.entries.map(({ data }) => data.length));
-      counts.add(follower.extension.engine.read([{ sql: count }])[0]?.rows[0]?.[0]);
+      counts.add(follower.engine.read([{ sql: count }])[0]?.rows[0]?.[0]);
       return false;
     };
 
@@ -97,7 +96,7 @@ describe("SQLite's own checkpoints", () => {
     cluster.isolate(leader.node.id);
     watch(leader.execute(blobs(1500)));
     await cluster.clock.run(10);
-    expect(statSync(join(leader.extension.directory, "open-wal")).size).toBeGreaterThan(4e6);
+    expect(statSync(join(leader.engine.directory, "open-wal")).size).toBeGreaterThan(4e6);
 
     await cluster.crash(leader.node.id);
 
@@ -130,7 +129,7 @@ describe("A reader delays the checkpoint", () => {
   it("never: an open snapshot keeps its bytes, and the WAL stays small under reads", async () => {
     const cluster = await VirtualCluster.start([...schema, blobs(10)], { limits: smallLimits });
     const { leader } = cluster;
-    const reader = await cluster.settle(leader.extension.openSnapshot());
+    const reader = await cluster.settle(leader.engine.openSnapshot());
     const readAll = async () => Buffer.from(await reader.read(0, reader.snapshot.sizeBytes));
     const before = await readAll();
 
@@ -141,7 +140,7 @@ describe("A reader delays the checkpoint", () => {
       );
     }
 
-    const walBytes = statSync(join(leader.extension.directory, "open-wal")).size;
+    const walBytes = statSync(join(leader.engine.directory, "open-wal")).size;
     expect(walBytes).toBeLessThan(4 * smallLimits.checkpointFrames * FRAME_BYTES);
     expect((await readAll()).equals(before)).toBe(true);
     await reader.close();
@@ -178,7 +177,7 @@ describe("Versions", () => {
       details: { reason: "log" },
     });
 
-    expect(() => cluster.follower.extension.engine.apply(bytes)).toThrow(unknown);
+    expect(() => cluster.follower.engine.apply(bytes)).toThrow(unknown);
     expect(() => summaryOfSnapshot(bytes)).toThrow(unknown);
 
     await expectEqualFiles(cluster);

@@ -46,7 +46,7 @@ it("waits for space to open a received database, and then continues", async () =
   await cluster.clock.run(610_000);
 
   const code = "QUORATE_STORAGE_FULL";
-  expect(follower.extension.engine.isWaitingForSpace).toBe(true);
+  expect(follower.engine.isWaitingForSpace).toBe(true);
   expect(cluster.problems.at(-1)).toMatchObject({ type: "condition", code });
   write.mockRestore();
   const rows = await cluster.settle(follower.sql`select item from orders`);
@@ -59,8 +59,8 @@ it("ends the repair of the old database while it waits for that space", async ()
   const { leader, follower } = cluster;
   await cluster.files();
   cluster.isolate(follower.node.id);
-  writeFileSync(databasePath({ directory: follower.extension.directory, generation: 0 }), "oops");
-  follower.extension.engine.corruption.check(2);
+  writeFileSync(databasePath({ directory: follower.engine.directory, generation: 0 }), "oops");
+  follower.engine.corruption.check(2);
   await cluster.settle(leader.sql`insert into orders values ('tea')`);
   await cluster.settle(leader.node.takeSnapshot());
   const write = vi.spyOn(OpenFile.prototype, "write").mockImplementation(() => {
@@ -71,7 +71,7 @@ it("ends the repair of the old database while it waits for that space", async ()
   cluster.network.heal();
   await cluster.clock.run(10_000);
 
-  expect(follower.extension.engine.isWaitingForSpace).toBe(true);
+  expect(follower.engine.isWaitingForSpace).toBe(true);
   expect(cluster.problems.filter(({ type }) => type === "failed")).toEqual([]);
   write.mockRestore();
   const rows = await cluster.settle(follower.sql`select item from orders`);
@@ -119,7 +119,7 @@ it("waits if the disk has no inode left for the index of a received database", a
   cluster.network.heal();
   await cluster.clock.run(10_000);
 
-  expect(follower.extension.engine.isWaitingForSpace).toBe(true);
+  expect(follower.engine.isWaitingForSpace).toBe(true);
   free();
   await expectEverywhere(cluster, "select item from orders", [{ item: "tea" }]);
 });

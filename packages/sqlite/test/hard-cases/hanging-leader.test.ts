@@ -58,7 +58,7 @@ class SlowCluster {
 
   /** Ends the statement that has called `slow()`, but leaves the thread blocked. */
   endStatement(id: string): void {
-    this.cluster.member(id).extension.longWork.end();
+    this.cluster.member(id).engine.longWork.end();
   }
 
   finish(id: string): void {
@@ -68,7 +68,7 @@ class SlowCluster {
 
   /** A function cannot wait for virtual time. So it prolongs the mark that the engine has set. */
   #run(id: string): number {
-    const { longWork } = this.cluster.member(id).extension;
+    const { longWork } = this.cluster.member(id).engine;
     const isMarked = Atomics.load(longWork.share().counter, 0) % 2 === 1;
     if (!isMarked) throw new Error("the engine has not marked its statement as long work");
     longWork.begin({ kind: "read" });
@@ -129,7 +129,7 @@ describe("The leader's application hangs", () => {
     const { slow, cluster, leader, id } = await SlowCluster.start();
     slow.block(id);
     for (let passedMs = 0; passedMs < row.withinMs; passedMs += 50) {
-      leader.extension.longWork.begin({ kind: row.kind, limitMs: 10_000 });
+      leader.engine.longWork.begin({ kind: row.kind, limitMs: 10_000 });
       await cluster.clock.run(50);
       slow.endStatement(id);
     }

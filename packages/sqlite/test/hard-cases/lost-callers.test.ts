@@ -36,7 +36,7 @@ async function enqueue(cluster: VirtualCluster, db: Database, count: number) {
 }
 
 function waitingWrites({ leader }: VirtualCluster): number {
-  return leader.extension.status().waitingWrites;
+  return leader.engine.status().waitingWrites;
 }
 
 function writeWithin(cluster: VirtualCluster, timeoutMs: number): Promise<unknown> {

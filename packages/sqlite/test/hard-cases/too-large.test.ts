@@ -51,7 +51,7 @@ async function start(freeKiB: number, on: "all" | "follower") {
   return { cluster, leader, follower, free };
 }
 
-const walBytesOf = (db: Database) => statSync(join(db.extension.directory, "open-wal")).size;
+const walBytesOf = (db: Database) => statSync(join(db.engine.directory, "open-wal")).size;
 
 describe("on disks that cannot finish it", () => {
   it.each<[string, (db: Database) => Promise<unknown>]>([
@@ -159,7 +159,7 @@ it("VACUUM returns the freed space without waiting for further writes", async ()
   await cluster.settle(leader.sql`vacuum`);
   await cluster.clock.run(100);
 
-  expect(statSync(join(leader.extension.directory, "database-0.sqlite")).size).toBe(4 * KiB);
+  expect(statSync(join(leader.engine.directory, "database-0.sqlite")).size).toBe(4 * KiB);
 });
 
 it("a checkpoint comes early on a nearly full disk", async () => {
@@ -168,7 +168,7 @@ it("a checkpoint comes early on a nearly full disk", async () => {
   const cluster = await VirtualCluster.start([...steps, blobs(200)]);
   await cluster.clock.run(100);
 
-  expect(members.map((id) => cluster.member(id).extension.status().checkpoints)).toEqual([1, 0, 0]);
+  expect(members.map((id) => cluster.member(id).engine.status().checkpoints)).toEqual([1, 0, 0]);
 });
 
 describe("a follower with a smaller disk", () => {
@@ -211,7 +211,7 @@ describe("a follower with a smaller disk", () => {
     cluster.network.heal();
     await cluster.clock.run(3000);
 
-    expect(follower.extension.engine.generation).toBe(0);
+    expect(follower.engine.generation).toBe(0);
     free.clear();
     await expectEverywhere(cluster, totals, [{ n: 101, flags: 0 }]);
   });

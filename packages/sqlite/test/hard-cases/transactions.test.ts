@@ -237,7 +237,7 @@ describe("The same from a follower", () => {
         await tx.sql`insert into t values (1)`;
         return tx.sql`select * from t`;
       })
-      .then((inside) => [inside, db.extension.engine.read([{ sql: "select * from t" }])[0]?.rows]);
+      .then((inside) => [inside, db.engine.read([{ sql: "select * from t" }])[0]?.rows]);
 
     expect(await cluster.settle(seen)).toEqual([[{ a: 1 }], [[1n]]]);
   });

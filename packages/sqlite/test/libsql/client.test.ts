@@ -177,7 +177,7 @@ describe("the mode read", () => {
     const { cluster } = await start(small);
     const db = cluster.follower;
     await cluster.settle(db.execute(pages(20)));
-    const checkpoint = db.extension.engine.beginCheckpoint();
+    const checkpoint = db.engine.beginCheckpoint();
     const tx = await libsql(db).transaction("read");
     await cluster.settle(tx.execute("select 1"));
 
@@ -193,7 +193,7 @@ describe("the mode read", () => {
     const tx = await client.transaction("read");
     await cluster.settle(tx.execute(total));
 
-    cluster.follower.extension.engine.corruption.report(2);
+    cluster.follower.engine.corruption.report(2);
 
     await expect(tx.execute(total)).rejects.toMatchObject({ code: "QUORATE_TRANSACTION_LOST" });
   });

@@ -20,8 +20,8 @@ const orders = "select item from orders";
 const tea = [{ item: "tea" }];
 const orderly = { timeoutMs: 10_000 };
 
-function fileOf({ extension: { directory, engine } }: Database): string {
-  return databasePath({ directory, generation: engine.generation });
+function fileOf({ engine }: Database): string {
+  return databasePath(engine);
 }
 
 function copyOf(path: string): string {

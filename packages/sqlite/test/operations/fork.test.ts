@@ -30,7 +30,8 @@ it.each([false, true])("a fork commits nothing until it ends (worker: %s)", asyn
     await expect.soft(cluster.settle(b.execute(sql))).rejects.toThrow("another cluster");
   }
   await cluster.settle(b.close({ timeoutMs: 10_000 }));
-  const { directory, engine } = b.extension;
+  const { engine } = b;
+  const { directory } = engine;
   const file = databasePath({ directory, generation: engine.generation });
   expect(queryFile(file, "select * from t")).toEqual([{ id: "b" }]);
   expect(await cluster.settle(a.sql`select * from t`)).toEqual([{ id: "a" }]);

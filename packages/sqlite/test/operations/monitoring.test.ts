@@ -87,7 +87,7 @@ describe("a full disk", () => {
     const full = vi.spyOn(DatabaseFiles.prototype, "addFrames");
     onTestFinished(() => full.mockRestore());
     full.mockImplementation(function (this: DatabaseFiles, ...parts) {
-      if (this.name.directory === follower.extension.directory) throw noSpace;
+      if (this.name.directory === follower.engine.directory) throw noSpace;
       return addFrames.apply(this, parts);
     });
 

@@ -9,8 +9,8 @@ import { VirtualCluster } from "../support/virtual-cluster.ts";
 
 const steps = ["create table orders (item); insert into orders values ('tea')"];
 
-function pathOf({ extension }: Database, name: string): string {
-  return join(extension.directory, name);
+function pathOf({ engine }: Database, name: string): string {
+  return join(engine.directory, name);
 }
 
 function replaceByCopy(path: string): void {

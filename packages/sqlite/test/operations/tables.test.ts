@@ -61,7 +61,7 @@ describe("tables", () => {
     await cluster.files();
     const replaced = await cluster.settle(cluster.start(id));
 
-    expect(replaced.extension.engine.generation).toBeGreaterThan(0);
+    expect(replaced.engine.generation).toBeGreaterThan(0);
     expect(await cluster.settle(contentOf(replaced))).toEqual(["new", [{ item: "tea" }]]);
     await expectEqualFiles(cluster);
   });

@@ -5,7 +5,7 @@ import { startNode } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/test/support/threads.ts";
 import type { NodeEvent } from "@quorate/raft";
 import type { PageLimits } from "../../src/replication/replicated-pages.ts";
-import type { SqlExtension } from "../../src/start/extension.ts";
+import type { DatabaseEngine } from "../../src/start/database-engine.ts";
 import { startDatabase } from "../../src/start/start-database.ts";
 import { type Bank, type Node, schema, state } from "./bank.ts";
 import { Callers, type Operation } from "./callers.ts";
@@ -108,7 +108,7 @@ export class Member {
       limits: profile.limits,
       timeoutMs: 8000,
       setup: (connection) => setUp(connection, world),
-      startNode: (extension) => this.#startNode(extension, process),
+      startNode: (engine) => this.#startNode(engine, process),
     });
     life.node = db.node;
     disturbProposals(db.node, { world, process, probability: () => this.proposalFaults });
@@ -128,7 +128,7 @@ export class Member {
     }
   }
 
-  #startNode(extension: SqlExtension, process: Process): Promise<Node> {
+  #startNode(engine: DatabaseEngine, process: Process): Promise<Node> {
     const { world, profile } = this.#parts;
     const thread = profile.hasWorker ? new VirtualThread(process) : undefined;
     return startNode({
@@ -147,7 +147,7 @@ export class Member {
       wallClock: () => process.wallTime(),
       random: world.chance.next,
       host: {
-        extension,
+        database: engine,
         timeLimit: (run) => run(),
         ...(thread && { startRaft: (setup) => thread.start(setup) }),
       },

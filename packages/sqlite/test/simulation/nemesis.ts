@@ -112,7 +112,7 @@ export class Nemesis {
 
   async #crashInLargeTransaction(victim: Member, downMs: number): Promise<void> {
     const world = this.#world;
-    const engine = victim.life.db?.extension.engine;
+    const engine = victim.life.db?.engine;
     for (let waitedMs = 0; waitedMs < 500 && world.isFaulty; waitedMs += 4) {
       if (engine?.hasBacklog === true) return victim.crash(downMs);
       await world.sleep(4);

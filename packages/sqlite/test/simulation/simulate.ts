@@ -105,7 +105,8 @@ async function checkEnd(world: World, databases: readonly Bank[], history: Histo
       world.report(`corrupted: ${db.node.id}: ${report}`);
     }
     await db.node.takeSnapshot();
-    const { directory, engine } = db.extension;
+    const { engine } = db;
+    const { directory } = engine;
     const file = readFileSync(databasePath({ directory, generation: engine.generation }));
     digests.add(createHash("sha256").update(file).digest("hex"));
   }

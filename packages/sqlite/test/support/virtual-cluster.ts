@@ -19,15 +19,15 @@ import type { State } from "@quorate/state";
 import { onTestFinished } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
-import type { ExtensionSettings } from "../../src/start/extension.ts";
+import type { DatabaseSettings } from "../../src/start/database-engine.ts";
 import { startDatabase } from "../../src/start/start-database.ts";
 import { databaseStore } from "../../src/store/database-store.ts";
 import { temporaryDirectory } from "./directories.ts";
 import { immediateFileSystem } from "./immediate-file-system.ts";
 
-type OfExtension = Pick<ExtensionSettings, "from" | "setup" | "limits">;
+type OfEngine = Pick<DatabaseSettings, "from" | "setup" | "limits">;
 
-export type MemberOptions = OfExtension & {
+export type MemberOptions = OfEngine & {
   readonly node?: Partial<Omit<StartNodeOptions<State>, "snapshots">> & {
     snapshots?: SnapshotTuning;
   };
@@ -92,7 +92,7 @@ export class VirtualCluster {
       directory,
       clock,
       random,
-      startNode: (extension) =>
+      startNode: (engine) =>
         startNode({
           cluster: "shop",
           id,
@@ -111,7 +111,7 @@ export class VirtualCluster {
           random,
           ...node,
           snapshots: { ...node?.snapshots, store },
-          host: { extension, ...(thread && { startRaft: (setup) => thread.start(setup) }) },
+          host: { database: engine, ...(thread && { startRaft: (setup) => thread.start(setup) }) },
         }),
     });
     this.#own(database.node);
@@ -190,10 +190,10 @@ export class VirtualCluster {
   /** Makes a checkpoint on each running member, and returns the bytes of their database files. */
   async files(): Promise<Buffer[]> {
     const files: Buffer[] = [];
-    for (const { node, driver, extension } of this.running.values()) {
+    for (const { node, driver, engine } of this.running.values()) {
       await this.settle(driver.catchUp());
       await this.settle(node.takeSnapshot());
-      const { directory, engine } = extension;
+      const { directory } = engine;
       files.push(readFileSync(databasePath({ directory, generation: engine.generation })));
     }
     return files;

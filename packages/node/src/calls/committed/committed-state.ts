@@ -3,7 +3,7 @@
 
 import type { Engine } from "@quorate/contracts";
 import type { Place } from "@quorate/state/internal";
-import { type Batch, EXTENSION } from "../format/batch.ts";
+import { type Batch, DATABASE } from "../format/batch.ts";
 import { type BatchName, databaseFound, isSameName, versionUnknown } from "../format/entries.ts";
 import { FragmentAssembler } from "../format/fragments.ts";
 import { AnswerCache } from "./answer-cache.ts";
@@ -54,7 +54,7 @@ export class CommittedState {
     for (const [number, section] of batch.sections.entries()) {
       if (section.length === 0) continue;
       const engine = this.engines[number];
-      if (engine === undefined && number === EXTENSION) throw databaseFound("log");
+      if (engine === undefined && number === DATABASE) throw databaseFound("log");
       if (engine === undefined) throw versionUnknown(`effects for the engine ${number}`);
       // If an earlier engine is asynchronous, this engine waits for it.
       const applied = applying?.then(() => engine.apply(section)) ?? engine.apply(section);

@@ -6,8 +6,8 @@ import { CacheChanges } from "./cache-changes.ts";
 import { type BatchName, encodeEntry, readName } from "./entries.ts";
 import { split } from "./fragments.ts";
 
-/** The number of the extension's engine in requests, batches and snapshots. */
-export const EXTENSION = 1;
+/** The number of the database's engine in requests, batches and snapshots. */
+export const DATABASE = 1;
 
 export type Batch = {
   readonly name: BatchName;

@@ -37,7 +37,7 @@ const sql = v.pipe(
   v.maxLength(MAX_SQL_LENGTH, `must have at most ${MAX_SQL_LENGTH} characters`),
 );
 
-export function dataRoutes({ state, machine: { extension, nameOfLocks } }: Node): Hono {
+export function dataRoutes({ state, machine: { database, nameOfLocks } }: Node): Hono {
   const tables = Array.from(storedNamesOf(state).keys());
   const app = new Hono();
 
@@ -56,7 +56,7 @@ export function dataRoutes({ state, machine: { extension, nameOfLocks } }: Node)
         tables: visible,
         hiddenTables: tables.length - visible.length,
         locks: nameOfLocks,
-        hasDatabase: extension !== undefined,
+        hasDatabase: database !== undefined,
       };
       return c.json(contents, 200, noStore);
     },
@@ -71,11 +71,11 @@ export function dataRoutes({ state, machine: { extension, nameOfLocks } }: Node)
     }),
     validateJson({ sql }),
     async (c) => {
-      if (extension === undefined) throw noDatabase();
+      if (database?.inspect === undefined) throw noDatabase();
       // Hrana asks for the same permission, so one rule of the application covers both.
       const reading = { type: "query", path: "sql", input: undefined } as const;
       await scopeOf(c).caller.permissions?.require([reading]);
-      const inspection = await extension.inspect(c.req.valid("json").sql);
+      const inspection = await database.inspect(c.req.valid("json").sql);
       return c.json(inspection, 200, noStore);
     },
   );

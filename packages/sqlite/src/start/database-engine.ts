@@ -1,19 +1,23 @@
-// Adds the engine for SQLite to a node, and does the work that the engine needs from that node:
-// checkpoints, repairs, conditions, and the end of the transactions of lost members.
+// The engine that a node gets. `SqlEngine` runs and replicates SQL. This class adds the work that
+// needs the node: checkpoints, repairs, conditions, and the end of the transactions of lost nodes.
 
 import {
   type Clock,
   codeOf,
+  type DurableStateMachine,
+  type Inspection,
   isQuorateError,
   messageOf,
   QuorateError,
   type Random,
   reasonOf,
+  type SnapshotParts,
   type SnapshotReader,
   type SnapshotStore,
+  type StateMachine,
 } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
-import { type Extension, HangNotices, type Inspection, LongWork } from "@quorate/node/internal";
+import { HangNotices, LongWork } from "@quorate/node/internal";
 import type { Condition } from "@quorate/raft";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
@@ -33,7 +37,7 @@ import { checkpointBeforeLeaving, checkpointBeforeStop } from "./last-checkpoint
 import { encodeOrigin } from "./origin.ts";
 import { questionTypes } from "./questions.ts";
 
-export type ExtensionSettings = {
+export type DatabaseSettings = {
   /** The directory of the database's files. The store of the node must have the same one. */
   readonly directory: string;
   /** The file from which a new cluster takes its database. */
@@ -59,15 +63,14 @@ const MAX_RESULT_BYTES = 16 * 2 ** 20;
 /** The pause before the next checkpoint, after the disk had no space for one. */
 const RETRY_WHEN_FULL_MS = 10_000;
 
-export class SqlExtension implements Extension {
-  readonly engine: SqlEngine;
+export class DatabaseEngine extends SqlEngine {
   readonly monitor: DatabaseMonitor;
   readonly directory: string;
-  readonly longWork: LongWork = new LongWork();
+  readonly longWork: LongWork;
   readonly hangNotices: HangNotices;
   /** Differs between the runs of a member. */
   readonly runId: string;
-  readonly #settings: ExtensionSettings;
+  readonly #settings: DatabaseSettings;
   readonly #space: ClusterSpace;
   readonly #fullDisk: FullDisk;
   readonly #inspector: Inspector;
@@ -80,22 +83,20 @@ export class SqlExtension implements Extension {
   #isCheckpointRequested = false;
   #cancelRetry = (): void => {};
 
-  constructor(settings: ExtensionSettings) {
-    this.#settings = settings;
-    this.runId = Math.floor(settings.random() * 2 ** 48).toString(36);
-    this.directory = settings.directory;
-    this.hangNotices = new HangNotices(settings.clock);
+  constructor(settings: DatabaseSettings) {
+    const longWork = new LongWork();
+    const hangNotices = new HangNotices(settings.clock);
     const tableBytes = (): number => this.#node?.machine.tables.size.bytes ?? 0;
-    const owedBytes = (): number => this.engine.owedFrames * PAGE_BYTES + tableBytes();
-    const isSpreading = (): boolean => this.engine.hasBacklog;
-    this.#space = new ClusterSpace({ ...settings, owedBytes, isSpreading });
-    this.engine = new SqlEngine({
+    const owedBytes = (): number => this.owedFrames * PAGE_BYTES + tableBytes();
+    const isSpreading = (): boolean => this.hasBacklog;
+    const space = new ClusterSpace({ ...settings, owedBytes, isSpreading });
+    super({
       ...settings,
       setup: settings.setup,
-      limits: adapting({ ...defaultLimits, ...settings.limits }, tableBytes, this.#space),
+      limits: adapting({ ...defaultLimits, ...settings.limits }, tableBytes, space),
       admit: (transaction) => this.#space.admit(transaction),
-      longWork: this.longWork,
-      hangNotices: this.hangNotices,
+      longWork,
+      hangNotices,
       onStatement: (name) => this.longWork.setName(name),
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
@@ -112,11 +113,17 @@ export class SqlExtension implements Extension {
         this.#repair?.suspect(code);
       },
     });
-    this.monitor = new DatabaseMonitor(this.engine, settings.clock);
-    this.#inspector = new Inspector(this.engine);
+    this.#settings = settings;
+    this.#space = space;
+    this.longWork = longWork;
+    this.hangNotices = hangNotices;
+    this.runId = Math.floor(settings.random() * 2 ** 48).toString(36);
+    this.directory = settings.directory;
+    this.monitor = new DatabaseMonitor(this, settings.clock);
+    this.#inspector = new Inspector(this);
     this.#fullDisk = new FullDisk({
       ...settings,
-      engine: this.engine,
+      engine: this,
       report: (isShort) => {
         void this.#started.promise.then((node) => node.raft.reportSpace({ isShort }));
       },
@@ -129,11 +136,14 @@ export class SqlExtension implements Extension {
     return this.#repair;
   }
 
-  readonly makeDurable: Extension["makeDurable"] = (machine, parts) => {
+  makeDurable<Q, A, R>(
+    machine: StateMachine<Q, A, R>,
+    parts: SnapshotParts,
+  ): DurableStateMachine<Q, A, R> {
     this.#store = parts.store;
-    const durable = withDatabase(machine, this.engine, parts);
+    const durable = withDatabase(machine, this, parts);
     return { ...durable, persist: (at) => this.monitor.observe(() => durable.persist(at)) };
-  };
+  }
 
   status(): DatabaseStatus {
     const layer = this.#node?.machine.layer;
@@ -152,13 +162,13 @@ export class SqlExtension implements Extension {
     return this.#inspector.inspect(sql, node.signal);
   }
 
-  answer(question: Uint8Array): Uint8Array {
-    if (question[0] === questionTypes.origin) return encodeOrigin(this.#settings.from);
-    if (question[0] === questionTypes.runId) return new TextEncoder().encode(this.runId);
-    if (question[0] === questionTypes.space) return this.#space.answer();
-    if (question[0] !== questionTypes.pages) return new Uint8Array(0);
+  respond(request: Uint8Array): Uint8Array {
+    if (request[0] === questionTypes.origin) return encodeOrigin(this.#settings.from);
+    if (request[0] === questionTypes.runId) return new TextEncoder().encode(this.runId);
+    if (request[0] === questionTypes.space) return this.#space.answer();
+    if (request[0] !== questionTypes.pages) return new Uint8Array(0);
     try {
-      return answerWithPages(this.engine.corruption, question);
+      return answerWithPages(this.corruption, request);
     } catch {
       // The files are closed or unreadable, so this member has no pages to offer.
       return new Uint8Array(0);
@@ -167,7 +177,7 @@ export class SqlExtension implements Extension {
 
   /** Call it once, when the node has started. The engine then closes with the node. */
   attach(node: DatabaseNode): void {
-    const holderWatch = new HolderWatch({ node, engine: this.engine, clock: this.#settings.clock });
+    const holderWatch = new HolderWatch({ node, engine: this, clock: this.#settings.clock });
     this.#holderWatch = holderWatch;
     const unsubscribe = node.monitor.history.subscribe((event) => {
       if (event.type === "peerDisconnected") holderWatch.onDisconnected(event.peer);
@@ -182,21 +192,21 @@ export class SqlExtension implements Extension {
       holderWatch.close();
       this.#cancelRetry();
       this.#fullDisk.close();
-      this.engine.close();
+      this.close();
     };
     if (node.signal.aborted) close();
     node.signal.addEventListener("abort", close);
-    this.engine.start();
+    this.start();
     this.#node = node;
     this.#space.start(node);
     const checkpoint = () => void this.#checkpoint("now");
-    this.#repair = new Repair({ ...this.#settings, node, engine: this.engine, checkpoint });
-    node.beforeClose(() => checkpointBeforeLeaving(node, this.engine));
+    this.#repair = new Repair({ ...this.#settings, node, engine: this, checkpoint });
+    node.beforeClose(() => checkpointBeforeLeaving(node, this));
     this.#started.resolve(node);
   }
 
   async beforeStop(): Promise<void> {
-    if (this.#node !== undefined) await checkpointBeforeStop(this.#node, this.engine);
+    if (this.#node !== undefined) await checkpointBeforeStop(this.#node, this);
   }
 
   /** Makes a checkpoint of the committed version, and opens it. The caller closes the reader. */
@@ -215,7 +225,7 @@ export class SqlExtension implements Extension {
     try {
       if (when === "now") await node.raft.takeSnapshot();
       let isStored = true;
-      while (isStored && this.engine.isCheckpointDue) {
+      while (isStored && this.isCheckpointDue) {
         isStored = (await node.raft.takeSnapshot()) !== undefined;
       }
       this.#isCheckpointRequested = false;

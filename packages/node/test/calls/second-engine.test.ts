@@ -1,31 +1,16 @@
 // The calls of members to a second engine, on the leader and through forwarding.
-import { withSnapshots } from "@quorate/raft/internal";
 import { encodeRequest } from "@quorate/state/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
 
-const otherMethods = {
-  answer: () => new Uint8Array(0),
-  inspect: async () => ({ columns: [], rows: [], hasMore: false }),
-  conditions: () => [],
-  status: () => ({
-    sizeBytes: 0,
-    walBytes: 0,
-    hash: "",
-    checkpoints: 0,
-    waitingWrites: 0,
-  }),
-};
-
 async function started(options: Parameters<Cluster["start"]>[2] = {}) {
   const cluster = new Cluster();
   const tapes = members.map(() => new Tape());
   for (const [position, engine] of tapes.entries()) {
-    const extension = { ...otherMethods, engine, makeDurable: withSnapshots };
     const id = members[position] ?? "";
-    const node = await cluster.start(id, counters, { ...options, host: { extension } });
+    const node = await cluster.start(id, counters, { ...options, host: { database: engine } });
     onTestFinished(() => node.close());
   }
   for (const node of cluster.nodes.values()) await cluster.settle(node.ready());
@@ -37,7 +22,7 @@ async function started(options: Parameters<Cluster["start"]>[2] = {}) {
 /** The holder of the lock sends its calls alone. */
 function send(node: Node, byte: number) {
   const request = { body: Uint8Array.of(byte), travelsAlone: byte >= LOCK };
-  return node.callExtension(request, { timeoutMs: 60_000 });
+  return node.callDatabase(request, { timeoutMs: 60_000 });
 }
 
 test.each(["leader", "follower"] as const)(
@@ -122,7 +107,7 @@ test("the answers that a blocked call has kept in the cache are freed when it en
   expect(leader.machine.layer.size.answerBytes).toBeLessThan(before.answerBytes);
 });
 
-test("a client cannot call the extension", async () => {
+test("a client cannot call the second engine", async () => {
   const { leader, tape } = await started();
 
   const request = encodeRequest({ type: "call", engine: 1, body: Uint8Array.of(1) });
