@@ -2,6 +2,7 @@
 // messages, so a transport needs no acknowledgements and no retries.
 
 import type { ConditionEvent } from "./conditions.ts";
+import type { Codec } from "./codec.ts";
 import type { Message, MessageType } from "./message.ts";
 
 /**
@@ -160,6 +161,11 @@ export type DropReason =
 export type TransportReceiver = {
   readonly identity: TransportIdentity;
   /**
+   * True if the options name all members. The node then needs no discovery through a broker, so the
+   * transport must not require the permissions for it.
+   */
+  readonly hasNamedMembers?: boolean | undefined;
+  /**
    * Delivers a message. `incarnation` identifies the sender's store, so that the receiver can
    * detect a server that has lost its disk.
    */
@@ -192,6 +198,10 @@ export type FoundServer = {
  *
  * The methods work between `start` and `close` of the transport. They settle within a few seconds,
  * and reject only with a `QuorateError`.
+ *
+ * With `usesBroker`, an address has the form `process@host`, where `process` is random for each
+ * started transport. Every name resolves to the servers of this cluster that respond through the
+ * broker, the caller included. Like DNS, a broker may omit servers without an error.
  */
 export type Discovery = {
   /**
@@ -231,6 +241,13 @@ export type Transport = {
   readonly isRemote?: boolean | undefined;
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */
   readonly discovery?: Discovery | undefined;
+  /** True if `discovery` finds the servers through a broker, so that nodes need no `peers`. */
+  readonly usesBroker?: boolean | undefined;
+  /**
+   * Present if the transport was created without a codec. Returns a transport with the same options
+   * and this codec. `start` of the package `quorate` calls it.
+   */
+  readonly withCodec?: ((codec: Codec) => Transport) | undefined;
   /**
    * Starts to listen and to deliver messages. Called once. Rejects if the address cannot be used,
    * for example with `QUORATE_ADDRESS_IN_USE`.

@@ -73,7 +73,7 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   readonly state: S;
   /**
    * A transport, or a function that creates a transport from the address to listen on. A node
-   * without `members` and `peers` needs no transport, and does not start a given one.
+   * without `members` and `peers` needs no transport, and starts only one with `usesBroker`.
    */
   readonly transport?: Transport | ((address: string) => Transport) | undefined;
   /** The limits of the state. The leader's limits apply. */

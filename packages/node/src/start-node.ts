@@ -25,6 +25,7 @@ import {
   secureRandom,
   sharedGroups,
   transportSchema,
+  usesBroker,
   withLogging,
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
@@ -182,6 +183,8 @@ function checkOptions<S extends State>(options: AnyOptions<S>): void {
 function checkedListenAddress<S extends State>(options: AnyOptions<S>): string | undefined {
   const { id, members, peers, listen, transport } = options;
   checkPeerOptions(options, { id, members });
+  // A client of a broker listens nowhere.
+  if (usesBroker(options)) return "";
   if (members === undefined && peers === undefined) return undefined;
   const hint = "a node with members or peers needs one, such as tcp({ codec, secret })";
   if (transport === undefined) {

@@ -56,6 +56,7 @@ export {
   listenSchema,
   noTransport,
   peersFields,
+  usesBroker,
 } from "./members/peers/peer-options.ts";
 export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";

@@ -23,6 +23,8 @@ type LinkOwner = {
   readonly settings: Settings;
   /** The subject that this server listens on. */
   readonly inbox: string;
+  /** Further subjects to listen on. */
+  readonly broadcasts: readonly string[];
   /** Shown in the broker's list of connections. */
   readonly clientName: string;
   /** Receives the events about the broker. `brokerUnreachable` is reported once per reason. */
@@ -48,7 +50,7 @@ export class BrokerLink {
   #running: Promise<void> = Promise.resolve();
   #connection: NatsConnection | undefined;
   #statuses: ReturnType<NatsConnection["status"]> | undefined;
-  #subscription: Subscription | undefined;
+  readonly #subscriptions = new Map<string, Subscription>();
   /** Set if the broker rejects the subscription. */
   #rejection: Obstacle | undefined;
   #reported: string | undefined;
@@ -118,7 +120,9 @@ export class BrokerLink {
     const connection = this.#connection;
     if (connection !== undefined && !connection.isClosed()) {
       if (wasUp) await within(connection.flush().catch(ignore), closeMs);
-      if (!connection.isClosed()) this.#subscription?.unsubscribe();
+      for (const subscription of this.#subscriptions.values()) {
+        if (!connection.isClosed()) subscription.unsubscribe();
+      }
       if (!("connection" in connectTo)) await within(connection.close().catch(ignore), closeMs);
     }
     this.#sockets.close();
@@ -147,7 +151,7 @@ export class BrokerLink {
   /** Follows the status of a connection until the connection is finally closed. */
   async #use(connection: NatsConnection): Promise<void> {
     this.#connection = connection;
-    this.#subscription = undefined;
+    this.#subscriptions.clear();
     this.#statuses = connection.status();
     if (connection.info !== undefined) void this.#establish(connection);
     let isSilent = false;
@@ -175,7 +179,10 @@ export class BrokerLink {
     while (isCurrent()) {
       try {
         this.#rejection = undefined;
-        this.#subscription ??= this.#subscribe(connection);
+        for (const subject of [this.#owner.inbox, ...this.#owner.broadcasts]) {
+          if (this.#subscriptions.has(subject)) continue;
+          this.#subscriptions.set(subject, this.#subscribe(connection, subject));
+        }
         // If the broker rejects the subscription, the rejection arrives before `flush` resolves.
         await connection.flush();
       } catch {
@@ -195,18 +202,17 @@ export class BrokerLink {
     }
   }
 
-  #subscribe(connection: NatsConnection): Subscription {
-    const { inbox } = this.#owner;
-    return connection.subscribe(inbox, {
+  #subscribe(connection: NatsConnection, subject: string): Subscription {
+    return connection.subscribe(subject, {
       callback: (error: Error | null, message: Msg) => {
         if (this.#isClosed) return;
         if (error === null) {
           OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
           return;
         }
-        const failure = this.#notPermitted(`subscribe to ${inbox}`);
-        this.#rejection = { failure, cause: error };
-        this.#subscription = undefined;
+        const failure = this.#notPermitted(`subscribe to ${subject}`);
+        this.#rejection ??= { failure, cause: error };
+        this.#subscriptions.delete(subject);
         if (!this.#isUp) return;
         // The permission was revoked while the link was up. Try to subscribe again.
         this.#drop(failure);
@@ -236,7 +242,7 @@ export class BrokerLink {
     this.#reported = undefined;
     this.#isUp = true;
     this.#first.resolve(undefined);
-    this.#emit({ type: "brokerConnected", broker: this.#broker });
+    this.#emit({ type: "brokerConnected", broker: this.broker });
   }
 
   /** Reports why the link is down, once until the reason changes. */
@@ -244,18 +250,18 @@ export class BrokerLink {
     this.#first.resolve(obstacle);
     if (this.#isClosed || this.#reported === obstacle.failure.detail) return;
     this.#reported = obstacle.failure.detail;
-    this.#emit({ type: "brokerUnreachable", broker: this.#broker, ...obstacle.failure });
+    this.#emit({ type: "brokerUnreachable", broker: this.broker, ...obstacle.failure });
   }
 
   #lose(reason: string): void {
     this.epoch += 1;
-    const detail = `lost ${this.#broker} for ${this.#owner.inbox}: ${reason}`;
+    const detail = `lost ${this.broker} for ${this.#owner.inbox}: ${reason}`;
     if (this.#isUp) this.#drop({ code: "QUORATE_BROKER_FAILED", reason: "unavailable", detail });
   }
 
   #drop(failure: Failure): void {
     this.#isUp = false;
-    this.#emit({ type: "brokerDisconnected", broker: this.#broker, ...failure });
+    this.#emit({ type: "brokerDisconnected", broker: this.broker, ...failure });
   }
 
   #emit(event: TransportEvent): void {
@@ -269,7 +275,7 @@ export class BrokerLink {
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
     const detail =
-      `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), ` +
+      `${this.broker} carries messages of at most ${brokerBytes} bytes (max_payload), ` +
       `this server sends up to ${neededBytes}`;
     return { failure: { code: "QUORATE_BROKER_FAILED", reason: "payloadLimit", detail } };
   }
@@ -278,21 +284,29 @@ export class BrokerLink {
     return {
       code: "QUORATE_BROKER_FAILED",
       reason: "rejected",
-      detail: `${this.#broker} does not permit this user to ${action}`,
+      detail: `${this.broker} does not permit this user to ${action}`,
     };
   }
 
   #describe(error: unknown): Failure {
-    return describeBrokerError(error, { broker: this.#broker, inbox: this.#owner.inbox });
+    return describeBrokerError(error, { broker: this.broker, inbox: this.#owner.inbox });
   }
 
-  /** True unless the broker runs on this machine. */
+  /** True unless all brokers that this link may use run on this machine. */
   get isRemote(): boolean {
-    return isRemoteAddress(this.#broker);
+    const { connectTo } = this.#owner.settings;
+    const brokers = "connection" in connectTo ? [this.broker] : connectTo.servers;
+    const ofBrokerCluster = this.#connection?.info?.connect_urls ?? [];
+    return [...brokers, ...ofBrokerCluster].some(isRemoteAddress);
+  }
+
+  /** The IP address from which this server connects, as the broker reports it. */
+  get ownHost(): string | undefined {
+    return this.#connection?.info?.client_ip;
   }
 
   /** The address of the broker, for events and errors. */
-  get #broker(): string {
+  get broker(): string {
     const { connectTo } = this.#owner.settings;
     const connected = this.#connection?.getServer() ?? "";
     if (connected !== "" || "connection" in connectTo) return `nats://${connected}`;
@@ -328,7 +342,7 @@ export class BrokerLink {
 }
 
 /** Resolves with the value of the promise, or with undefined after `ms`. */
-function within<Value>(promise: Promise<Value>, ms: number): Promise<Value | undefined> {
+export function within<Value>(promise: Promise<Value>, ms: number): Promise<Value | undefined> {
   const expiry = Promise.withResolvers<undefined>();
   const timer = setTimeout(() => expiry.resolve(undefined), ms);
   return Promise.race([promise, expiry.promise]).finally(() => clearTimeout(timer));

@@ -1,12 +1,15 @@
-// The NATS transport. It has one connection to the broker, subscribes to one subject, and publishes
-// on one subject for each peer.
+// The NATS transport. It has one connection to the broker, subscribes to its inbox, and publishes
+// on one subject for each peer. discovery.ts finds those peers.
 
 import {
+  type Codec,
   codeOf,
+  type Discovery,
   type DropReason,
   type Lane,
   type Message,
   type PeerDirectory,
+  QuorateError,
   systemClock,
   type Transport,
   type TransportEvent,
@@ -20,6 +23,7 @@ import {
   ReportThrottle,
 } from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
+import { BrokerDiscovery } from "./discovery.ts";
 import type { Failure } from "./failure.ts";
 import { readMessage } from "./inbox.ts";
 import {
@@ -41,8 +45,9 @@ export type NatsTransport = Transport & {
 };
 
 /**
- * Creates a transport that sends messages through a NATS server. Delivery is at most once and
- * unordered. Messages are dropped while the broker is unreachable.
+ * Creates a transport that sends messages through a NATS server. Nodes find each other through it,
+ * so they need no `peers`. Delivery is at most once and unordered. Messages are dropped while the
+ * broker is unreachable.
  *
  * `start` waits up to `timeouts.startMs` for a broker. If none responds, it emits
  * `brokerUnreachable` and resolves, and the transport connects later. `start` rejects with:
@@ -55,11 +60,12 @@ export type NatsTransport = Transport & {
  */
 export function natsTransport(options: NatsTransportOptions): NatsTransport {
   const origin = { meta: import.meta, file: "nats-transport", export: "natsTransport", options };
-  return portable(new RunningTransport(readOptions(options)), origin);
+  return portable(new RunningTransport(options), origin);
 }
 
 type Parts = {
   readonly receiver: TransportReceiver;
+  readonly codec: Codec;
   readonly subjects: Subjects;
   readonly link: BrokerLink;
   readonly outflow: Outflow;
@@ -67,6 +73,10 @@ type Parts = {
 
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
+  readonly usesBroker = true;
+  readonly discovery: Discovery;
+  readonly withCodec: Transport["withCodec"];
+  readonly #discovery = new BrokerDiscovery();
   readonly #settings: Settings;
   readonly #reports = new ReportThrottle(systemClock);
   /**
@@ -80,7 +90,14 @@ class RunningTransport implements NatsTransport {
   #parts: Parts | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(settings: Settings) {
+  constructor(options: NatsTransportOptions) {
+    const settings = readOptions(options);
+    if (settings.codec === undefined)
+      this.withCodec = (codec) => natsTransport({ ...options, codec });
+    this.discovery = {
+      resolve: () => this.#discovery.resolve(),
+      identify: (address) => this.#discovery.identify(address),
+    };
     this.#settings = settings;
     this.maxMessageBytes = settings.limits.maxMessageBytes;
   }
@@ -91,7 +108,7 @@ class RunningTransport implements NatsTransport {
   }
 
   get isRemote(): boolean {
-    return this.#parts?.link.isRemote === true;
+    return this.#parts?.link.isRemote === true || this.#discovery.hasFoundOtherMachine;
   }
 
   get isConnected(): boolean {
@@ -104,16 +121,22 @@ class RunningTransport implements NatsTransport {
     }
     const { clusterName, nodeId } = receiver.identity;
     const settings = this.#settings;
+    const { codec } = settings;
+    if (codec === undefined) throw codecMissing();
     const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterName, nodeId });
     const link = new BrokerLink({
       settings,
       inbox: subjects.inbox,
+      broadcasts: receiver.hasNamedMembers === true ? [] : [subjects.discoveryRequests],
       clientName: `quorate ${clusterName} ${nodeId}`,
       onEvent: (event) => {
         if (event.type === "brokerDisconnected") outflow.clear();
         this.#emit(event);
       },
-      onPublishRejected: (subject, failure) => this.#reportPublishRejected(subject, failure),
+      onPublishRejected: (subject, failure) => {
+        if (subjects.isOfDiscovery(subject)) this.#discovery.onPublishRejected();
+        else this.#reportPublishRejected(subject, failure);
+      },
       onMessage: (subject, data) => this.#onArrival(parts, subject, data),
     });
     const outflow = new Outflow({
@@ -121,8 +144,9 @@ class RunningTransport implements NatsTransport {
       limits: settings.limits,
       onDropped: (...drop) => this.#reportDrop(...drop),
     });
-    const parts: Parts = { receiver, subjects, link, outflow };
+    const parts: Parts = { receiver, codec, subjects, link, outflow };
     this.#parts = parts;
+    this.#discovery.start({ identity: receiver.identity, link, subjects });
     try {
       await link.start();
     } catch (error) {
@@ -143,7 +167,7 @@ class RunningTransport implements NatsTransport {
 
   send(message: Message): void {
     if (this.#parts === undefined || !this.isConnected) return;
-    const { receiver, subjects, outflow } = this.#parts;
+    const { receiver, codec, subjects, outflow } = this.#parts;
     const { clusterName, nodeId, incarnation } = receiver.identity;
     const { to } = message;
     if (to === nodeId || this.#peers?.has(to) === false) return;
@@ -156,7 +180,7 @@ class RunningTransport implements NatsTransport {
     const lane = laneOf[message.type];
     let bytes: Uint8Array;
     try {
-      bytes = this.#settings.codec.encode({ clusterName, incarnation, message });
+      bytes = codec.encode({ clusterName, incarnation, message });
     } catch (error) {
       const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
       this.#reportDrop(to, lane, reason);
@@ -181,6 +205,7 @@ class RunningTransport implements NatsTransport {
   }
 
   async #closeParts(): Promise<void> {
+    this.#discovery.close();
     this.#reports.close();
     this.#garbageReports.close();
     this.#parts?.outflow.clear();
@@ -189,11 +214,17 @@ class RunningTransport implements NatsTransport {
 
   #onArrival(parts: Parts, subject: string, data: Uint8Array): void {
     if (this.#closing !== undefined) return;
-    const { receiver, subjects } = parts;
+    const { receiver, codec, subjects } = parts;
+    if (subjects.isOfDiscovery(subject)) {
+      if (this.#discovery.receive(subject, data)) return;
+      const detail = "the announcement of a node is malformed";
+      this.#reportGarbage(printable(subject), { code: "QUORATE_DECODE_FAILED", detail });
+      return;
+    }
     const found = readMessage(
       { sender: subjects.senderToken(subject), data },
       receiver.identity,
-      this.#settings.codec,
+      codec,
     );
     if (!("message" in found)) {
       this.#reportGarbage(printable(subject), found);
@@ -225,4 +256,13 @@ class RunningTransport implements NatsTransport {
   #emit(event: TransportEvent): void {
     if (this.#closing === undefined) this.#parts?.receiver.onEvent(event);
   }
+}
+
+function codecMissing(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: "the NATS transport has no codec, and only start and openDatabase supply one",
+    hint: "pass codec: msgpackCodec() of @quorate/codec-msgpack",
+    details: { option: "codec" },
+  });
 }

@@ -61,7 +61,8 @@ export type NatsReconnect = {
 };
 
 type CommonOptions = {
-  readonly codec: Codec;
+  /** The same on all nodes. `start` and `openDatabase` supply msgpack. Required elsewhere. */
+  readonly codec?: Codec | undefined;
   /**
    * First tokens of every subject: letters, digits, "_" and "-", with dots between. Default `raft`.
    */
@@ -104,7 +105,7 @@ export type BrokerOptions = Omit<ConnectionOptions, "servers"> & {
 /** Options with every default filled in. */
 export type Settings = {
   readonly connectTo: { readonly connection: NatsConnection } | BrokerOptions;
-  readonly codec: Codec;
+  readonly codec: Codec | undefined;
   readonly subjectPrefix: string;
   readonly limits: Required<NatsLimits>;
   readonly timeouts: Required<NatsTimeouts>;
@@ -127,7 +128,7 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   authenticator: optional(schema.callback),
   tls: optional(schema.anyObject),
   connection: optional(port("a connection", "publish", "subscribe")),
-  codec: port("a codec", "encode", "decode"),
+  codec: optional(port("a codec", "encode", "decode")),
   subjectPrefix: optional(schema.text),
   limits: optional(
     onlyKeys(

@@ -7,6 +7,8 @@ import { checkArgument, schema } from "@quorate/contracts/internal";
 /** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
 const maxSubjectBytes = 1024;
 const prefixPattern = /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*$/;
+/** No name has this token, because `subjectToken` writes two hexadecimal digits after "=". */
+const DISCOVERY = "=nodes";
 
 /** The subjects of one server. */
 export class Subjects {
@@ -50,9 +52,32 @@ export class Subjects {
    * subject.
    */
   outbox(peer: string): string | undefined {
+    return this.#inboxOf(peer, this.#self);
+  }
+
+  /** Matches every subject of this cluster. */
+  get all(): string {
+    return `${this.#root}.>`;
+  }
+
+  /** The subject on which all servers receive the requests of discovery. */
+  get discoveryRequests(): string {
+    return `${this.#root}.${DISCOVERY}.all`;
+  }
+
+  /** Returns the subject for responses to a server. It is part of that server's inbox. */
+  discoveryResponses(peer: string): string | undefined {
+    return this.#inboxOf(peer, DISCOVERY);
+  }
+
+  isOfDiscovery(subject: string): boolean {
+    return subject.includes(DISCOVERY);
+  }
+
+  #inboxOf(peer: string, sender: string): string | undefined {
     const token = subjectToken(peer);
     if (token === undefined) return undefined;
-    const subject = `${this.#root}.${token}.${this.#self}`;
+    const subject = `${this.#root}.${token}.${sender}`;
     return subject.length > maxSubjectBytes ? undefined : subject;
   }
 

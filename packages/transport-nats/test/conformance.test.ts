@@ -40,6 +40,7 @@ transportConformance(
       };
     },
     hasNoPeerLinks,
+    usesBroker: true,
     sendNoise,
     openHandles,
   },
@@ -65,6 +66,7 @@ transportConformance(
     name: "transport-nats with a given connection",
     newNetwork: sharedConnection,
     hasNoPeerLinks,
+    usesBroker: true,
     sendNoise,
     openHandles,
   },

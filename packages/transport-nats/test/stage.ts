@@ -23,6 +23,7 @@ export type Actor = {
 
 type Settings = Omit<Partial<NatsTransportOptions & NatsOwnConnection>, "connection"> & {
   readonly identity?: Partial<TransportIdentity>;
+  readonly isDiscoverable?: boolean;
 };
 
 /** Fast enough for tests, slow enough for a busy machine. */
@@ -42,7 +43,11 @@ export class Stage {
     return new Stage(await NatsServer.start({ config }));
   }
 
-  make({ identity: _identity, ...settings }: Settings = {}): NatsTransport {
+  make({
+    identity: _identity,
+    isDiscoverable: _isDiscoverable,
+    ...settings
+  }: Settings = {}): NatsTransport {
     const transport = natsTransport({
       servers: this.broker.url,
       codec: plainCodec(),
@@ -60,6 +65,7 @@ export class Stage {
     const start = () =>
       transport.start({
         identity: { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i`, ...settings.identity },
+        hasNamedMembers: settings.isDiscoverable !== true,
         onMessage: (message) => actor.messages.push(message),
         onEvent: (event) => actor.events.push(event),
       });

@@ -92,7 +92,7 @@ export function declareDiscovery(suite: TransportSuite): void {
   });
 }
 
-function discoveryOf({ transport }: TestServer): Discovery {
+export function discoveryOf({ transport }: TestServer): Discovery {
   assertThat(transport.discovery !== undefined, "a transport with addresses has discovery");
   return transport.discovery;
 }

@@ -41,8 +41,13 @@ export type TransportConformance = {
   readonly hasNoPeerLinks?: string;
   /** Sends arbitrary bytes to the address at which a started server listens. */
   readonly sendNoise?: (server: TestServer, bytes: Uint8Array) => Promise<void>;
-  /** Returns the address (`host:port`) of a started server. Required with `discovery`. */
+  /**
+   * Returns the address (`host:port`) of a started server. Required with `discovery`, unless
+   * `usesBroker` is set.
+   */
   readonly addressOf?: (server: TestServer) => string;
+  /** True for a transport with `usesBroker`. It selects the cases of discovery through a broker. */
+  readonly usesBroker?: boolean;
   /** Counts the open handles of transports, for example sockets. */
   readonly openHandles?: () => number;
 };

@@ -15,6 +15,7 @@ import {
   withDeadline,
 } from "../harness.ts";
 import { declareAddressBook } from "./address-book.ts";
+import { declareBrokerDiscovery } from "./broker-discovery.ts";
 import { declareDiscovery } from "./discovery.ts";
 import {
   assertOnlyMarkers,
@@ -51,7 +52,8 @@ export function transportConformance(
     suite.group("peers", () => declarePeers(suite));
     suite.group("stress", () => declareStress(suite));
     suite.group("address book", () => declareAddressBook(suite));
-    suite.group("discovery", () => declareDiscovery(suite));
+    const declare = options.usesBroker === true ? declareBrokerDiscovery : declareDiscovery;
+    suite.group("discovery", () => declare(suite));
   });
 }
 

@@ -674,6 +674,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#members.start(this.#loop.clock.now());
     await transport.start({
       identity: { clusterName, nodeId, incarnation },
+      hasNamedMembers: this.#options.nodeId !== undefined,
       onMessage: (message, sender) => this.#members.receive(message, sender),
       onEvent: (event) => this.#handle({ type: "transportEvent", event }),
     });

@@ -166,6 +166,6 @@ function eventOf(
 }
 
 /** Settles with the result of `work` after a delay, unless the process has ended. */
-function later<T>(process: Process, delayMs: number, work: () => T): Promise<T> {
+export function later<T>(process: Process, delayMs: number, work: () => T): Promise<T> {
   return new Promise<void>((resolve) => process.postResult(delayMs, resolve)).then(work);
 }

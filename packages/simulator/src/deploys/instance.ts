@@ -10,6 +10,7 @@ import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import type { AddressNetwork, Host } from "./address-network.ts";
+import type { BrokerNetwork } from "./broker-network.ts";
 import type { Dns } from "./dns.ts";
 import { type DeployState, state, type Writes } from "./writes.ts";
 
@@ -26,7 +27,8 @@ export type Platform = {
   readonly world: World;
   readonly random: SeededRandom;
   readonly dns: Dns;
-  readonly network: AddressNetwork;
+  readonly network: AddressNetwork | BrokerNetwork;
+  readonly broker: BrokerNetwork | undefined;
   readonly writes: Writes;
   readonly bootstrapUntil: string;
   wallTime(): number;
@@ -41,7 +43,7 @@ export type InstanceOptions = {
   readonly disk: Disk | undefined;
   /**
    * - `wrongVolume`: the disk is a copy, or belongs to another cluster, so the node may reject it.
-   * - `noPeers`: the option `peers` is missing. No caller uses this instance.
+   * - `noPeers`: `peers` or the broker is missing. No caller uses this instance.
    */
   readonly mistake?: "wrongVolume" | "noPeers" | undefined;
 };
@@ -156,12 +158,13 @@ export class Instance {
     const { voters, disk, mistake } = this.options;
     const { process } = this.#host;
     const originMs = this.#random.integer(1_000_000);
+    const isAlone = mistake === "noPeers";
     const common = {
       cluster: "deploys",
-      peers: mistake === "noPeers" ? undefined : "app.internal:7100",
+      peers: isAlone || site.broker !== undefined ? undefined : "app.internal:7100",
       voters,
       state,
-      transport: () => site.network.transport(this.#host),
+      transport: isAlone ? undefined : site.network.transport(this.#host),
       clock: new ProcessClock(process, { originMs, rate: 1 }),
       wallClock: () => site.wallTime(),
       random: this.#random.fork().next,

@@ -1,5 +1,5 @@
-// `simulateDeploys`: starts instances that find each other by DNS, and then runs a random sequence
-// of deploys and accidents.
+// `simulateDeploys`: starts instances that find each other by DNS or a broker, and then runs a
+// random sequence of deploys and accidents.
 
 import { invalidOption } from "../options/invalid-option.ts";
 import { SeededRandom } from "../world/random.ts";
@@ -12,6 +12,8 @@ export type DeployOptions = {
   readonly seed: number;
   /** True for instances without disks. */
   readonly ephemeral?: boolean;
+  /** True for instances that find each other through a broker instead of DNS. */
+  readonly broker?: boolean;
   /** The option `voters` at the first start. */
   readonly voters?: 1 | 3 | 5;
   /** The steps from which the seed chooses three. Steps that do not fit the cluster are skipped. */
@@ -21,6 +23,7 @@ export type DeployOptions = {
 /** A run of deploys in which every property held. */
 export type DeployResult = {
   readonly isEphemeral: boolean;
+  readonly usesBroker: boolean;
   /** The steps after the first start. */
   readonly steps: readonly StepName[];
   readonly acknowledgedWrites: number;
@@ -44,8 +47,9 @@ const allSteps = Object.keys(steps) as readonly StepName[];
 
 /**
  * Deploys instances with `peers` and `voters` under load, with stale and partial DNS answers,
- * reused addresses and lost messages. Checks that only one cluster acknowledges writes, that no
- * write is lost, that each step ends, and that the cluster has the wanted voters in the end.
+ * reused addresses and lost messages. Every third seed has a broker, which can split or stop.
+ * Checks that only one cluster acknowledges writes, that no write is lost, that each step ends, and
+ * that the cluster has the wanted voters in the end.
  *
  * The same options give the same run. Rejects with a `DeployFailure` if a property is violated, and
  * with `QUORATE_OPTIONS_INVALID` on invalid options.
@@ -54,7 +58,8 @@ export async function simulateDeploys(options: DeployOptions): Promise<DeployRes
   checkOptions(options);
   const random = new SeededRandom(options.seed);
   const drawsEphemeral = random.chance(1 / 3);
-  const site = new Site(random, { isEphemeral: options.ephemeral ?? drawsEphemeral });
+  const usesBroker = options.broker ?? options.seed % 3 === 0;
+  const site = new Site(random, { isEphemeral: options.ephemeral ?? drawsEphemeral, usesBroker });
   const drawnVoters = random.pick([1, 3, 3, 3, 5]);
   site.voters = options.voters ?? drawnVoters;
   const { world, writes } = site;
@@ -68,6 +73,7 @@ export async function simulateDeploys(options: DeployOptions): Promise<DeployRes
   if (site.violation !== undefined) throw failureOf(site, site.violation, options);
   return {
     isEphemeral: site.isEphemeral,
+    usesBroker,
     steps: done,
     acknowledgedWrites: writes.acknowledged,
     clusters: writes.clusters,
@@ -129,9 +135,10 @@ function hasWantedMembers(site: Site): boolean {
 function failureOf(site: Site, violation: Violation, options: DeployOptions): DeployFailure {
   const { seed } = options;
   const kind = site.isEphemeral ? "without disks" : "with disks";
+  const discovery = site.broker === undefined ? "DNS" : "a broker";
   const paragraphs = [
     `${violation.property} does not hold after ${site.world.nowMs.toFixed(3)} ms ` +
-      `(seed ${seed}, ${kind}): ${violation.finding}`,
+      `(seed ${seed}, ${kind}, with ${discovery}): ${violation.finding}`,
     ["The latest events:", ...site.world.trace.describeLatest()].join("\n"),
     ["The instances:", ...site.running.map((instance) => instance.describe())].join("\n"),
     `The same run again: await simulateDeploys(${JSON.stringify(options)})`,
@@ -142,9 +149,10 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
 
 function checkOptions(options: unknown): void {
   const given: Readonly<Record<string, unknown>> = Object(options);
-  const { seed, ephemeral = false, voters = 3, steps: names = [] } = given;
+  const { seed, ephemeral = false, broker = false, voters = 3, steps: names = [] } = given;
   if (!Number.isSafeInteger(seed)) throw invalidOption("seed is not a safe integer: give one");
   if (typeof ephemeral !== "boolean") throw invalidOption("ephemeral is not true or false");
+  if (typeof broker !== "boolean") throw invalidOption("broker is not true or false");
   if (voters !== 1 && voters !== 3 && voters !== 5) throw invalidOption("voters is not 1, 3 or 5");
   if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {
     throw invalidOption(`steps is not a list of these names: ${allSteps.join(", ")}`);

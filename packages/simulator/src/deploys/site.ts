@@ -7,6 +7,7 @@ import { Disk } from "../ports/disk.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { World } from "../world/world.ts";
 import { AddressNetwork } from "./address-network.ts";
+import { BrokerNetwork } from "./broker-network.ts";
 import { Dns } from "./dns.ts";
 import { Instance, type InstanceOptions, type Platform } from "./instance.ts";
 import { Writes } from "./writes.ts";
@@ -20,12 +21,16 @@ const POLL_MS = 20;
 
 export type Violation = { readonly property: string; readonly finding: string };
 
+type SiteOptions = { readonly isEphemeral: boolean; readonly usesBroker: boolean };
+
 export class Site implements Platform {
   readonly world: World = new World();
   readonly random: SeededRandom;
   readonly isEphemeral: boolean;
   readonly dns: Dns;
-  readonly network: AddressNetwork;
+  readonly network: AddressNetwork | BrokerNetwork;
+  /** The network, if the instances find each other through a broker instead of DNS. */
+  readonly broker: BrokerNetwork | undefined;
   readonly writes: Writes;
   readonly bootstrapUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
   /** The option `voters` of the instances that start from now on. */
@@ -35,11 +40,12 @@ export class Site implements Platform {
   readonly #instances: Instance[] = [];
   #wallAheadMs = 0;
 
-  constructor(random: SeededRandom, { isEphemeral }: { readonly isEphemeral: boolean }) {
+  constructor(random: SeededRandom, { isEphemeral, usesBroker }: SiteOptions) {
     this.random = random;
     this.isEphemeral = isEphemeral;
     this.dns = new Dns(this.world, random.fork());
-    this.network = new AddressNetwork(random.fork());
+    if (usesBroker) this.broker = new BrokerNetwork(random.fork(), () => this.dns.omission);
+    this.network = this.broker ?? new AddressNetwork(random.fork());
     this.writes = new Writes(this.world, (property, finding) => this.report(property, finding));
     this.world.settleAfterEveryEvent();
   }

@@ -22,12 +22,15 @@ export type StepName =
   | "lateReturn"
   | "restartAll"
   | "partition"
+  | "splitBroker"
+  | "brokerOutage"
   | "killMajority"
   | "clonedVolumes"
   | "ranAlone"
   | "missingVolumes";
 
 const hasSpareVoter = (site: Site): boolean => site.voters >= 3;
+const hasBroker = (site: Site): boolean => site.broker !== undefined;
 const hasDisks = (site: Site): boolean => !site.isEphemeral;
 
 export const steps: Readonly<Record<StepName, Step>> = {
@@ -39,7 +42,9 @@ export const steps: Readonly<Record<StepName, Step>> = {
   crashes: { run: crashes, isPossible: hasSpareVoter },
   lateReturn: { run: lateReturn, isPossible: (site) => hasSpareVoter(site) && hasDisks(site) },
   restartAll: { run: restartAll },
-  partition: { run: partition },
+  partition: { run: partition, isPossible: (site) => !hasBroker(site) },
+  splitBroker: { run: splitBroker, isPossible: hasBroker },
+  brokerOutage: { run: brokerOutage, isPossible: hasBroker },
   // A cluster with disks would need `quorate recover` after this step.
   killMajority: { run: killMajority, isPossible: (site) => site.isEphemeral },
   clonedVolumes: { run: clonedVolumes, isPossible: hasDisks },
@@ -59,12 +64,26 @@ export async function firstStart(site: Site): Promise<void> {
     site.start();
     await site.sleep(random.between(0, maxGapMs));
   }
-  if (hasSpareVoter(site) && random.chance(0.5)) {
+  if (hasBroker(site) && random.chance(0.5)) {
+    await splitFirstStart(site);
+  } else if (hasSpareVoter(site) && random.chance(0.5)) {
     await (random.chance(0.5) ? site.sleep(random.between(0, 10_000)) : untilElection(site));
     await replaceCrashed(site);
   }
   await site.untilReady();
   await stopSpares(site);
+}
+
+/** Splits the broker before or during the first election. At most one half has enough instances. */
+async function splitFirstStart(site: Site): Promise<void> {
+  const { random } = site;
+  if (random.chance(0.5)) await untilElection(site);
+  const cutOff = site.pick(random.integer(site.voters));
+  // Without disks, a cluster ends if the split separates the majority of its voters for 20 s.
+  const maxMs = site.isEphemeral ? 15_000 : 35_000;
+  site.network.cutOff(cutOff.map(({ options }) => options.address));
+  await site.sleep(random.between(1000, maxMs));
+  site.network.cutOff([]);
 }
 
 /** Waits for the first election. A crash within those few milliseconds is the hardest case. */
@@ -172,6 +191,36 @@ async function partition(site: Site): Promise<void> {
   await site.sleep(random.between(10_000, 35_000));
   dns.hides = () => false;
   network.cutOff([]);
+  await site.untilReady();
+  await untilAllWrite(site);
+  await stopSpares(site);
+}
+
+/** Starts new instances on the far half of a split broker, with a minority of the old ones. */
+async function splitBroker(site: Site): Promise<void> {
+  const { random, network } = site;
+  const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
+  // While bootstrapping is allowed, `voters` instances that find no data bootstrap a second
+  // cluster.
+  const findsData = hasDisks(site) && minority.length > 0;
+  const count = site.mayBootstrap && !findsData ? site.voters - 1 - minority.length : site.voters;
+  const cutOff = [...minority, ...site.startMany(count)];
+  network.cutOff(cutOff.map(({ options }) => options.address));
+  await site.sleep(random.between(10_000, 35_000));
+  network.cutOff([]);
+  await site.untilReady();
+  await untilAllWrite(site);
+  await stopSpares(site);
+}
+
+/** Starts enough instances for a new cluster while the broker is down. */
+async function brokerOutage(site: Site): Promise<void> {
+  const outageMs = site.random.between(1000, 35_000);
+  site.writes.mayLoseCluster = site.isEphemeral && outageMs > 15_000;
+  site.broker?.setDown(true);
+  site.startMany(site.voters);
+  await site.sleep(outageMs);
+  site.broker?.setDown(false);
   await site.untilReady();
   await untilAllWrite(site);
   await stopSpares(site);

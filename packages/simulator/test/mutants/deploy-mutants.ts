@@ -22,6 +22,28 @@ const mistakes: readonly Mutant[] = [
     deploys: { steps: [], voters: 1 },
   },
   {
+    name: "bootstraps a cluster on one half of a split broker after bootstrapUntil",
+    edits: [
+      inRaft(
+        "members/identity/identity.ts",
+        'if (deployment.isAlone) return "granted";',
+        'if (deployment.isAlone || deployment.instances?.usesBroker) return "granted";',
+      ),
+    ],
+    deploys: { steps: ["splitBroker"], voters: 3, ephemeral: false, broker: true },
+  },
+  {
+    name: "takes the responses through a broker for a complete list",
+    edits: [
+      inRaft(
+        "members/bootstrap/initial-voters.ts",
+        "return isDns &&",
+        "return isDns && !instances.usesBroker &&",
+      ),
+    ],
+    deploys: { steps: [], voters: 1, broker: true },
+  },
+  {
     name: "keeps the initial voters of an interrupted first start for ever",
     edits: [
       inRaft(
@@ -106,5 +128,6 @@ const mistakes: readonly Mutant[] = [
 
 export const deployMutants: readonly Mutant[] = mistakes.map((mistake) => ({
   ...mistake,
+  deploys: { broker: false, ...mistake.deploys },
   workload: "deploys",
 }));

@@ -11,7 +11,10 @@ import type { NodeId, RaftStatus } from "@quorate/core";
 import type { DiscoveryResult, Gap } from "../peers/peer-discovery.ts";
 
 /** The instances that `peers` leads to, and the number of initial voters to choose among them. */
-export type Instances = DiscoveryResult & { readonly voters: number };
+export type Instances = DiscoveryResult & {
+  readonly voters: number;
+  readonly usesBroker?: boolean;
+};
 
 /** Why the instances are not ready to choose initial voters. */
 export type InstancesWaitReason =

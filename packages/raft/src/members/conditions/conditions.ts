@@ -109,7 +109,8 @@ export class Conditions {
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
     const { instances, isAlone } = deployment;
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
-    return [noLeader({ id, voters, silent, replaced, gap: instances?.gap, isAlone, peers })];
+    const { gap, usesBroker } = instances ?? {};
+    return [noLeader({ id, voters, silent, replaced, gap, usesBroker, isAlone, peers })];
   }
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */

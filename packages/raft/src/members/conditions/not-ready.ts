@@ -27,7 +27,8 @@ export function notBootstrapped(
   cause: WaitReason,
   around: Surroundings,
 ): Condition {
-  const [reason, hint] = describeWaitReason(node, cause, around);
+  const ofBroker = node.instances?.usesBroker === true ? describeWithBroker(cause) : undefined;
+  const [reason, hint] = ofBroker ?? describeWaitReason(node, cause, around);
   const detail = `${node.id} has no data and bootstraps no cluster: ${reason}`;
   const condition = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
   return cause.type === "noAnswer" ? { ...condition, lacksInitialVoters: true } : condition;
@@ -41,6 +42,7 @@ export type Leaderless = {
   /** The voters in whose place a node with another disk runs. They may also be silent. */
   readonly replaced: readonly NodeId[];
   readonly gap: Gap | undefined;
+  readonly usesBroker?: boolean | undefined;
   /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
   readonly peers: PeerRegistry;
@@ -58,7 +60,8 @@ export function noLeader(node: Leaderless): Condition {
     : hintsWithoutMajority({ ...node, silent });
   if (isAlone) {
     // The other members probably run, and a recovery would create a second cluster.
-    const hint = "this data belongs to a cluster of several members, so set peers";
+    const hint =
+      "this data belongs to a cluster of several members, so set peers, or its transport";
     return { code: "QUORATE_NO_LEADER", detail: details.join(". "), hint };
   }
   if (replaced.length > 0) {
@@ -67,8 +70,8 @@ export function noLeader(node: Leaderless): Condition {
   }
   if (silent.length > 0) details.push(`No answer: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
-    const [reason, hint] = describeGap(gap);
-    details.push(`In peers, ${reason}`);
+    const [reason, hint] = node.usesBroker === true ? describeBrokerGap(gap) : describeGap(gap);
+    details.push(`In ${node.usesBroker === true ? "discovery" : "peers"}, ${reason}`);
     hints.unshift(hint);
   }
   return { code: "QUORATE_NO_LEADER", detail: details.join(". "), hint: hints.join("; ") };
@@ -133,6 +136,28 @@ function describeWaitReason(
         `wait: it chooses other initial voters after ${FIRST_START_MS / 1000} s`,
       ];
   }
+}
+
+/** Replaces the texts that advise to check `peers` and DNS. */
+function describeWithBroker(cause: WaitReason): ReasonAndHint | undefined {
+  if (cause.type === "gap") return describeBrokerGap(cause.gap);
+  if (cause.type === "tooFew") {
+    return [
+      `voters is ${cause.voters}, but it finds only ${cause.found} of them through the broker`,
+      "start more nodes with the same broker, subject prefix and cluster name. " +
+        "To run a single node, set voters to 1",
+    ];
+  }
+  if (cause.type !== "dnsChanges") return undefined;
+  return [
+    `the same nodes must respond through the broker for ${STABLE_DNS_MS / 1000} s`,
+    "wait until all nodes run",
+  ];
+}
+
+function describeBrokerGap(gap: Gap): ReasonAndHint {
+  if (gap.type === "pending") return ["not all nodes have responded through the broker", "wait"];
+  return [printable(gap.cause), "check the broker, its permissions, and the connections to it"];
 }
 
 function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAndHint {

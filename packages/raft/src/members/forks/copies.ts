@@ -48,7 +48,10 @@ export class Copies {
     const hasStayed = isNamed && home === peers.peerAddressOf(deployment.ownAddress);
     this.#dependencies = dependencies;
     this.#home = home;
-    this.#isMember = !identity.hasData || hasStayed || loop.transport.discovery === undefined;
+    const { discovery, usesBroker = false } = loop.transport;
+    // Named members do not announce themselves through a broker.
+    const canSearch = discovery !== undefined && !(isNamed && usesBroker);
+    this.#isMember = !identity.hasData || hasStayed || !canSearch;
   }
 
   /** The addresses of the other processes. */

@@ -6,7 +6,10 @@ import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
 export type MemberAddress = {
-  /** For the other members, as `HOST:PORT`. Missing where the transport needs no addresses. */
+  /**
+   * For the other members, as `HOST:PORT`, or `PROCESS@HOST` through a broker. Missing where the
+   * transport needs no addresses.
+   */
   readonly peer?: string;
   /** The base address of the HTTP interface, such as `http://127.0.0.1:8101`. */
   readonly http?: string;
@@ -83,7 +86,7 @@ export function advertisedAt(host: string, { http, client }: Advertised = {}): A
 
 /** Returns this node's addresses for the log. `peer` is undefined for a member that runs alone. */
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
-  const host = parseHostPort(peer ?? "")?.host ?? "127.0.0.1";
+  const host = hostOf(peer ?? "") ?? "127.0.0.1";
   const advertised = advertisedAt(formatHost(host), advertise);
   const { name, version } = advertise ?? {};
   return JSON.stringify({ peer, ...advertised, name, version });
@@ -95,6 +98,11 @@ export function labelIn(text: string): Label {
   const { name, version } = JSON.parse(text);
   const label = { name, version };
   return schema.object<Label>(labelFields)(label, "label") === undefined ? label : {};
+}
+
+/** Returns the host in `host:port`, or in the `process@host` of a broker. */
+function hostOf(peer: string): string | undefined {
+  return parseHostPort(peer)?.host ?? peer.split("@")[1];
 }
 
 export function peerAddressIn(text: string): string | undefined {

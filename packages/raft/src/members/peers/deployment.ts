@@ -1,5 +1,8 @@
 // How this node is deployed: with named members, with `peers`, or alone. From that follow its own
 // address and, with `peers`, the instances that it has discovered.
+//
+// A broker takes the place of `peers`. It cannot report which nodes are missing, so all rules treat
+// it like a DNS name with partial answers.
 
 import { isRemoteAddress } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
@@ -25,6 +28,9 @@ type Dependencies = {
   readonly onChange: () => void;
 };
 
+/** A broker resolves every name to the nodes of the cluster. */
+const BROKER = "the broker";
+
 export class Deployment {
   /** Undefined without `peers`. */
   readonly peerDiscovery: PeerDiscovery | undefined;
@@ -41,7 +47,11 @@ export class Deployment {
   constructor({ loop, options, peers, onChange }: Dependencies) {
     const { id, configuration } = loop.raft.options;
     const { discovery } = loop.transport;
-    const { peers: names, address, advertise } = options;
+    const { advertise } = options;
+    const usesBroker = options.nodeId === undefined && loop.transport.usesBroker === true;
+    // A broker needs no addresses. They may stay in the options, for a return to TCP.
+    const names = usesBroker ? BROKER : options.peers;
+    const address = usesBroker ? undefined : options.address;
     const onResult = (): void => {
       // Keep the last known address. An instance disappears from DNS some time before it stops.
       const own = address ?? this.peerDiscovery?.ownAddress;
@@ -80,8 +90,8 @@ export class Deployment {
 
   /** False only if all nodes run on this machine, where no volume can be missing by accident. */
   get isBeyondLoopback(): boolean {
-    const isDns = this.peerDiscovery?.result.isDns === true;
-    const { isRemote } = this.#loop.transport;
+    const { isRemote, usesBroker = false } = this.#loop.transport;
+    const isDns = !usesBroker && this.peerDiscovery?.result.isDns === true;
     if (isDns || this.#listsRemotePeer || isRemote === true) return true;
     // A broker on this machine may relay to other machines. A network in memory cannot.
     return isRemote === false && this.#listsRemoteHttp;
@@ -90,7 +100,8 @@ export class Deployment {
   /** The instances that `peers` leads to; undefined without `peers`. */
   get instances(): Instances | undefined {
     if (this.peerDiscovery === undefined) return undefined;
-    return { ...this.peerDiscovery.result, voters: this.#options.voters ?? 1 };
+    const { usesBroker = false } = this.#loop.transport;
+    return { ...this.peerDiscovery.result, usesBroker, voters: this.#options.voters ?? 1 };
   }
 
   /**

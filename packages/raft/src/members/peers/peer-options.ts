@@ -16,7 +16,7 @@ export type PeersOptions = {
    *
    * Requires `voters`, and a transport with `discovery`. With DNS, empty nodes bootstrap a cluster
    * only with `bootstrapUntil`. Without `peers` and named members, the node is a cluster of its
-   * own.
+   * own. A transport with a broker finds the nodes itself, and ignores this option.
    */
   readonly peers?: string | readonly string[] | undefined;
   /**
@@ -35,6 +35,7 @@ export type PeersOptions = {
 type LocationOptions = PeersOptions & {
   readonly voters?: number | undefined;
   readonly listen?: string | number | undefined;
+  readonly transport?: unknown;
 };
 
 /** Limits the entries of a member that runs alone, so that a later transport can send them. */
@@ -105,10 +106,17 @@ export function checkPeerOptions(
     const hint = `pass both ${both}; or neither, so that the node draws its id`;
     throw invalid(missing[0], { message: `${missing[0]} is missing`, hint });
   }
-  if (options.peers !== undefined && options.voters === undefined) {
+  const findsPeers = options.peers !== undefined || (!isNamed && usesBroker(options));
+  if (findsPeers && options.voters === undefined) {
+    const source = options.peers === undefined ? "discovery through a broker" : "peers";
     const hint = "set it to the number of instances that vote, usually 3";
-    throw invalid("voters", { message: "peers requires the option voters", hint });
+    throw invalid("voters", { message: `${source} requires the option voters`, hint });
   }
+}
+
+/** True if the option `transport` finds the other nodes itself, so that `peers` is not needed. */
+export function usesBroker({ transport }: { readonly transport?: unknown }): boolean {
+  return Object(transport).usesBroker === true;
 }
 
 /** Returns the `host:port` for the transport. `[::]` stands for all interfaces. */
@@ -131,7 +139,7 @@ export function checkDiscovery({ peers }: LocationOptions, transport: Transport)
   throw invalid("peers", {
     message:
       "peers draws random node ids, but this transport cannot find nodes whose ids are unknown. " +
-      "NATS and TCP with a certificate for each node cannot",
+      "TCP with a certificate for each node cannot",
     hint: "use tcp({ codec, secret }), or name the members instead of peers",
   });
 }

@@ -1,0 +1,77 @@
+// The tests of `discovery` through a broker: servers find each other without any address.
+
+import type { FoundServer } from "@quorate/contracts";
+import {
+  assertEqual,
+  assertRejects,
+  assertThat,
+  failureOf,
+  type Suite,
+  withDeadline,
+} from "../harness.ts";
+import { discoveryOf } from "./discovery.ts";
+import type { TestServer, TransportConformance, TransportSession } from "./session.ts";
+
+/** A single lookup may omit a slow server, or still contain a closed one. */
+const MAX_LOOKUPS = 20;
+
+/** Declares the tests for a transport with `usesBroker`. */
+export function declareBrokerDiscovery(suite: Suite<TransportConformance, TransportSession>): void {
+  suite.law(
+    "finds itself and servers that are not peers, in its cluster only",
+    async ({ start }) => {
+      const n1 = await start("n1");
+      const n2 = await start("n2");
+      await start("n3", { clusterName: "c-2" });
+      n1.setPeers([]);
+      n2.setPeers([]);
+      const ids = (await findServers(n1, 2)).map(({ nodeId }) => nodeId);
+      assertEqual(ids.toSorted(), ["n1", "n2"], "the node ids");
+      assertEqual(n2.messages, [], "the messages of a found server");
+      assertEqual(n1.transport.usesBroker, true, "usesBroker");
+    },
+  );
+
+  suite.law("distinguishes a copy of the server from itself and from others", async ({ start }) => {
+    const n1 = await start("n1");
+    await start("n2");
+    await start("n3", { nodeId: "n1", incarnation: "n1-i" });
+    const copies = (await findServers(n1, 3)).filter(({ isCopy }) => isCopy);
+    assertEqual(
+      copies.map(({ nodeId }) => nodeId),
+      ["n1"],
+      "the copies",
+    );
+  });
+
+  suite.law("finds a server at its own address until it closes", async ({ connect }) => {
+    const [n1, n2] = await connect();
+    const [found] = await findServers(n2, 2);
+    const address = found?.ownAddress ?? "";
+    assertThat(/^[^@]+@[^@]+$/.test(address), "the address has the form process@host");
+    assertEqual((await discoveryOf(n1).identify(address)).nodeId, "n2", "the node id");
+    await n2.transport.close();
+    await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
+    await findServers(n1, 1);
+  });
+
+  suite.law("settles a lookup in flight at close, and rejects later ones", async ({ start }) => {
+    const n1 = await start("n1");
+    const inFlight = failureOf(discoveryOf(n1).resolve(""));
+    await n1.transport.close();
+    await withDeadline(inFlight, "the lookup in flight settles");
+    await assertRejects(discoveryOf(n1).resolve(""), "QUORATE_CLOSED", "resolve");
+    await assertRejects(discoveryOf(n1).identify("1@host"), "QUORATE_CLOSED", "identify");
+  });
+}
+
+/** Repeats the lookup until it has `count` addresses, and identifies them. */
+async function findServers(server: TestServer, count: number): Promise<readonly FoundServer[]> {
+  const discovery = discoveryOf(server);
+  let addresses: readonly string[] = [];
+  for (let lookups = 0; lookups < MAX_LOOKUPS && addresses.length !== count; lookups += 1) {
+    addresses = await discovery.resolve("");
+  }
+  assertEqual(addresses.length, count, "the number of addresses");
+  return Promise.all(addresses.map((address) => discovery.identify(address)));
+}

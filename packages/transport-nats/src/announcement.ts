@@ -1,0 +1,43 @@
+// The content of the requests and responses of discovery.ts. It is JSON whatever the codec is, so
+// that an operator can read it with `nats sub`.
+
+import { idSchema, schema } from "@quorate/contracts/internal";
+
+/** Describes the process that sends it. */
+export type Announcement = {
+  readonly nodeId: string;
+  readonly incarnation: string;
+  /** `process@host`. Two processes on copies of one store differ only in this field. */
+  readonly address: string;
+  /** The host name of the sender's machine. */
+  readonly machine: string;
+  /** In a request: the only address that must respond. */
+  readonly wanted?: string | undefined;
+};
+
+const MAX_BYTES = 8192;
+const ADDRESS = /^\w{1,64}@[!-~]{1,255}$/;
+
+const announcementSchema = schema.object<Announcement>({
+  nodeId: idSchema,
+  incarnation: idSchema,
+  address: schema.is("process@host", (value) => typeof value === "string" && ADDRESS.test(value)),
+  machine: schema.string,
+  wanted: schema.optional(schema.string),
+});
+
+export function encodeAnnouncement(announcement: Announcement): Uint8Array {
+  return Buffer.from(JSON.stringify(announcement));
+}
+
+/** Returns undefined if the bytes are not an announcement. */
+export function decodeAnnouncement(data: Uint8Array): Announcement | undefined {
+  if (data.length > MAX_BYTES) return undefined;
+  try {
+    const value: unknown = JSON.parse(Buffer.from(data).toString());
+    // The cast is safe, because the schema has checked the value.
+    return announcementSchema(value, "") === undefined ? (value as Announcement) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,197 @@
+// Finds the nodes of a cluster through the broker. A node publishes a request under the cluster's
+// subject, and every running node responds with an announcement. Nothing is stored in the broker.
+
+import { randomBytes } from "node:crypto";
+import { hostname } from "node:os";
+import {
+  type Discovery,
+  type FoundServer,
+  QuorateError,
+  type TransportIdentity,
+} from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
+import { type Announcement, decodeAnnouncement, encodeAnnouncement } from "./announcement.ts";
+import { type BrokerLink, within } from "./broker-link.ts";
+import type { Subjects } from "./subjects.ts";
+
+type Running = {
+  readonly identity: TransportIdentity;
+  readonly link: BrokerLink;
+  readonly subjects: Subjects;
+};
+
+/** A call of `identify` that waits for its response. */
+type Probe = { readonly address: string; readonly onFound: (found: Announcement) => void };
+
+/** How long `resolve` collects responses. A later response counts for the next call. */
+const COLLECT_MS = 250;
+/** How long `identify` waits for its response. */
+const PROBE_MS = 750;
+const BROKER_TIMEOUT_MS = 2000;
+/** Other users of the broker can announce any number of addresses. */
+const MAX_ADDRESSES = 1024;
+
+export class BrokerDiscovery implements Discovery {
+  /** True once a node on another machine was found. A broker on loopback can relay to others. */
+  hasFoundOtherMachine = false;
+  /** The addresses that have responded since the end of the previous `resolve`. */
+  readonly #responded = new Set<string>();
+  readonly #probes = new Set<Probe>();
+  /** Each function ends one wait for responses. */
+  readonly #waits = new Set<() => void>();
+  #running: Running | undefined;
+  #rejections = 0;
+  #own: Announcement | undefined;
+  #resolving: Promise<readonly string[]> | undefined;
+
+  start(running: Running): void {
+    this.#running = running;
+  }
+
+  close(): void {
+    this.#running = undefined;
+    for (const endWait of this.#waits) endWait();
+  }
+
+  resolve(): Promise<readonly string[]> {
+    this.#resolving ??= this.#collect().finally(() => {
+      this.#resolving = undefined;
+    });
+    return this.#resolving;
+  }
+
+  async identify(address: string): Promise<FoundServer> {
+    const own = this.#ownAnnouncement(this.#connected());
+    const found = address === own.address ? own : await this.#probe(address);
+    if (found === undefined) {
+      const message = `${printable(address)} does not respond through the broker`;
+      throw new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
+    }
+    const hasSameStore = found.nodeId === own.nodeId && found.incarnation === own.incarnation;
+    return { nodeId: found.nodeId, ownAddress: own.address, isCopy: hasSameStore && found !== own };
+  }
+
+  /** Handles a request or a response. Returns false if the data is neither. */
+  receive(subject: string, data: Uint8Array): boolean {
+    const sender = decodeAnnouncement(data);
+    const running = this.#running;
+    if (sender === undefined) return false;
+    if (running === undefined || !running.link.isUp) return true;
+    this.hasFoundOtherMachine ||= sender.machine !== this.#ownAnnouncement(running).machine;
+    if (subject === running.subjects.discoveryRequests) this.#onRequest(sender, running);
+    else this.#onResponse(sender);
+    return true;
+  }
+
+  /** Called if the broker's permissions reject a request or a response. */
+  onPublishRejected(): void {
+    this.#rejections += 1;
+  }
+
+  #onRequest({ nodeId, wanted }: Announcement, running: Running): void {
+    const own = this.#ownAnnouncement(running);
+    if (wanted !== undefined && wanted !== own.address) return;
+    const subject = running.subjects.discoveryResponses(nodeId);
+    if (subject !== undefined) running.link.publish(subject, encodeAnnouncement(own));
+  }
+
+  #onResponse(sender: Announcement): void {
+    if (this.#responded.size < MAX_ADDRESSES) this.#responded.add(sender.address);
+    for (const { address, onFound } of this.#probes) {
+      if (address === sender.address) onFound(sender);
+    }
+  }
+
+  async #collect(): Promise<readonly string[]> {
+    await this.#request({ wanted: undefined, waitMs: COLLECT_MS });
+    this.#responded.add(this.#ownAnnouncement(this.#connected()).address);
+    const addresses = [...this.#responded];
+    this.#responded.clear();
+    return addresses;
+  }
+
+  async #probe(address: string): Promise<Announcement | undefined> {
+    const { promise: response, resolve: onFound } = Promise.withResolvers<Announcement>();
+    const probe = { address, onFound };
+    this.#probes.add(probe);
+    try {
+      return await Promise.race([response, this.#request({ wanted: address, waitMs: PROBE_MS })]);
+    } finally {
+      this.#probes.delete(probe);
+    }
+  }
+
+  /** Publishes a request, and resolves when the time for its responses has passed. */
+  async #request({
+    wanted,
+    waitMs,
+  }: {
+    wanted: string | undefined;
+    waitMs: number;
+  }): Promise<undefined> {
+    const running = this.#connected();
+    const request = encodeAnnouncement({ ...this.#ownAnnouncement(running), wanted });
+    const rejectionsBefore = this.#rejections;
+    running.link.publish(running.subjects.discoveryRequests, request);
+    await this.#confirm();
+    await this.#wait(waitMs);
+    // If this process or the broker has stalled, responses are still on their way. Without them, a
+    // running cluster would look absent.
+    await this.#confirm();
+    if (this.#rejections > rejectionsBefore) {
+      const subjects = running.subjects.all;
+      throw lookupFailed(`the broker does not permit this user to publish to ${subjects}`);
+    }
+  }
+
+  /** Waits for one round trip to the broker. */
+  async #confirm(): Promise<void> {
+    const { link } = this.#connected();
+    const confirming = link.confirm().then(
+      () => true,
+      () => false,
+    );
+    const isConfirmed = await this.#wait(BROKER_TIMEOUT_MS, confirming);
+    if (isConfirmed !== true) throw lookupFailed("the broker does not respond");
+  }
+
+  /**
+   * Waits for `ms`, or until `result` resolves. `close` ends the wait, so that no timer remains.
+   */
+  async #wait(ms: number, result?: Promise<boolean>): Promise<boolean | undefined> {
+    this.#connected();
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const endWait = (): void => resolve(false);
+    this.#waits.add(endWait);
+    void result?.then(resolve);
+    return within(promise, ms).finally(() => this.#waits.delete(endWait));
+  }
+
+  /**
+   * Throws unless requests reach the broker. An empty result would mean that no other node runs.
+   */
+  #connected(): Running {
+    if (this.#running === undefined) {
+      const message = "discovery works only between start and close of the transport";
+      throw new QuorateError({ code: "QUORATE_CLOSED", message });
+    }
+    const { link } = this.#running;
+    if (!link.isUp) throw lookupFailed(`no connection to ${link.broker}`);
+    return this.#running;
+  }
+
+  #ownAnnouncement({ identity, link }: Running): Announcement {
+    this.#own ??= {
+      nodeId: identity.nodeId,
+      incarnation: identity.incarnation,
+      address: `${randomBytes(6).toString("hex")}@${link.ownHost ?? hostname()}`,
+      machine: hostname(),
+    };
+    return this.#own;
+  }
+}
+
+function lookupFailed(message: string): QuorateError {
+  const hint = "check that the broker runs, and its address and permissions";
+  return new QuorateError({ code: "QUORATE_LOOKUP_FAILED", message, hint });
+}

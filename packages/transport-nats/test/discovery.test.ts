@@ -1,0 +1,54 @@
+// Discovery with a broker that fails, restricts its users, or has other users.
+
+import { readFileSync } from "node:fs";
+import { connect } from "@nats-io/transport-node";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, expect, test } from "vitest";
+import { eventually } from "./eventually.ts";
+import { type Actor, eventsOf, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
+
+const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
+const [, sharedUser = ""] = /```hcl\n([^`]*user: orders[^`]*)```/.exec(readme) ?? [];
+const config = sharedUser.replaceAll("raft.orders.", "raft.c-1.");
+
+const resolveAt = async ({ transport }: Actor) => transport.discovery?.resolve("");
+
+function start(stage: Stage, nodeId: string): Promise<Actor> {
+  const servers = `nats://orders:secret@127.0.0.1:${stage.broker.port}`;
+  return stage.start(nodeId, { servers, isDiscoverable: true });
+}
+
+test("a lookup fails while the broker is down, and finds all nodes after its restart", async () => {
+  await using stage = await Stage.open(config);
+  const n1 = await start(stage, "n1");
+  await start(stage, "n2");
+  await stage.broker.kill();
+  await expect(resolveAt(n1)).rejects.toMatchObject({ code: "QUORATE_LOOKUP_FAILED" });
+  await stage.broker.restart();
+  await expect.poll(() => resolveAt(n1), { timeout: 20_000 }).toHaveLength(2);
+});
+
+test("a node that may not publish its request does not conclude that it is alone", async () => {
+  await using stage = await Stage.open(config.replace('publish: ["raft', 'publish: ["other'));
+  await expect(resolveAt(await start(stage, "n1"))).rejects.toThrow("publish to raft.c-1.>");
+});
+
+test("a node that may not receive requests does not start", async () => {
+  await using stage = await Stage.open(config.replaceAll("c-1.>", "c-1.n1.*"));
+  await expect(start(stage, "n1")).rejects.toThrow("subscribe to raft.c-1.=nodes.all");
+});
+
+test("noise is reported, and a node on another machine makes a local broker remote", async () => {
+  await using stage = await Stage.open();
+  const n1 = await start(stage, "n1");
+  expect(n1.transport.isRemote).toBe(false);
+  const other = await connect({ servers: stage.broker.url });
+  const request = { nodeId: "n2", incarnation: "i", address: "1@10.0.0.2", machine: "elsewhere" };
+  for (const data of ["{", "null", JSON.stringify(request)])
+    other.publish("raft.c-1.=nodes.all", data);
+  await other.drain();
+  await eventually(() => expect(n1.transport.isRemote).toBe(true));
+  await eventually(() => expect(eventsOf(n1, "garbageReceived")).not.toEqual([]));
+});
