@@ -4,7 +4,7 @@
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
-import { natsTransport } from "@quorate/transport-nats";
+import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { tcp } from "@quorate/transport-tcp";
 import { freeAddresses } from "./free-addresses.ts";
@@ -15,8 +15,7 @@ const broker = await NatsServer.start(); // in production, use your existing NAT
 const transports = {
   "in memory": (id: string) => network.transport(id),
   "over TCP": () => tcp({ codec: msgpackCodec() }),
-  "over NATS": () =>
-    natsTransport({ servers: broker.url, subjectPrefix: "raft", codec: msgpackCodec() }),
+  "over NATS": () => nats({ servers: broker.url, subjectPrefix: "raft", codec: msgpackCodec() }),
 };
 
 for (const [name, transportOf] of Object.entries(transports)) {

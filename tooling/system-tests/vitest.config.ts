@@ -1,4 +1,5 @@
 // Runs this package's tests with the settings that all packages share.
 import { packageTests } from "@quorate/repo/vitest-config";
+import { natsServerSetup } from "@quorate/testkit/setups";
 
-export default packageTests();
+export default packageTests({ e2e: { globalSetup: [natsServerSetup] } });

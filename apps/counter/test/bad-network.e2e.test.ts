@@ -5,7 +5,7 @@ import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { systemClock, type Transport } from "@quorate/contracts";
 import { faultyNetwork, memoryNetwork } from "@quorate/memory";
-import { natsTransport } from "@quorate/transport-nats";
+import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
@@ -37,7 +37,7 @@ function overTcp(): Promise<MakeTransport> {
 async function overNats(): Promise<MakeTransport> {
   const broker = await NatsServer.start();
   onTestFinished(() => broker.close());
-  return () => natsTransport({ servers: broker.url, codec: msgpackCodec() });
+  return () => nats({ servers: broker.url, codec: msgpackCodec() });
 }
 
 test.each([

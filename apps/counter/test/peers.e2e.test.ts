@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import type { ListedMember } from "@quorate/server/http";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
+import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { bin } from "./support/bin.ts";
 import { Site } from "./support/site.ts";
@@ -156,6 +157,17 @@ test("instances bootstrap a cluster, replace a lost disk, and grow from a restor
   for (const place of places) instances.start(place, `--data ~/new-${place}`);
   await instances.settled();
   expect(await site.quorate("counter get hits")).toBe("3\n");
+});
+
+test("instances find each other through a broker, without peers", async () => {
+  await using broker = await NatsServer.start();
+  const site = await Site.create();
+  const instances = new Instances(site);
+  const transport = { type: "nats", servers: [broker.url] };
+  site.configure("~/cluster.json", { cluster: "c", voters: 3, transport });
+  for (const place of places) instances.start(place, `--data ~/${place}`);
+  await instances.settled();
+  expect(await site.quorate("counter add hits 7")).toBe("7\n");
 });
 
 test("ephemeral instances keep their data while one of them is replaced", async () => {

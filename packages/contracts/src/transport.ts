@@ -204,6 +204,8 @@ export type FoundServer = {
  * broker, the caller included. Like DNS, a broker may omit servers without an error.
  */
 export type Discovery = {
+  /** True if the servers are found through a broker, so that nodes need no `peers`. */
+  readonly usesBroker?: boolean | undefined;
   /**
    * Returns the current addresses (`host:port`) of a name. The name is `host:port` or the name of
    * an SRV record. A name that does not exist has no addresses.
@@ -241,8 +243,6 @@ export type Transport = {
   readonly isRemote?: boolean | undefined;
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */
   readonly discovery?: Discovery | undefined;
-  /** True if `discovery` finds the servers through a broker, so that nodes need no `peers`. */
-  readonly usesBroker?: boolean | undefined;
   /**
    * Present if the transport was created without a codec. Returns a transport with the same options
    * and this codec. `start` of the package `quorate` calls it.

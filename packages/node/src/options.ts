@@ -73,7 +73,7 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   readonly state: S;
   /**
    * A transport, or a function that creates a transport from the address to listen on. A node
-   * without `members` and `peers` needs no transport, and starts only one with `usesBroker`.
+   * without `members` and `peers` needs no transport, and starts only one that uses a broker.
    */
   readonly transport?: Transport | ((address: string) => Transport) | undefined;
   /** The limits of the state. The leader's limits apply. */

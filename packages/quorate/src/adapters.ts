@@ -3,7 +3,7 @@
 
 import { resolve } from "node:path";
 import { msgpackCodec } from "@quorate/codec-msgpack";
-import type { Codec } from "@quorate/contracts";
+import type { Codec, Transport } from "@quorate/contracts";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { files } from "@quorate/storage-file";
 import { checkNoDatabaseIn } from "@quorate/storage-file/internal";
@@ -32,9 +32,16 @@ export function defaultStores(data: string): Stores {
 
 /** Returns the option `transport` for `startNode`. */
 export function transportOf(options: OwnOptions): OwnOptions["transport"] {
-  const { transport, codec, secret } = options;
-  if (transport !== undefined) return transport;
-  const protection = secret === undefined ? {} : { secret };
-  // The cast is safe, because `tcp` rejects any value that is not a codec.
-  return tcp({ ...protection, codec: (codec as Codec | undefined) ?? msgpackCodec() });
+  const { transport, secret } = options;
+  // The cast is safe, because a transport rejects any value that is not a codec.
+  const codec = (options.codec as Codec | undefined) ?? msgpackCodec();
+  if (transport === undefined) return tcp({ ...(secret !== undefined && { secret }), codec });
+  return needsCodec(transport) ? transport.withCodec(codec) : transport;
+}
+
+/** True for a transport that was created without a codec, such as `nats({ servers })`. */
+export function needsCodec(
+  transport: unknown,
+): transport is { withCodec(codec: Codec): Transport } {
+  return typeof Object(transport).withCodec === "function";
 }

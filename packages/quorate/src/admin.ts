@@ -1,7 +1,7 @@
 // The option `admin`: an HTTP port that opens and closes with its node. The server is loaded only
 // if the option is set.
 
-import { QuorateError } from "@quorate/contracts";
+import { QuorateError, type Transport } from "@quorate/contracts";
 import { check, formatHost, isLoopback, parseHostPort, schema } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -80,7 +80,9 @@ export async function checkAdmin(admin: Admin): Promise<void> {
  */
 export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising): Advertising {
   const { id = "", members, advertise } = options;
-  const isUnreachable = isLoopback(admin.host) && !addressesOf(options).every(isLoopback);
+  const { isRemote }: Partial<Transport> = Object(options.transport);
+  const isOnOneMachine = isRemote !== true && addressesOf(options).every(isLoopback);
+  const isUnreachable = isLoopback(admin.host) && !isOnOneMachine;
   if (admin.port === 0 || isUnreachable) return {};
   const host = ["0.0.0.0", "::"].includes(admin.host) ? "{host}" : formatHost(admin.host);
   const http = `${admin.tls === undefined ? "http" : "https"}://${host}:${admin.port}`;

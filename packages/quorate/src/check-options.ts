@@ -3,8 +3,8 @@
 import { QuorateError } from "@quorate/contracts";
 import { check, isLoopback, schema } from "@quorate/contracts/internal";
 import { optionNames } from "@quorate/node/internal";
-import type { OptionNames } from "@quorate/raft/internal";
-import { IN_MEMORY } from "./adapters.ts";
+import { type OptionNames, usesBroker } from "@quorate/raft/internal";
+import { IN_MEMORY, needsCodec } from "./adapters.ts";
 import type { OwnOptions } from "./options.ts";
 import { addressesOf } from "./addresses.ts";
 
@@ -41,6 +41,8 @@ type Conflict = {
   readonly options: readonly [Name, Name];
   readonly cause: string;
   readonly hint: string;
+  /** Default: always. */
+  readonly applies?: (options: OwnOptions) => boolean;
 };
 
 const withEphemeral = (name: Name, { cause }: Pick<Conflict, "cause">): Conflict => ({
@@ -61,10 +63,19 @@ const conflicts: readonly Conflict[] = [
   withEphemeral("storage", { cause: "an ephemeral node keeps its log in memory" }),
   withEphemeral("bootstrapUntil", { cause: "ephemeral nodes may always bootstrap a cluster" }),
   withAdapter("data", { adapter: "storage" }),
-  withAdapter("codec", { adapter: "transport" }),
+  {
+    ...withAdapter("codec", { adapter: "transport" }),
+    applies: ({ transport }) => !needsCodec(transport),
+  },
+  {
+    options: ["secret", "transport"],
+    cause: "nodes connect only to the broker, whose accounts and TLS protect the traffic",
+    hint: "remove secret, and connect to the broker with tls:// and a login",
+    applies: usesBroker,
+  },
   {
     ...withAdapter("secret", { adapter: "transport" }),
-    hint: "remove secret. Pass it to tcp({ secret }), or protect NATS with the broker's accounts",
+    hint: "remove secret. Pass it to tcp({ secret })",
   },
   {
     options: ["peers", "members"],
@@ -94,8 +105,8 @@ export function checkOptions(options: OwnOptions): void {
     check(optional(expected), { name, value, hint: hintFor(name, value) });
   }
   const isSet = (name: Name) => isSetIn(options, name);
-  for (const { options: pair, cause, hint } of conflicts) {
-    if (!pair.every(isSet)) continue;
+  for (const { options: pair, cause, hint, applies } of conflicts) {
+    if (!pair.every(isSet) || applies?.(options) === false) continue;
     throw invalid(pair[0], `${pair.join(" and ")} exclude each other: ${cause}`, hint);
   }
   if (isSet("id") !== isSet("members")) {

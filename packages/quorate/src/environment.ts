@@ -37,6 +37,11 @@ export async function withEnvironment<Options extends OwnOptions, Result>(
   }
 }
 
+/** True if the deploy provides a secret, even if an option has overridden it. */
+export function hasSecretVariable(): boolean {
+  return Boolean(process.env["QUORATE_SECRET"]);
+}
+
 /** An option wins over its own variable, and over a variable that would contradict it. */
 function defaultsFor(options: OwnOptions): Record<string, string> {
   const defaults: Record<string, string> = {};

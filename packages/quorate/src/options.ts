@@ -90,7 +90,8 @@ export type OwnOptions = {
     | undefined;
   /**
    * Replaces TCP. Pass a transport, or a function that receives the address to listen at and
-   * returns a transport.
+   * returns a transport. With `nats({ servers })`, nodes find each other through the broker, and
+   * `peers`, `listen` and `address` have no effect.
    */
   readonly transport?: Transport | ((address: string) => Transport) | AdapterModule | undefined;
   /** Replaces msgpack. All instances need the same codec. */

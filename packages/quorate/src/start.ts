@@ -2,12 +2,12 @@
 
 import type { Condition } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
-import { checkOptionNames } from "@quorate/raft/internal";
+import { checkOptionNames, usesBroker } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { IN_MEMORY, storesOf, transportOf } from "./adapters.ts";
 import { adminOptionsOf, advertiseAdmin, checkAdmin, serveAdmin } from "./admin.ts";
 import { checkOptions, startOptionNames } from "./check-options.ts";
-import { withEnvironment } from "./environment.ts";
+import { hasSecretVariable, withEnvironment } from "./environment.ts";
 import { defaultName, defaultVersion } from "./label.ts";
 import type { OwnOptions, StartOptions } from "./options.ts";
 import { listenOf, splitList } from "./addresses.ts";
@@ -55,6 +55,7 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
     if (admin !== undefined) await serveAdmin(node, admin);
     if (data === IN_MEMORY) await node.ready();
     else if (isAlone && options.secret !== undefined) node.warn(meantForCluster());
+    if (usesBroker(options) && hasSecretVariable()) node.warn(unusedSecret());
     return node;
   } catch (error) {
     await node.close({ timeoutMs: 0 });
@@ -63,7 +64,7 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
 }
 
 export function runsAlone(options: OwnOptions): boolean {
-  return options.peers === undefined && options.members === undefined;
+  return options.peers === undefined && options.members === undefined && !usesBroker(options);
 }
 
 /** A node that runs alone ignores these options, so one file serves a laptop and a cluster. */
@@ -76,7 +77,12 @@ const ignoredWhenAlone = {
 
 function clusterOptionsOf<S extends State>(options: StartOptions<S>) {
   const { peers, voters = 3 } = options;
-  const network = { transport: transportOf(options), listen: listenOf(options) };
+  const transport = transportOf(options);
+  // `peers` and `listen` are for TCP. They may stay, so that a swap changes only `transport`.
+  if (usesBroker(options) && options.members === undefined) {
+    return { transport, voters, peers: undefined, listen: undefined };
+  }
+  const network = { transport, listen: listenOf(options) };
   return peers === undefined ? network : { ...network, peers: splitList(peers), voters };
 }
 
@@ -84,4 +90,13 @@ function clusterOptionsOf<S extends State>(options: StartOptions<S>) {
 function meantForCluster(): Condition {
   const detail = "this instance has a secret but no peers, so it shares no state and no locks";
   return { code: "QUORATE_RUNS_ALONE", detail };
+}
+
+/** The option `transport` wins over the variable, but the operator may rely on its encryption. */
+function unusedSecret(): Condition {
+  return {
+    code: "QUORATE_OPTIONS_INVALID",
+    detail: "QUORATE_SECRET has no effect: only the broker's accounts and TLS protect the traffic",
+    hint: "connect to the broker with tls:// and a login, and unset QUORATE_SECRET",
+  };
 }

@@ -9,7 +9,7 @@ import { findFreePorts } from "./ports.ts";
 import { faultyNetwork, memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
-import { natsTransport } from "@quorate/transport-nats";
+import { nats } from "@quorate/transport-nats";
 import { tcp } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { once } from "../src/croner.ts";
@@ -144,7 +144,7 @@ test("adapters and a local state survive foreign code", async () => {
   const stores = [files(newFolder()), sqlite(newFolder())];
   const transports = [
     tcp({ codec, secret })("127.0.0.1:1"),
-    natsTransport({ servers: ["nats://127.0.0.1:1"], codec }),
+    nats({ servers: ["nats://127.0.0.1:1"], codec }),
     faultyNetwork({ clock: systemClock }).wrap(network.transport("a")),
   ];
   onTestFinished(async () => void (await Promise.all(transports.map((each) => each.close()))));

@@ -6,7 +6,7 @@ import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { memoryLogStorage } from "@quorate/memory";
 import { files } from "@quorate/storage-file";
-import { natsTransport } from "@quorate/transport-nats";
+import { nats } from "@quorate/transport-nats";
 import { beforeEach, expect, test, vi } from "vitest";
 import { locks, start } from "../src/index.ts";
 import { newFolder } from "./processes.ts";
@@ -14,7 +14,7 @@ import { newFolder } from "./processes.ts";
 const secret = Buffer.alloc(32, "0123456789abcdefghijklmnopqrstuv").toString("base64");
 const peers = "app.internal:7100";
 const named = { id: "a", members: { a: "10.0.0.1:7100" } };
-const nats = () => natsTransport({ servers: ["nats://127.0.0.1:1"], codec: jsonCodec() });
+const servers = "nats://127.0.0.1:1";
 const startWith = (options: object) => start({ state: { locks: locks.state }, ...options });
 /** Hints must not name these functions, because the user of `start` has not called them. */
 const innerFunctions = /startNode|RaftNode|tcpTransport|fileLogStorage/;
@@ -66,9 +66,12 @@ test.each<[object, RegExp, RegExp]>([
   ],
   [{ worker: true, ephemeral: true }, /worker.*ephemeral/, /remove/],
   [{ data: "d", storage: memoryLogStorage() }, /data and storage/, /remove data/],
-  [{ ...named, secret, transport: nats() }, /secret and transport/, /NATS.*accounts/],
-  [{ ...named, codec: jsonCodec(), transport: nats() }, /codec and transport/, /remove codec/],
-  [{ peers, transport: nats() }, /peers/, /members/],
+  [{ secret, transport: nats({ servers }) }, /secret.*accounts and TLS/, /remove secret/],
+  [
+    { ...named, codec: jsonCodec(), transport: nats({ servers, codec: jsonCodec() }) },
+    /codec and transport/,
+    /remove codec/,
+  ],
   [{ ...named, peers, secret }, /peers and members/, /remove/],
   [{ id: "a", peers, secret }, /peers and id/, /remove id/],
   [{ cluster: "\uFEFForders" }, /cluster must be .* without U\+FEFF/, /correct/],

@@ -10,7 +10,6 @@ import {
   type Subscription,
 } from "@nats-io/transport-node";
 import { fullCodeOf, type TransportEvent } from "@quorate/contracts";
-import { isRemoteAddress } from "@quorate/contracts/internal";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
@@ -292,12 +291,9 @@ export class BrokerLink {
     return describeBrokerError(error, { broker: this.broker, inbox: this.#owner.inbox });
   }
 
-  /** True unless all brokers that this link may use run on this machine. */
-  get isRemote(): boolean {
-    const { connectTo } = this.#owner.settings;
-    const brokers = "connection" in connectTo ? [this.broker] : connectTo.servers;
-    const ofBrokerCluster = this.#connection?.info?.connect_urls ?? [];
-    return [...brokers, ...ofBrokerCluster].some(isRemoteAddress);
+  /** The addresses of the brokers that form a cluster with the connected broker. */
+  get otherBrokers(): readonly string[] {
+    return this.#connection?.info?.connect_urls ?? [];
   }
 
   /** The IP address from which this server connects, as the broker reports it. */

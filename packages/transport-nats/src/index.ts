@@ -1,6 +1,6 @@
 // Raft messages over the subjects of a NATS server.
 
-export { natsTransport } from "./nats-transport.ts";
+export { nats } from "./nats-transport.ts";
 export type { NatsTransport } from "./nats-transport.ts";
 export type {
   NatsSharedConnection,

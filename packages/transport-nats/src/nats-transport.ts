@@ -22,6 +22,7 @@ import {
   printable,
   ReportThrottle,
 } from "@quorate/contracts/adapter-kit";
+import { isRemoteAddress } from "@quorate/contracts/internal";
 import { BrokerLink } from "./broker-link.ts";
 import { BrokerDiscovery } from "./discovery.ts";
 import type { Failure } from "./failure.ts";
@@ -58,8 +59,8 @@ export type NatsTransport = Transport & {
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
  */
-export function natsTransport(options: NatsTransportOptions): NatsTransport {
-  const origin = { meta: import.meta, file: "nats-transport", export: "natsTransport", options };
+export function nats(options: NatsTransportOptions): NatsTransport {
+  const origin = { meta: import.meta, file: "nats-transport", export: "nats", options };
   return portable(new RunningTransport(options), origin);
 }
 
@@ -73,7 +74,6 @@ type Parts = {
 
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
-  readonly usesBroker = true;
   readonly discovery: Discovery;
   readonly withCodec: Transport["withCodec"];
   readonly #discovery = new BrokerDiscovery();
@@ -92,9 +92,9 @@ class RunningTransport implements NatsTransport {
 
   constructor(options: NatsTransportOptions) {
     const settings = readOptions(options);
-    if (settings.codec === undefined)
-      this.withCodec = (codec) => natsTransport({ ...options, codec });
+    if (settings.codec === undefined) this.withCodec = (codec) => nats({ ...options, codec });
     this.discovery = {
+      usesBroker: true,
       resolve: () => this.#discovery.resolve(),
       identify: (address) => this.#discovery.identify(address),
     };
@@ -108,7 +108,11 @@ class RunningTransport implements NatsTransport {
   }
 
   get isRemote(): boolean {
-    return this.#parts?.link.isRemote === true || this.#discovery.hasFoundOtherMachine;
+    const { connectTo } = this.#settings;
+    const given =
+      "connection" in connectTo ? [connectTo.connection.getServer()] : connectTo.servers;
+    const brokers = [...given, ...(this.#parts?.link.otherBrokers ?? [])];
+    return brokers.some(isRemoteAddress) || this.#discovery.hasFoundOtherMachine;
   }
 
   get isConnected(): boolean {
@@ -117,7 +121,7 @@ class RunningTransport implements NatsTransport {
 
   async start(receiver: TransportReceiver): Promise<void> {
     if (this.#parts !== undefined || this.#closing !== undefined) {
-      throw alreadyStarted("natsTransport");
+      throw alreadyStarted("nats");
     }
     const { clusterName, nodeId } = receiver.identity;
     const settings = this.#settings;
@@ -153,7 +157,7 @@ class RunningTransport implements NatsTransport {
       await this.close();
       throw error;
     }
-    if (this.#closing !== undefined) throw alreadyStarted("natsTransport");
+    if (this.#closing !== undefined) throw alreadyStarted("nats");
   }
 
   setPeers(peers: PeerDirectory): void {

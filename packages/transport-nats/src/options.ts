@@ -94,7 +94,7 @@ export type NatsSharedConnection = {
   readonly servers?: never;
 };
 
-/** Options of `natsTransport`. */
+/** Options of `nats`. */
 export type NatsTransportOptions = CommonOptions & (NatsOwnConnection | NatsSharedConnection);
 
 /** The options of the client library that say where the brokers are and how to log in. */
@@ -144,14 +144,14 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   reconnect: optional(onlyKeys("minMs", "maxMs")),
 });
 
-const hint = "Correct this option of natsTransport. The other options are not checked yet.";
+const hint = "Correct this option of nats. The other options are not checked yet.";
 
 /** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`, which names the option. */
 export function readOptions(options: NatsTransportOptions): Settings {
   if ("secret" in Object(options)) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "natsTransport has no option secret: members do not connect to each other.",
+      message: "nats has no option secret: members do not connect to each other.",
       hint: "Use the accounts and the TLS of the broker, or tcp({ secret }).",
     });
   }
@@ -263,6 +263,6 @@ function loginOf(url: URL): Pick<BrokerOptions, "user" | "pass" | "token"> {
 }
 
 function invalid(message: string): QuorateError {
-  const remedy = "Give natsTransport at least one address such as nats://127.0.0.1:4222.";
+  const remedy = "Give nats at least one address such as nats://127.0.0.1:4222.";
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint: remedy });
 }

@@ -6,7 +6,7 @@ import { connect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { natsTransport } from "../src/index.ts";
+import { nats } from "../src/index.ts";
 import { eventually } from "./eventually.ts";
 import { beat, Stage } from "./stage.ts";
 
@@ -88,7 +88,7 @@ test("a shared connection stays open after close, without the transport's subscr
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
-  const transport = natsTransport({ connection, codec: plainCodec() });
+  const transport = nats({ connection, codec: plainCodec() });
   const received: unknown[] = [];
   await transport.start({
     identity: { clusterName: "c-1", nodeId: "n1", incarnation: "i" },
@@ -112,7 +112,7 @@ test("start rejects if the max_payload of a shared connection is below a control
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
   const identity = { clusterName: "c-1", nodeId: "n1", incarnation: "i" };
-  const transport = natsTransport({ connection, codec: plainCodec() });
+  const transport = nats({ connection, codec: plainCodec() });
   await expect(
     transport.start({ identity, onMessage: () => {}, onEvent: () => {} }),
   ).rejects.toMatchObject({
@@ -129,7 +129,7 @@ test("send does not throw while the owner of a shared connection drains it", asy
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
-  const transport = natsTransport({ connection, codec: plainCodec() });
+  const transport = nats({ connection, codec: plainCodec() });
   await transport.start({
     identity: { clusterName: "c-1", nodeId: "n1", incarnation: "i" },
     onMessage: () => {},
@@ -148,7 +148,7 @@ test("send does not throw while the owner of a shared connection drains it", asy
 test("the transport reports that the owner has closed a shared connection, and does not throw", async () => {
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
-  const transport = natsTransport({ connection, codec: plainCodec() });
+  const transport = nats({ connection, codec: plainCodec() });
   const events: string[] = [];
   await transport.start({
     identity: { clusterName: "c-1", nodeId: "n1", incarnation: "i" },

@@ -9,7 +9,7 @@ import {
 } from "@quorate/conformance";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, describe, test } from "vitest";
-import { type NatsTransport, natsTransport } from "../src/index.ts";
+import { type NatsTransport, nats } from "../src/index.ts";
 import { NatsServer } from "../src/test-server.ts";
 
 beforeEach(skipWithoutNatsServer);
@@ -35,7 +35,7 @@ transportConformance(
       const server = await NatsServer.start();
       broker = server;
       return {
-        transport: () => natsTransport({ servers: server.url, codec: plainCodec() }),
+        transport: () => nats({ servers: server.url, codec: plainCodec() }),
         close: () => server.close(),
       };
     },
@@ -52,7 +52,7 @@ async function sharedConnection(): Promise<TransportNetwork> {
   broker = server;
   const connection: NatsConnection = await connect({ servers: server.url });
   return {
-    transport: (): NatsTransport => natsTransport({ connection, codec: plainCodec() }),
+    transport: (): NatsTransport => nats({ connection, codec: plainCodec() }),
     close: async () => {
       await connection.close();
       await server.close();

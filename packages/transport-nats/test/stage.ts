@@ -4,7 +4,7 @@ import { plainCodec } from "@quorate/conformance";
 import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
 import {
   type NatsTransport,
-  natsTransport,
+  nats,
   type NatsTransportOptions,
   type NatsOwnConnection,
 } from "../src/index.ts";
@@ -48,7 +48,7 @@ export class Stage {
     isDiscoverable: _isDiscoverable,
     ...settings
   }: Settings = {}): NatsTransport {
-    const transport = natsTransport({
+    const transport = nats({
       servers: this.broker.url,
       codec: plainCodec(),
       ...quick,

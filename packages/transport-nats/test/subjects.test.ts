@@ -2,7 +2,7 @@
 
 import { plainCodec } from "@quorate/conformance";
 import { expect, test } from "vitest";
-import { natsTransport, subjectToken } from "../src/index.ts";
+import { nats, subjectToken } from "../src/index.ts";
 import { readOwnConnection } from "../src/options.ts";
 import { Subjects } from "../src/subjects.ts";
 
@@ -50,7 +50,7 @@ test.each([
 
 test("rejects a secret, which would protect nothing", () => {
   const options = { servers: "broker", codec: plainCodec(), secret: "5c".repeat(32) };
-  expect(() => natsTransport(options)).toThrow("natsTransport has no option secret");
+  expect(() => nats(options)).toThrow("nats has no option secret");
 });
 
 test("reads addresses and logins, and keeps the login out of the address", () => {
@@ -77,7 +77,7 @@ test.each([
   [["nats://a:99999"]],
   [["nats://u:p@a", "nats://v:q@b"]],
 ])("rejects the servers %j without repeating them", (servers) => {
-  const attempt = () => natsTransport({ servers, codec: plainCodec() });
+  const attempt = () => nats({ servers, codec: plainCodec() });
   expect(attempt).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
   expect(attempt).not.toThrow(/u:p/);
 });
@@ -93,7 +93,7 @@ test.each([
   { timeouts: { startMs: Number.NaN } },
   { reconnect: { minMs: 100, maxMs: 50 } },
 ])("rejects the options %j", (options) => {
-  expect(() => natsTransport({ servers: "nats://a", codec: plainCodec(), ...options })).toThrow(
+  expect(() => nats({ servers: "nats://a", codec: plainCodec(), ...options })).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
   );
 });

@@ -47,7 +47,7 @@ export function describeBootstrap(config: Partial<Config>): {
 
 function isBeyondLoopback({ peers, members = {}, transport }: Partial<Config>): boolean {
   if (typeof peers?.names === "string") return true;
-  if (peers !== undefined) return peers.names.some(isRemoteAddress);
+  if (peers?.names !== undefined) return peers.names.some(isRemoteAddress);
   if (transport?.type === "nats" && transport.servers.some(isRemoteAddress)) return true;
   return Object.values(members).some(({ peer, http }) => !isLoopback((peer ?? http).host));
 }

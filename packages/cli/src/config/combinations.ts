@@ -17,8 +17,8 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
     }
   };
 
-  // A node finds its cluster through `id` and `members`, or through `peers`.
-  if (unchecked["peers"] === undefined) {
+  // A node finds its cluster through `id` and `members`, through `peers`, or through a broker.
+  if (!hasRandomId(unchecked)) {
     need("id", { type: "a string", hint: "Select one of the members with --id ID or QUORATE_ID." });
     need("members", {
       type: "an object",
@@ -50,13 +50,20 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
   }
 
   if (valueAt(unchecked, ["transport", "type"]) === "nats") {
-    reject(["peers", "secret", "secretFile"], {
+    reject(["secret", "secretFile"], {
       beside: 'the transport "nats"',
-      hint: "NATS needs named members, and the accounts of the broker protect it.",
+      hint: "The broker's accounts and TLS protect the traffic. Remove the secret.",
     });
   }
   rejectKeysOfOtherTransport(unchecked["transport"], problems);
   rejectReservedIds(unchecked["members"], problems);
+}
+
+/** True with `peers`, and with NATS unless the configuration names the members. */
+export function hasRandomId(unchecked: Unchecked): boolean {
+  const isNamed = unchecked["id"] !== undefined || unchecked["members"] !== undefined;
+  const usesBroker = valueAt(unchecked, ["transport", "type"]) === "nats";
+  return unchecked["peers"] !== undefined || (usesBroker && !isNamed);
 }
 
 function rejectKeysOfOtherTransport(transport: unknown, problems: Problems): void {

@@ -7,6 +7,7 @@
 import { readFileSync } from "node:fs";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkConfig } from "./check.ts";
+import { hasRandomId } from "./combinations.ts";
 import { type Environment, misspelledVariables, override } from "./flags.ts";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
 import { configKeys } from "./keys.ts";
@@ -75,7 +76,7 @@ function fillInId(unchecked: Unchecked, source: string): Unchecked {
     const value = valueAt(unchecked, path);
     const isPath = schema.argument === "file" || schema.argument === "directory";
     if (!isPath || typeof value !== "string" || !value.includes("{id}")) continue;
-    if (unchecked["peers"] !== undefined) {
+    if (hasRandomId(unchecked)) {
       problems.add({
         path: name,
         message: "contains {id}, but with peers the id is random",

@@ -1,5 +1,5 @@
 // Checks `peers` and `advertise`. They replace `id` and `members` for instances without stable
-// names, which get random ids and find each other through DNS or a list of addresses.
+// names, which get random ids and find each other through DNS, a list of addresses or a broker.
 
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
 import { isWildcard, normalAddress } from "@quorate/server/internal";
@@ -12,15 +12,19 @@ const HOST_PLACEHOLDER = "own-host.invalid";
 const MAX_PEERS = 64;
 const srvNamePattern = /^_[\w-]+\.[\w.-]+$/;
 
-/** Returns the peers and the addresses that this node advertises, or undefined without `peers`. */
+/**
+ * Returns the peers and the addresses that this node advertises, or undefined for named members.
+ */
 export function checkPeers(
   settings: Settings,
   listen: Config["listen"],
   problems: Problems,
 ): Config["peers"] {
-  const { peers: names, voters = 1, advertise } = settings;
-  if (names === undefined) return undefined;
-  checkNames([names].flat(), problems);
+  const { voters = 1, advertise, id, transport } = settings;
+  const usesBroker = transport.type === "nats" && id === undefined;
+  const names = usesBroker ? undefined : settings.peers;
+  if (names === undefined && !usesBroker) return undefined;
+  if (names !== undefined) checkNames([names].flat(), problems);
   if (Array.isArray(names) && names.length < voters) {
     problems.warn(`peers lists fewer than ${voters} instances, so they bootstrap no cluster`);
   }
@@ -59,6 +63,7 @@ export function checkPeers(
  */
 export function defaultPeerListen(settings: Settings, problems: Problems): HostPort | undefined {
   const { advertise, peers = [], secret, secretFile, transport } = settings;
+  if (transport.type === "nats") return undefined;
   const names = [advertise.peer ?? peers].flat();
   const [port, ...otherPorts] = names.map((name) => parseHostPort(name)?.port);
   if (port === undefined || otherPorts.some((other) => other !== port)) {

@@ -50,8 +50,8 @@ type Derived = {
 
 /** How a node with a random id finds the other nodes, and how they reach it. */
 type Peers = {
-  /** A name to look up in DNS, or the addresses of all instances. */
-  readonly names: string | readonly string[];
+  /** A name to look up in DNS, or the addresses of all instances. Undefined with a broker. */
+  readonly names: string | readonly string[] | undefined;
   /** This node's address for other nodes. Undefined if the node detects the address. */
   readonly address: string | undefined;
   readonly advertise: Advertised;

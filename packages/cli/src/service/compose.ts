@@ -98,9 +98,9 @@ export async function composeTransport({
       });
     case "nats": {
       // Loaded only here, because the NATS client would delay the start of every node.
-      const { natsTransport } = await import("@quorate/transport-nats");
+      const { nats } = await import("@quorate/transport-nats");
       const { servers, subjectPrefix } = transport;
-      return natsTransport({ servers, subjectPrefix, codec: msgpackCodec() });
+      return nats({ servers, subjectPrefix, codec: msgpackCodec() });
     }
   }
 }

@@ -38,6 +38,12 @@ test("a node listens at the port of peers, and advertises the ports at which it 
   });
 });
 
+test.each([valid.peers, undefined])("with NATS, a node uses no peers and no port: %s", (peers) => {
+  const transport = { type: "nats", servers: ["tls://a"] };
+  const { config } = checkConfig({ ...valid, peers, secret: undefined, transport }, "test");
+  expect(config).toMatchObject({ listen: { peer: undefined }, peers: { names: undefined } });
+});
+
 test("variables give a name or a list of peers, and several secrets", () => {
   const env = {
     QUORATE_CLUSTER: "c",
@@ -94,7 +100,7 @@ test.each([
   [{ secret: undefined }, "secret: is missing, and plain TCP"],
   [{ secret: undefined, transport: { type: "tcp", tls } }, "tls: cannot be combined with peers"],
   [{ transport: { type: "tcp", insecure: true } }, "secret: cannot be combined"],
-  [{ transport: { type: "nats", servers: ["tls://a"] } }, "NATS needs named members"],
+  [{ transport: { type: "nats", servers: ["tls://a"] } }, "accounts and TLS protect"],
   [{ secret: [OLD, "password"] }, "secret 2 has 8 characters"],
   [{ secret: { first: OLD } }, "secret: must be a string or an array of strings"],
   [{ secret: undefined, secretFile: OLD }, "secretFile: cannot be read"],

@@ -28,7 +28,7 @@ export function declareBrokerDiscovery(suite: Suite<TransportConformance, Transp
       const ids = (await findServers(n1, 2)).map(({ nodeId }) => nodeId);
       assertEqual(ids.toSorted(), ["n1", "n2"], "the node ids");
       assertEqual(n2.messages, [], "the messages of a found server");
-      assertEqual(n1.transport.usesBroker, true, "usesBroker");
+      assertEqual(discoveryOf(n1).usesBroker, true, "usesBroker");
     },
   );
 

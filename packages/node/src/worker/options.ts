@@ -23,6 +23,8 @@ export type AdapterModule = {
    * the codec of a transport, is replaced by what its function returns.
    */
   readonly options?: unknown;
+  /** Set it for a transport that finds the nodes through a broker, such as NATS. */
+  readonly usesBroker?: boolean;
 };
 
 /** The settings of the worker thread. */
@@ -161,7 +163,12 @@ export function isPlainObject(value: unknown): value is Readonly<Record<string, 
 }
 
 function moduleAt(depth: number): schema.Schema {
-  return object<AdapterModule>({ module: moduleUrl, export: text, options: plainAt(depth + 1) });
+  return object<AdapterModule>({
+    module: moduleUrl,
+    export: text,
+    options: plainAt(depth + 1),
+    usesBroker: optional(schema.flag),
+  });
 }
 
 /** Accepts only plain data. A port rejects a function, and silently drops an instance's methods. */

@@ -267,7 +267,7 @@ describe("options", () => {
   test("a transport without discovery is rejected, and closed", async () => {
     const transport = fleet.network.transport("a");
     const close = vi.spyOn(transport, "close");
-    await expect(fleet.start(1, { transport })).rejects.toThrow(/cannot find nodes.*NATS/);
+    await expect(fleet.start(1, { transport })).rejects.toThrow(/cannot find nodes.*certificate/);
     expect(close).toHaveBeenCalled();
   });
 });

@@ -48,8 +48,8 @@ export class BrokerNetwork {
     return {
       maxMessageBytes: 1024 * 1024,
       isRemote: true,
-      usesBroker: true,
       discovery: {
+        usesBroker: true,
         resolve: async () => this.#resolve(this.#connected(host)),
         identify: async (address) => this.#identify(this.#connected(host), address),
       },

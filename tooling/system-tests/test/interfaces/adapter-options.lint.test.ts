@@ -6,14 +6,14 @@ import { systemClock } from "@quorate/contracts";
 import { faultyNetwork, memoryNetwork } from "@quorate/memory";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
-import { natsTransport } from "@quorate/transport-nats";
+import { nats } from "@quorate/transport-nats";
 import { tcp } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
 
 const typo: object = { typo: 1 };
 const codec = msgpackCodec();
 const store = { directory: "unused", ...typo };
-const overNats = (more: object) => () => natsTransport({ servers: "broker", codec, ...more });
+const overNats = (more: object) => () => nats({ servers: "broker", codec, ...more });
 const overTcp = (more: object) => () => tcp({ codec, ...more })("127.0.0.1:7100");
 
 test.each<[string, () => unknown]>([
@@ -25,7 +25,7 @@ test.each<[string, () => unknown]>([
   ["fileSnapshotStore", () => fileSnapshotStore(store)],
   ["sqliteLogStorage", () => sqliteLogStorage(store)],
   ["sqliteSnapshotStore", () => sqliteSnapshotStore(store)],
-  ["natsTransport", overNats(typo)],
+  ["nats", overNats(typo)],
   ["limits of NATS", overNats({ limits: typo })],
   ["timeouts of NATS", overNats({ timeouts: typo })],
   ["reconnect of NATS", overNats({ reconnect: typo })],
@@ -38,7 +38,7 @@ test.each<[string, () => unknown]>([
   expect(create).toThrow('not "typo"');
 });
 
-test("natsTransport rejects options that an open connection would ignore", () => {
+test("nats rejects options that an open connection would ignore", () => {
   const connection = { publish() {}, subscribe() {} };
   expect(overNats({ connection, servers: undefined, tls: {} })).toThrow("tls has no effect");
 });

@@ -70,7 +70,8 @@ export function noLeader(node: Leaderless): Condition {
   }
   if (silent.length > 0) details.push(`No answer: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
-    const [reason, hint] = node.usesBroker === true ? describeBrokerGap(gap) : describeGap(gap);
+    const describe = node.usesBroker === true ? describeBrokerGap : describeGap;
+    const [reason, hint] = describe(gap);
     details.push(`In ${node.usesBroker === true ? "discovery" : "peers"}, ${reason}`);
     hints.unshift(hint);
   }
@@ -155,7 +156,7 @@ function describeWithBroker(cause: WaitReason): ReasonAndHint | undefined {
   ];
 }
 
-function describeBrokerGap(gap: Gap): ReasonAndHint {
+function describeBrokerGap(gap: Gap): readonly [reason: string, hint: string] {
   if (gap.type === "pending") return ["not all nodes have responded through the broker", "wait"];
   return [printable(gap.cause), "check the broker, its permissions, and the connections to it"];
 }

@@ -48,9 +48,9 @@ export class Copies {
     const hasStayed = isNamed && home === peers.peerAddressOf(deployment.ownAddress);
     this.#dependencies = dependencies;
     this.#home = home;
-    const { discovery, usesBroker = false } = loop.transport;
+    const { discovery } = loop.transport;
     // Named members do not announce themselves through a broker.
-    const canSearch = discovery !== undefined && !(isNamed && usesBroker);
+    const canSearch = discovery !== undefined && !(isNamed && discovery.usesBroker === true);
     this.#isMember = !identity.hasData || hasStayed || !canSearch;
   }
 

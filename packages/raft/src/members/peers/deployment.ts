@@ -39,6 +39,7 @@ export class Deployment {
   readonly isEphemeral: boolean;
   readonly #options: DeploymentOptions;
   readonly #loop: Loop;
+  readonly #usesBroker: boolean;
   readonly #listsRemotePeer: boolean;
   /** True if a member without an address for peers serves HTTP beyond loopback. */
   readonly #listsRemoteHttp: boolean;
@@ -48,7 +49,7 @@ export class Deployment {
     const { id, configuration } = loop.raft.options;
     const { discovery } = loop.transport;
     const { advertise } = options;
-    const usesBroker = options.nodeId === undefined && loop.transport.usesBroker === true;
+    const usesBroker = options.nodeId === undefined && discovery?.usesBroker === true;
     // A broker needs no addresses. They may stay in the options, for a return to TCP.
     const names = usesBroker ? BROKER : options.peers;
     const address = usesBroker ? undefined : options.address;
@@ -61,6 +62,7 @@ export class Deployment {
     const named = (configuration.records ?? []).map((record) => addressesIn(record.address));
     this.#listsRemotePeer = [names, ...named.map(({ peer }) => peer)].flat().some(isRemoteAddress);
     this.#listsRemoteHttp = named.some(({ peer, http }) => !peer && isRemoteAddress(http));
+    this.#usesBroker = usesBroker;
     this.#loop = loop;
     this.#options = options;
     this.isEphemeral = options.ephemeral === true;
@@ -90,8 +92,8 @@ export class Deployment {
 
   /** False only if all nodes run on this machine, where no volume can be missing by accident. */
   get isBeyondLoopback(): boolean {
-    const { isRemote, usesBroker = false } = this.#loop.transport;
-    const isDns = !usesBroker && this.peerDiscovery?.result.isDns === true;
+    const { isRemote } = this.#loop.transport;
+    const isDns = !this.#usesBroker && this.peerDiscovery?.result.isDns === true;
     if (isDns || this.#listsRemotePeer || isRemote === true) return true;
     // A broker on this machine may relay to other machines. A network in memory cannot.
     return isRemote === false && this.#listsRemoteHttp;
@@ -100,8 +102,11 @@ export class Deployment {
   /** The instances that `peers` leads to; undefined without `peers`. */
   get instances(): Instances | undefined {
     if (this.peerDiscovery === undefined) return undefined;
-    const { usesBroker = false } = this.#loop.transport;
-    return { ...this.peerDiscovery.result, usesBroker, voters: this.#options.voters ?? 1 };
+    return {
+      ...this.peerDiscovery.result,
+      usesBroker: this.#usesBroker,
+      voters: this.#options.voters ?? 1,
+    };
   }
 
   /**

@@ -116,7 +116,9 @@ export function checkPeerOptions(
 
 /** True if the option `transport` finds the other nodes itself, so that `peers` is not needed. */
 export function usesBroker({ transport }: { readonly transport?: unknown }): boolean {
-  return Object(transport).usesBroker === true;
+  const given: Partial<Transport> & { readonly usesBroker?: boolean } = Object(transport);
+  // A module for a worker has the flag itself, because only the worker creates its transport.
+  return (given.discovery ?? given).usesBroker === true;
 }
 
 /** Returns the `host:port` for the transport. `[::]` stands for all interfaces. */
