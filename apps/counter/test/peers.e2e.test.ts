@@ -123,7 +123,7 @@ test("instances bootstrap a cluster, replace a lost disk, and grow from a restor
   await soon(async () => expect(await waiting()).toMatch(/Cause: .*127\.0\.0\.1:\d+/));
   for (const place of ["n2", "n3"]) instances.start(place, `--data ~/${place}`);
   const initialVoters = await instances.settled();
-  expect(instances.log).toContain(`"node":"${initialVoters[0]?.id}"`);
+  expect(instances.log).toContain(`"node":"${initialVoters[0]?.name}"`);
 
   // Each instance redirects to the leader, or passes a change on.
   for (const { id, http } of initialVoters) {

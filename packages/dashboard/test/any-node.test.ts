@@ -202,3 +202,15 @@ test("a replay shows only the roles that the winner has seen", () => {
     "follower away leader",
   ]);
 });
+
+test("nodes with random ids appear with their hosts and versions, even if they are down", () => {
+  const members = degraded.members.map((member, at) => {
+    return { ...member, name: `web-${at + 1}`, version: `1.${at}.0` };
+  });
+  const json = JSON.stringify({ ...degraded, members, version: "1.2.0" });
+  const picture = seenBy(JSON.parse(json.replaceAll(/(?<=")n(?=\d)/g, "abcdef012345678")));
+
+  expect(JSON.stringify(headlineOf(picture))).toContain("web-2 is unreachable");
+  expect(JSON.stringify(picture)).not.toContain("abcdef012345678");
+  expect(picture.lanes).toContainEqual(expect.objectContaining({ id: "web-2", version: "1.1.0" }));
+});

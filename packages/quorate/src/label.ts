@@ -3,11 +3,10 @@
 
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { labelFields } from "@quorate/raft/internal";
+import { labelFields, nameForHost } from "@quorate/raft/internal";
 
 export function defaultName(): string | undefined {
-  const words = hostname().match(/[a-z\d][\w.-]*/gi);
-  return words?.join("-").slice(0, 64);
+  return nameForHost(hostname());
 }
 
 /** Returns the version of the application, or else that of this package. */

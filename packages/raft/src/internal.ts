@@ -47,6 +47,7 @@ export {
   AddressBook,
   decodeAddress,
   labelFields,
+  nameForHost,
   exactAddressSchema,
   peerAddressIn,
 } from "./members/peers/addresses.ts";

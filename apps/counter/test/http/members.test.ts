@@ -44,6 +44,7 @@ test("the leader lists every member with role, addresses, and how far behind it 
   });
   expect(reply.json["members"]).toContainEqual({
     id: "n3",
+    name: "n3",
     role: "learner",
     promotes: true,
     priority: 7,

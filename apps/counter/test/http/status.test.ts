@@ -16,6 +16,7 @@ test("a leader's status names every member with its progress", async () => {
     cluster: "demo",
     clusterId: "5f0c2a9e41d7b386",
     id: "n1",
+    name: "n1",
     role: "leader",
     term: 2,
     leaderId: "n1",
@@ -29,6 +30,7 @@ test("a leader's status names every member with its progress", async () => {
     members: [
       {
         id: "n1",
+        name: "n1",
         voter: true,
         http: "http://127.0.0.1:8101",
         matchIndex: 1,
@@ -37,6 +39,7 @@ test("a leader's status names every member with its progress", async () => {
       },
       {
         id: "n2",
+        name: "n2",
         voter: true,
         http: "http://127.0.0.1:8102",
         matchIndex: 1,
@@ -45,6 +48,7 @@ test("a leader's status names every member with its progress", async () => {
       },
       {
         id: "n3",
+        name: "n3",
         voter: true,
         http: "http://127.0.0.1:8103",
         matchIndex: 1,
@@ -71,6 +75,7 @@ test("a follower's status works without a leader", async () => {
   expect(reply).toMatchObject({ status: 200, json: { role: "follower", leader: null } });
   expect(reply.json["members"]).toContainEqual({
     id: "n2",
+    name: "n2",
     voter: true,
     http: "http://127.0.0.1:8102",
     state: "unknown",

@@ -24,7 +24,7 @@ const MAX_RECENT_EVENTS = 10;
 
 export function addDoctorCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("doctor"))
-    .description("explain conditions, such as a missing leader")
+    .description("explain faults, such as a missing leader")
     .option(
       "--bundle <file>",
       "also save status, events and metrics of all nodes; contains no secrets and no data",

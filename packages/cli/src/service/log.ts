@@ -18,18 +18,18 @@ const colours: Readonly<Record<string, number>> = { debug: 90, info: 32, warn: 3
 
 /**
  * Returns a logger that writes JSON lines. If the configuration has no `id`, each line gets the
- * current result of `randomId`.
+ * current result of `displayName`.
  */
 export function createLogger(
   { cluster, id, log }: Pick<Config, "cluster" | "id" | "log">,
   destination: DestinationStream,
-  randomId: () => string | undefined = () => undefined,
+  displayName: () => string | undefined = () => undefined,
 ): Logger {
   const formatters = { level: (level: string) => ({ level }) };
   return pino(
     {
       base: { cluster, node: id },
-      ...(id === undefined && { mixin: () => ({ node: randomId() }) }),
+      ...(id === undefined && { mixin: () => ({ node: displayName() }) }),
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters,
       level: log.level,

@@ -1,9 +1,11 @@
 // Starts a node from a checked configuration: creates its adapters, its log and its ports.
 // `run-node.ts` adds what belongs to the process, such as signals.
 
+import { hostname } from "node:os";
 import type { Transport } from "@quorate/contracts";
 import { formatHostPort, isInUse } from "@quorate/contracts/internal";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/raft";
+import { nameForHost } from "@quorate/raft/internal";
 import { urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
@@ -57,7 +59,7 @@ export async function startServer<S extends State>(
   const { wrapTransport = (transport) => transport } = definition;
   const monitor = new NodeMonitor({ id: config.id });
   monitor.dataDirectory = config.data;
-  const logger = createLogger(config, destination, () => monitor.elections.id || undefined);
+  const logger = createLogger(config, destination, () => monitor.names.logFields().node);
   monitor.history.subscribe((event) => {
     logEvent(logger, event);
     if (isInUse(event)) destination.onWaiting?.();
@@ -76,6 +78,8 @@ export async function startServer<S extends State>(
     return startService(definition, {
       ...nodeOptionsOf(config),
       ...placeOptionsOf(config),
+      name: nameForHost(hostname()),
+      version: definition.version,
       ...(await storeOptionsOf(config, logger, monitor)),
       transport: wrapTransport(transport),
       http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
@@ -101,7 +105,8 @@ export async function startServer<S extends State>(
     throw error;
   }
   access.follow(service);
-  audit.info(readyFieldsOf(config, service), "ready");
+  const identity = { nodeId: service.node.id, version: definition.version };
+  audit.info({ ...readyFieldsOf(config, service), ...identity }, "ready");
 
   let closing: Promise<void> | undefined;
   const stop = async (): Promise<void> => {

@@ -92,6 +92,14 @@ export function encodeOwnAddress(peer: string | undefined, advertise?: Advertise
   return JSON.stringify({ peer, ...advertised, name, version });
 }
 
+/**
+ * Returns a valid name for a node on this host. Some systems allow any character in a host name.
+ */
+export function nameForHost(host: string): string | undefined {
+  const words = host.match(/[a-z\d][\w.-]*/gi);
+  return words?.join("-").slice(0, 64);
+}
+
 /** Returns the label in the addresses of a member. It is empty if the string is malformed. */
 export function labelIn(text: string): Label {
   if (decodeAddress(text) === undefined) return {};
