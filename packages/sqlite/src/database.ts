@@ -139,7 +139,8 @@ export class Database<S extends State = State>
   async ready(options?: CallOptions): Promise<void> {
     checkArgument(bounds, "options", options);
     const patient = { ...options, timeoutMs: options?.timeoutMs ?? Infinity };
-    await this.driver.gate.pass(patient, (remaining) => this.node.ready(remaining));
+    const ready = this.driver.gate.pass(patient, (remaining) => this.node.ready(remaining));
+    await ready.catch(rethrowAtCaller);
   }
 
   /**

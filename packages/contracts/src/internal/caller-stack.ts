@@ -5,6 +5,7 @@
 // But in the handler of a rejection, V8 lists the functions that await the promise.
 
 import { QuorateError } from "../errors.ts";
+import { copyError } from "./copy-error.ts";
 
 type V8Error = { captureStackTrace?(target: object, above: unknown): void };
 
@@ -21,7 +22,7 @@ export function rethrowAtCaller(error: unknown): never {
   // One error may end many calls, and each of them has another caller.
   const isShared = origins.has(error);
   const origin = isShared ? origins.get(error) : originOf(error);
-  const own = isShared && error instanceof QuorateError ? new QuorateError(error) : error;
+  const own = isShared && error instanceof QuorateError ? copyError(error, {}) : error;
   if (!Object.isExtensible(own)) throw own;
   origins.set(own, origin);
   if (origin === undefined) {
