@@ -30,8 +30,7 @@ import {
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
-import { warmUp } from "./calls/warm-up.ts";
+import { vmTimeLimit } from "./calls/leader/time-limit.ts";
 import { type EphemeralNodeOptions, isEphemeral, withMemoryStores } from "./ephemeral.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
@@ -109,8 +108,7 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     monitor.onEvent(condition);
     onEvent(condition);
   };
-  const timeLimit = options.host?.timeLimit ?? vmTimeLimit();
-  const machine = newMachine(options, { timeLimit, onCondition });
+  const machine = newMachine(options, onCondition);
   const listed = new Map(
     Object.entries(members).map(([member, entry]) => [member, recordOf(entry)]),
   );
@@ -162,8 +160,6 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     onCondition,
   });
   started.resolve(stateNode);
-  // The warm-up only saves the time for compiling, which a virtual clock does not count.
-  if (clock === systemClock) warmUpWhenLeaderIsLost(stateNode, timeLimit);
   return stateNode;
 }
 
@@ -203,22 +199,9 @@ function addressBookOf(raft: StateRaft, members: ReadonlyMap<NodeId, MemberAddre
   });
 }
 
-function warmUpWhenLeaderIsLost<S extends State>(node: StateNode<S>, timeLimit: TimeLimit): void {
-  const unsubscribe = node.monitor.history.subscribe((event) => {
-    if (event.type !== "peerDisconnected") return;
-    if (event.peer !== node.raft.currentStatus().leaderId) return;
-    // If the warm-up fails, the next leader is only slower.
-    warmUp(timeLimit).catch(() => {});
-  });
-  node.signal.addEventListener("abort", unsubscribe);
-}
-
 function newMachine<S extends State>(
   options: AnyOptions<S>,
-  {
-    timeLimit,
-    onCondition,
-  }: { timeLimit: TimeLimit; onCondition: (condition: ConditionEvent) => void },
+  onCondition: (condition: ConditionEvent) => void,
 ): ReplicatedState {
   const { clock = systemClock, wallClock = Date.now, random = secureRandom, host = {} } = options;
   return new ReplicatedState(options.state, {
@@ -226,7 +209,7 @@ function newMachine<S extends State>(
     clock,
     wallClock,
     random,
-    timeLimit,
+    timeLimit: host.timeLimit ?? vmTimeLimit(),
     isEphemeral: isEphemeral(options),
     database: host.database,
     around: host.around,
