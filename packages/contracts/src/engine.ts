@@ -156,6 +156,6 @@ export type Engine<Query = never, Answer = unknown> = {
   inspect?(query: string): Promise<Inspection>;
   /** The last work of an orderly close, after the hand-over. Must not reject. */
   beforeStop?(): Promise<void>;
-  /** Responds to the same engine on another node, outside the log. Must not throw. */
-  respond?(request: Uint8Array): Uint8Array;
+  /** The handlers for requests of the same engine on other nodes, by their first byte. */
+  readonly peerHandlers?: Readonly<Record<number, (request: Uint8Array) => Uint8Array>>;
 };

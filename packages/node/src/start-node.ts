@@ -17,6 +17,7 @@ import {
   checkCoreOptions,
   checkOptionNames,
   checkPeerOptions,
+  dispatchCall,
   listenAddress,
   noTransport,
   type OptionNames,
@@ -134,7 +135,7 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     wallClock,
     async onCall(data: Uint8Array) {
       const node = await started.promise;
-      return node.answer(data);
+      return dispatchCall(data, node.peerHandlers);
     },
     onEvent: onRaftEvent,
   };

@@ -10,7 +10,6 @@ import {
 } from "@quorate/contracts";
 import {
   checkArgument,
-  concatBytes,
   conditionOf,
   remedyOf,
   rethrowAtCaller,
@@ -27,6 +26,7 @@ import type {
   SnapshotSource,
 } from "@quorate/raft";
 import {
+  type CallHandlers,
   callTypes,
   ChecksumReader,
   chunksOf,
@@ -153,8 +153,13 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * The address of the port that the option `admin` has opened, such as `http://127.0.0.1:8101`.
    */
   adminUrl: string | undefined;
+  /**
+   * The handlers for the calls of other nodes.
+   *
+   * @internal
+   */
+  readonly peerHandlers: CallHandlers;
   readonly #reports: LeaderReports;
-  readonly #divergence: DivergenceCheck;
   readonly #leaderChanges = new LeaderChanges();
   readonly #parts: Member;
   readonly #calls: NodeCalls;
@@ -220,7 +225,16 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.changes = changeFollowers(state, watch);
     parts.machine.clusterId = () => parts.raft.clusterId;
     stepAsideIfOutdated(parts, this.#leaderChanges);
-    this.#divergence = new DivergenceCheck(parts, this.#leaderChanges);
+    const divergence = new DivergenceCheck(parts, this.#leaderChanges);
+    this.peerHandlers = {
+      [callTypes.requests]: (data) => this.#calls.answer(data),
+      [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
+      [callTypes.leaderReport]: () => this.#reports.answer(),
+      [callTypes.migrationSteps]: () => ownSteps(parts),
+      [callTypes.stateHash]: (data) => divergence.answer(data),
+      [callTypes.hangNotice]: (data) => parts.machine.hangNotices.receive(data, parts.onCondition),
+      ...parts.machine.database?.peerHandlers,
+    };
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
@@ -302,24 +316,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Answers a call of another member. Does not reject: errors are answers too.
-   *
-   * @internal
-   */
-  async answer(data: Uint8Array): Promise<Uint8Array> {
-    if (data[0] === callTypes.requests) return this.#calls.answer(data);
-    if (data[0] === callTypes.keepAlive) return this.#calls.answerKeepAlive(data);
-    if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
-    if (data[0] === callTypes.stateHash) return this.#divergence.answer(data);
-    const { database, hangNotices } = this.machine;
-    if (data[0] === callTypes.hangNotice) hangNotices.receive(data, this.#parts.onCondition);
-    if (data[0] === callTypes.database && database?.respond) {
-      return database.respond(data.subarray(1));
-    }
-    return this.#reports.answer(data) ?? new Uint8Array(0);
-  }
-
-  /**
    * Like `call`, for a request of the database's engine. A rejection is a result too.
    *
    * @internal
@@ -330,17 +326,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
   ): Promise<CallResult> {
     const key = options.idempotencyKey;
     return this.#calls.call({ type: "call", engine: DATABASE, ...request, key }, options);
-  }
-
-  /**
-   * Sends a question to the database of another member. A member without a database responds
-   * with no bytes.
-   *
-   * @internal
-   */
-  askDatabase(to: NodeId, question: Uint8Array, options: CallOptions): Promise<Uint8Array> {
-    const data = concatBytes([Uint8Array.of(callTypes.database), question]);
-    return this.#parts.peers.call(to, data, options);
   }
 
   /**

@@ -22,7 +22,13 @@ export {
   sharedGroups,
   tuningFields,
 } from "./driver/options.ts";
-export { ask, callTypes, type PeerCalls } from "./driver/peer-calls.ts";
+export {
+  ask,
+  type CallHandlers,
+  callTypes,
+  dispatchCall,
+  type PeerCalls,
+} from "./driver/peer-calls.ts";
 export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {

@@ -131,33 +131,21 @@ export class NodeCalls {
     return running;
   }
 
-  /** Answers the requests that another member has forwarded. */
-  async answer(message: Uint8Array): Promise<Uint8Array> {
+  /** Answers the requests that another member has forwarded. Rejects if they are malformed. */
+  answer(message: Uint8Array): Promise<Uint8Array> {
     const { id, layer } = this.#dependencies;
-    try {
-      return await answerForwarded(message, {
-        node: this.#dependencies,
-        layer,
-        callers: this.#remoteCallers,
-        limits: this.#messageLimits,
-        notLeading: (term) =>
-          term === layer.lastLedTerm ? this.#notLeading() : mayHaveRun(id, term),
-      });
-    } catch {
-      // The message is malformed. An empty response fails to decode, so the sender repeats its
-      // calls.
-      return new Uint8Array(0);
-    }
+    return answerForwarded(message, {
+      node: this.#dependencies,
+      layer,
+      callers: this.#remoteCallers,
+      limits: this.#messageLimits,
+      notLeading: (term) =>
+        term === layer.lastLedTerm ? this.#notLeading() : mayHaveRun(id, term),
+    });
   }
 
-  /** Handles the keep-alive of another member. The response has no content. */
-  answerKeepAlive(message: Uint8Array): Uint8Array {
-    try {
-      this.#remoteCallers.onKeepAlive(decodeKeepAlive(message));
-    } catch {
-      // A malformed message keeps no call alive.
-    }
-    return new Uint8Array(0);
+  onKeepAlive(message: Uint8Array): void {
+    this.#remoteCallers.onKeepAlive(decodeKeepAlive(message));
   }
 
   onPeerDisconnected(peer: NodeId): void {

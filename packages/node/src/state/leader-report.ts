@@ -107,9 +107,9 @@ export class LeaderReports {
     this.#requestElection(DELAY_MS.first);
   }
 
-  /** Answers a request for the report. Returns undefined for other calls. */
-  answer(data: Uint8Array): Uint8Array | undefined {
-    return data[0] === callTypes.leaderReport ? encodeJson(this.#ownReport()) : undefined;
+  /** Responds to `request` of another node. */
+  answer(): Uint8Array {
+    return encodeJson(this.#ownReport());
   }
 
   /**

@@ -122,7 +122,7 @@ export class RaftHost {
       clock,
       wallClock,
       peerAddress: peerAddressIn,
-      onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)).catch(noAnswer),
+      onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)),
       onEvent: ({ type }) => {
         if (type === "failed") this.#stopTimers();
       },
@@ -202,9 +202,4 @@ function withSignal<Options extends object>(
   signal: AbortSignal | undefined,
 ): Options & { readonly signal?: AbortSignal } {
   return signal === undefined ? options : { ...options, signal };
-}
-
-/** Returns an empty response. The other member cannot decode it, and repeats its call. */
-function noAnswer(): Uint8Array {
-  return new Uint8Array(0);
 }

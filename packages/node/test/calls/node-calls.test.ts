@@ -1,7 +1,7 @@
 // The connection between the call layer and a Raft node, with the test in the role of that node.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { callTypes, Measurements, stopped } from "@quorate/raft/internal";
+import { callTypes, dispatchCall, Measurements, stopped } from "@quorate/raft/internal";
 import { bytesOf, Decoder, decodeResult, encodeRequest } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
@@ -170,7 +170,10 @@ test("a former leader rejects a forwarded request, and names the leader", async 
 });
 
 test("a malformed message gets an empty response", async () => {
-  expect(await started().calls.answer(Uint8Array.of(1))).toEqual(new Uint8Array(0));
+  const handlers = { [callTypes.requests]: (data: Uint8Array) => started().calls.answer(data) };
+  expect(await dispatchCall(Uint8Array.of(callTypes.requests), handlers)).toEqual(
+    new Uint8Array(0),
+  );
 });
 
 test("a failed node stops leading, and rejects its calls with the cause", async () => {

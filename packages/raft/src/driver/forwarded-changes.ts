@@ -54,6 +54,7 @@ export class ForwardedChanges {
     this.#raft = raft;
     this.#local = local;
     this.#peers = peers;
+    peers.handle(callTypes.changes, (data) => this.#answer(data));
   }
 
   changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
@@ -67,7 +68,7 @@ export class ForwardedChanges {
   }
 
   /** Runs the request of another member. Does not reject: errors are responses too. */
-  async answer(data: Uint8Array): Promise<Uint8Array> {
+  async #answer(data: Uint8Array): Promise<Uint8Array> {
     // `decodeJson` checks the schema.
     const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) {

@@ -114,7 +114,7 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   /** Returns milliseconds since 1970, for `bootstrapUntil`. Default: the wall time of `clock`. */
   readonly wallClock?: () => number;
   /**
-   * Answers the calls that other members make with `peerCalls`. It must not reject.
+   * Answers the calls that other members make with `peerCalls`.
    *
    * @internal
    */

@@ -17,8 +17,8 @@ type PeerCallsParts = {
   readonly raft: Pick<Raft, "lastCommitted" | "reportCommitted">;
   readonly clock: Clock;
   readonly random: Random;
-  /** Answers the call of another member. Must not reject: errors are answers too. */
-  readonly onCall: (data: Uint8Array) => Promise<Uint8Array> | undefined;
+  /** Receives the calls for which Raft has no handler. */
+  readonly onCall: CallHandler | undefined;
 };
 
 type Question = {
@@ -29,17 +29,26 @@ type Question = {
   readonly timeoutMs: number;
 };
 
-/** The first byte of a call, which selects the part of the node that answers it. */
+/** The first byte of a call, which selects its handler. */
 export const callTypes = {
   requests: 0x01,
   leaderReport: 0x02,
   migrationSteps: 0x03,
   changes: 0x04,
-  database: 0x05,
-  keepAlive: 0x06,
-  hangNotice: 0x07,
-  stateHash: 0x08,
+  keepAlive: 0x05,
+  hangNotice: 0x06,
+  stateHash: 0x07,
+  databaseOrigin: 0x08,
+  databasePages: 0x09,
+  databaseRunId: 0x0a,
+  databaseSpace: 0x0b,
 } as const;
+
+/** Returns the response to a call. It receives the whole call, including the type. */
+type CallHandler = (data: Uint8Array) => Uint8Array | void | Promise<Uint8Array>;
+
+/** The handlers of some of the `callTypes`. */
+export type CallHandlers = { readonly [type: number]: CallHandler | undefined };
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */
 const MAX_CALLS = 10_000;
@@ -48,6 +57,7 @@ const MAX_CALLS = 10_000;
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
+  readonly #handlers: Record<number, CallHandler> = {};
   readonly #received = new ReceivedCalls();
   #nextId: number;
   #serving = 0;
@@ -83,6 +93,10 @@ export class PeerCalls {
     });
   }
 
+  handle(type: number, handler: CallHandler): void {
+    this.#handlers[type] = handler;
+  }
+
   /** Answers a request, or resolves the call to which a response belongs. The node calls it. */
   receive(message: CallRequest | CallResponse): void {
     if (message.type === "callRequest") {
@@ -108,12 +122,28 @@ export class PeerCalls {
     if (this.#serving >= MAX_CALLS) return;
     if (!this.#received.add(from, requestId)) return;
     this.#serving += 1;
-    const data = await onCall(request);
+    const data = await dispatchCall(request, this.#handlers, onCall);
     this.#serving -= 1;
-    if (data === undefined) return;
     const { index: commitIndex, term: commitTerm } = raft.lastCommitted;
     const header = { from: nodeId, to: from, term: 0 };
     send({ type: "callResponse", ...header, requestId, commitIndex, commitTerm, data });
+  }
+}
+
+/**
+ * Passes a call to the handler of its type. The response is empty if the type is unknown or the
+ * handler throws, so that a malformed call cannot stop this node.
+ */
+export async function dispatchCall(
+  data: Uint8Array,
+  handlers: CallHandlers,
+  fallback?: CallHandler,
+): Promise<Uint8Array> {
+  const handler = handlers[data[0] ?? 0] ?? fallback;
+  try {
+    return (await handler?.(data)) ?? new Uint8Array(0);
+  } catch {
+    return new Uint8Array(0);
   }
 }
 

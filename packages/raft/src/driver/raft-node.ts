@@ -69,7 +69,7 @@ import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
 import { checkNodeOptions, type RaftNodeOptions } from "./options.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
-import { callTypes, PeerCalls } from "./peer-calls.ts";
+import { PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
 import { isRaftMessage } from "./raft-message.ts";
 import { PendingReads } from "./reads.ts";
@@ -657,15 +657,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       nodeId: this.#identity.nodeId,
       raft: this.#raft,
       send: (message) => this.#members.send(message),
-      onCall: (data) => this.#answerPeer(data),
+      onCall: this.#options.onCall,
       clock: this.#loop.clock,
       random,
     });
-  }
-
-  #answerPeer(data: Uint8Array): Promise<Uint8Array> | undefined {
-    const forwarded = data[0] === callTypes.changes ? this.#forwarded : undefined;
-    return forwarded?.answer(data) ?? this.#options.onCall?.(data);
   }
 
   async #join(): Promise<void> {

@@ -4,10 +4,10 @@
 //   response   the records of page-stream.ts, for those pages that the peer has intact
 
 import { concatBytes } from "@quorate/contracts/internal";
+import { callTypes } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { checksumOf } from "../pages/page.ts";
 import { decodeRecord, encodeRecord, type PageRecord, RECORD_BYTES } from "../pages/page-stream.ts";
-import { questionTypes } from "../start/questions.ts";
 import type { Corruption } from "./corruption.ts";
 
 /** About 512 KiB. A larger response would delay the messages of Raft behind it. */
@@ -28,11 +28,11 @@ export async function askForPages(
   pageNumbers: readonly number[],
 ): Promise<PageRecord[] | undefined> {
   const question = Buffer.alloc(1 + NUMBER_BYTES * pageNumbers.length);
-  question.writeUInt8(questionTypes.pages);
+  question.writeUInt8(callTypes.databasePages);
   for (const [at, pageNumber] of pageNumbers.entries()) {
     question.writeUInt32LE(pageNumber, 1 + NUMBER_BYTES * at);
   }
-  const asked = node.askDatabase(peer, question, { timeoutMs: TIMEOUT_MS });
+  const asked = node.raft.peerCalls.call(peer, question, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return undefined;
   const length = Math.floor(response.length / RECORD_BYTES);

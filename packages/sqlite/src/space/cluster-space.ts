@@ -5,8 +5,8 @@
 //   response   free bytes (8) · reserve (8)
 
 import type { Clock } from "@quorate/contracts";
+import { callTypes } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
-import { questionTypes } from "../start/questions.ts";
 import { checkTransaction, type TransactionSize, type VoterSpaces } from "./admission.ts";
 import { type Space, spaceIn } from "./disk.ts";
 
@@ -133,8 +133,8 @@ function isSilent({ raft }: DatabaseNode, peer: string): boolean {
 
 /** Resolves with undefined if the peer does not respond, or has no database. */
 export async function askForSpace(node: DatabaseNode, peer: string): Promise<Space | undefined> {
-  const question = Uint8Array.of(questionTypes.space);
-  const asked = node.askDatabase(peer, question, { timeoutMs: TIMEOUT_MS });
+  const question = Uint8Array.of(callTypes.databaseSpace);
+  const asked = node.raft.peerCalls.call(peer, question, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response?.length !== RESPONSE_BYTES) return undefined;
   const bytes = Buffer.from(response);

@@ -19,6 +19,7 @@ import {
 import type { DatabaseStatus } from "@quorate/node";
 import { HangNotices, LongWork } from "@quorate/node/internal";
 import type { Condition } from "@quorate/raft";
+import { callTypes } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
@@ -35,7 +36,6 @@ import { DatabaseMonitor } from "./database-monitor.ts";
 import { HolderWatch } from "./holder-watch.ts";
 import { checkpointBeforeLeaving, checkpointBeforeStop } from "./last-checkpoint.ts";
 import { encodeOrigin } from "./origin.ts";
-import { questionTypes } from "./questions.ts";
 
 export type DatabaseSettings = {
   /** The directory of the database's files. The store of the node must have the same one. */
@@ -162,17 +162,13 @@ export class DatabaseEngine extends SqlEngine {
     return this.#inspector.inspect(sql, node.signal);
   }
 
-  respond(request: Uint8Array): Uint8Array {
-    if (request[0] === questionTypes.origin) return encodeOrigin(this.#settings.from);
-    if (request[0] === questionTypes.runId) return new TextEncoder().encode(this.runId);
-    if (request[0] === questionTypes.space) return this.#space.answer();
-    if (request[0] !== questionTypes.pages) return new Uint8Array(0);
-    try {
-      return answerWithPages(this.corruption, request);
-    } catch {
-      // The files are closed or unreadable, so this member has no pages to offer.
-      return new Uint8Array(0);
-    }
+  get peerHandlers(): Record<number, (request: Uint8Array) => Uint8Array> {
+    return {
+      [callTypes.databaseOrigin]: () => encodeOrigin(this.#settings.from),
+      [callTypes.databaseRunId]: () => new TextEncoder().encode(this.runId),
+      [callTypes.databaseSpace]: () => this.#space.answer(),
+      [callTypes.databasePages]: (data) => answerWithPages(this.corruption, data),
+    };
   }
 
   /** Call it once, when the node has started. The engine then closes with the node. */

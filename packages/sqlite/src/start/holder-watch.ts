@@ -5,11 +5,11 @@
 // compute between its statements. Its worker still responds to heartbeats.
 
 import type { Clock } from "@quorate/contracts";
+import { callTypes } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Holder } from "../engine/write-lock.ts";
-import { questionTypes } from "./questions.ts";
 
 type Parts = { readonly node: DatabaseNode; readonly engine: SqlEngine; readonly clock: Clock };
 
@@ -69,8 +69,8 @@ export class HolderWatch {
   async #abortIfRestarted(holder: Holder): Promise<void> {
     const { node, engine } = this.#parts;
     const { member, runId } = ownerOfTicket(holder.id);
-    const question = Uint8Array.of(questionTypes.runId);
-    const asking = node.askDatabase(member, question, { timeoutMs: NO_CONTACT_MS });
+    const question = Uint8Array.of(callTypes.databaseRunId);
+    const asking = node.raft.peerCalls.call(member, question, { timeoutMs: NO_CONTACT_MS });
     const response = await asking.catch(() => undefined);
     if (response === undefined || new TextDecoder().decode(response) === runId) return;
     engine.abortTransaction(holder, "its member has restarted");

@@ -3,6 +3,7 @@
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { callTypes } from "@quorate/raft/internal";
 import { describe, expect, test } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { checksumsPath, databasePath } from "../../src/pages/file-names.ts";
@@ -193,10 +194,11 @@ describe("Corrupted page, in unusual places", () => {
     const { cluster, leader, follower } = await start();
     corruption(follower, HOT);
     // The response with the page arrives after the member has received later changes.
-    const { node } = follower;
-    const ask = node.askDatabase.bind(node);
-    node.askDatabase = async (...question) => {
+    const { peerCalls } = follower.node.raft;
+    const ask = peerCalls.call.bind(peerCalls);
+    peerCalls.call = async (...question) => {
       const response = await ask(...question);
+      if (question[1][0] !== callTypes.databasePages) return response;
       await count(leader);
       await leader.sql`insert into hot values (0, 'more')`;
       await leader.sql`delete from hot where text = 'more'`;
