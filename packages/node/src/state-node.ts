@@ -359,7 +359,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   runRequest(data: Uint8Array, options?: ClientOptions): Promise<Proposed<CallResult>> {
     // Not `async`: its frame would stay in memory until the call is committed.
     try {
-      return this.#calls.runHere(decodeRequest(data), options);
+      return this.#calls.clients.submit(decodeRequest(data), options);
     } catch (error) {
       return Promise.reject(error);
     }

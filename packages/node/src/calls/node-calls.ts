@@ -1,14 +1,13 @@
 // Connects the call layer to a Raft node. Requests enter in three ways:
 //
 //   call      a call of this member, repeated until it is answered   callers/member-calls.ts
-//   runHere   a request of a client, tried once                      callers/client-requests.ts
+//   clients   a request of a client, tried once                      callers/client-requests.ts
 //   answer    the requests that a follower has forwarded             callers/forwarding.ts
 
-import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
+import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { CallOptions, NodeMonitor, Proposed } from "@quorate/raft";
+import type { CallOptions, NodeMonitor } from "@quorate/raft";
 import {
-  aborted,
   failureOf,
   mayHaveRun,
   notLeader,
@@ -16,16 +15,10 @@ import {
   stopped,
   stoppedBy,
 } from "@quorate/raft/internal";
-import {
-  type CallRequest,
-  type CallResult,
-  type Request,
-  TABLES,
-  traceBytesOf,
-} from "@quorate/state/internal";
+import { type CallRequest, type CallResult, traceBytesOf } from "@quorate/state/internal";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
-import { type ClientOptions, ClientRequests } from "./callers/client-requests.ts";
+import { ClientRequests } from "./callers/client-requests.ts";
 import {
   answerForwarded,
   Forwarder,
@@ -33,7 +26,6 @@ import {
   messageLimits,
 } from "./callers/forwarding.ts";
 import { decodeKeepAlive } from "./callers/keep-alives.ts";
-import { leaderSpans } from "./callers/leader-spans.ts";
 import { type MemberCallOptions, MemberCalls } from "./callers/member-calls.ts";
 import { RemoteCallers } from "./callers/remote-callers.ts";
 
@@ -59,11 +51,11 @@ const MIN_OWN_CALLS_BYTES = 8 * 1024 * 1024;
 const MAX_OWN_CALLS = 100_000;
 
 export class NodeCalls {
+  readonly clients: ClientRequests;
   readonly #dependencies: NodeCallsDependencies;
   readonly #writes: Operation;
   readonly #messageLimits: MessageLimits;
   readonly #memberCalls: MemberCalls;
-  readonly #clientRequests: ClientRequests;
   readonly #forwarder: Forwarder;
   readonly #remoteCallers: RemoteCallers;
 
@@ -81,7 +73,7 @@ export class NodeCalls {
     const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * raft.limits.maxUncommittedBytes);
     const ownLimits = { maxBytes, maxCalls: MAX_OWN_CALLS };
     this.#memberCalls = new MemberCalls({ layer, forwarder, clock, operation, ...ownLimits });
-    this.#clientRequests = new ClientRequests(layer, clock, operation);
+    this.clients = new ClientRequests({ node: dependencies, layer, clock, operation });
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),
       activeMs: () => raft.activeMs(),
@@ -113,22 +105,6 @@ export class NodeCalls {
   /** Resolves when the cluster has committed a request of this member. */
   keepSession(options: CallOptions): Promise<CallResult> {
     return this.#memberCalls.submit({ type: "keepSession" }, options);
-  }
-
-  /**
-   * Tries a request once, on this member. Throws if the node has stopped or the signal is aborted.
-   */
-  runHere(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
-    if (this.#dependencies.ending.aborted) this.#reject(this.#stopped("none"));
-    if (options?.signal?.aborted === true) this.#reject(aborted(options.signal.reason, "none"));
-    // Other engines trust their requests, because only members make them.
-    if (request.type === "call" && request.engine !== TABLES) this.#reject(notForClients(request));
-    // The redirect of a follower is routine, and must not appear as an error in a trace.
-    const isLeader = this.#dependencies.layer.leadingTerm !== undefined;
-    const spans = isLeader ? leaderSpans(request, this.#dependencies) : undefined;
-    const running = this.#clientRequests.submit(request, options);
-    if (spans !== undefined) running.then(({ result }) => spans.onResult(result), spans.onFailure);
-    return running;
   }
 
   /** Answers the requests that another member has forwarded. Rejects if they are malformed. */
@@ -172,25 +148,15 @@ export class NodeCalls {
     return notLeader({ ...status, leaderId });
   }
 
-  #reject(error: QuorateError): never {
-    this.#writes.failed(error);
-    throw error;
-  }
-
   #stopped(outcome: Outcome): QuorateError {
     return stoppedBy(this.#dependencies.ending, this.#dependencies.id, outcome);
   }
 
   #close(): void {
     this.#memberCalls.close((outcome) => this.#stopped(outcome));
-    this.#clientRequests.close((outcome) => this.#stopped(outcome));
+    this.clients.close((outcome) => this.#stopped(outcome));
     this.#forwarder.close();
     this.#remoteCallers.close();
     this.#dependencies.layer.setRole(undefined);
   }
-}
-
-function notForClients({ engine }: CallRequest): QuorateError {
-  const message = `clients can call only tables, but the request is for the engine ${engine}`;
-  return new QuorateError({ code: "QUORATE_INPUT_INVALID", reason: "malformedBytes", message });
 }

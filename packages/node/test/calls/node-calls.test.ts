@@ -79,7 +79,7 @@ test.each([
 ])("a member that cannot run a request names only another leader: $leaderId", async (row) => {
   const { calls, status } = started();
   status.leaderId = row.leaderId;
-  await expect(calls.runHere(task, undefined)).rejects.toMatchObject(row.error);
+  await expect(calls.clients.submit(task, undefined)).rejects.toMatchObject(row.error);
 });
 
 test.each([undefined, "a"])("nothing is forwarded while the leader is %s", async (leaderId) => {
@@ -150,7 +150,7 @@ test.each([
   },
 ])("the rejection $error.code of a client's request is counted", ({ request, options, error }) => {
   const { calls, errors } = started();
-  expect(() => calls.runHere(request, options)).toThrow(expect.objectContaining(error));
+  expect(() => calls.clients.submit(request, options)).toThrow(expect.objectContaining(error));
   expect([...errors]).toEqual([[error.code, 1]]);
 });
 
@@ -179,13 +179,13 @@ test("a malformed message gets an empty response", async () => {
 test("a failed node stops leading, and rejects its calls with the cause", async () => {
   const { clock, calls, layer, log, ending } = started();
   layer.setRole(2);
-  const ends = [endOf(calls.call(task, {})), endOf(calls.runHere(opening, undefined))];
+  const ends = [endOf(calls.call(task, {})), endOf(calls.clients.submit(opening, undefined))];
   const cause = new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "no disk" });
   ending.abort(cause);
   await clock.run(0);
   const error = stopped("a", "none", cause);
   expect(ends).toEqual([{ error }, { error }]);
-  expect(() => calls.runHere(task, undefined)).toThrow(error);
+  expect(() => calls.clients.submit(task, undefined)).toThrow(error);
   expect(layer.leadingTerm).toBeUndefined();
   expect(clock.dueTimesMs).toEqual([]);
   expect(log.notLeading(), "other members may try again").toEqual(stopped("a", "none"));

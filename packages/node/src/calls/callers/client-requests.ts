@@ -1,11 +1,19 @@
 // The requests that a server submits for its clients. Each request is tried once, and only on this
 // member. After a failure, the client repeats the request and follows the hint to the leader.
 
-import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
+import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import type { CallOptions, Proposed } from "@quorate/raft";
 import { aborted, busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
-import { type CallResult, decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
+import {
+  type CallResult,
+  decodeOutcome,
+  type Request,
+  resultOf,
+  TABLES,
+  type TracedNode,
+} from "@quorate/state/internal";
 import { callsIn, type Destination, type EncodedResult, type Submission } from "../submission.ts";
+import { leaderSpans } from "./leader-spans.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 
 export type ClientOptions = CallOptions & {
@@ -18,35 +26,60 @@ type RequestParts = Pick<ClientOptions, "hasLeft"> & {
   readonly timer: SharedTimer<ClientRequest>;
 };
 
-export class ClientRequests {
-  readonly #layer: Destination;
-  readonly #clock: Clock;
-  readonly #operation: Operation;
-  readonly #waiting: SharedTimer<ClientRequest>;
+type Dependencies = {
+  readonly node: TracedNode;
+  readonly layer: Destination & { readonly leadingTerm?: number | undefined };
+  readonly clock: Clock;
+  readonly operation: Operation;
+};
 
-  constructor(layer: Destination, clock: Clock, operation: Operation) {
-    this.#layer = layer;
-    this.#clock = clock;
-    this.#operation = operation;
-    this.#waiting = new SharedTimer(clock);
+export class ClientRequests {
+  readonly #dependencies: Dependencies;
+  readonly #waiting: SharedTimer<ClientRequest>;
+  #errorOfClose: ((outcome: Outcome) => QuorateError) | undefined;
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+    this.#waiting = new SharedTimer(dependencies.clock);
   }
 
+  /** Resolves with the committed result. Throws if the request cannot begin. */
   submit(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
-    const caller = new Waiting<Proposed<CallResult>>(this.#clock.now(), options, "unknown");
-    caller.operation = this.#operation;
+    const { node, layer, clock, operation } = this.#dependencies;
+    const rejection = this.#rejectionOf(request, options?.signal);
+    if (rejection !== undefined) {
+      operation.failed(rejection);
+      throw rejection;
+    }
+    const caller = new Waiting<Proposed<CallResult>>(clock.now(), options, "unknown");
+    caller.operation = operation;
     if (request.type === "call") caller.calls = callsIn(request);
-    const parts = { layer: this.#layer, timer: this.#waiting, hasLeft: options?.hasLeft };
-    this.#layer.submit(new ClientRequest(request, caller, parts));
+    // The redirect of a follower is routine, and must not appear as an error in a trace.
+    const spans = layer.leadingTerm === undefined ? undefined : leaderSpans(request, node);
+    if (spans) caller.promise.then(({ result }) => spans.onResult(result), spans.onFailure);
+    const parts = { layer, timer: this.#waiting, hasLeft: options?.hasLeft };
+    layer.submit(new ClientRequest(request, caller, parts));
     return caller.promise;
   }
 
-  /** Rejects all requests in flight, and cancels the timer. */
+  /** Rejects all present and future requests, and cancels the timer. */
   close(errorOf: (outcome: Outcome) => QuorateError): void {
+    this.#errorOfClose = errorOf;
     for (const request of this.#waiting.all()) {
-      const outcome = this.#layer.withdraw(request) ? "none" : "unknown";
+      const outcome = this.#dependencies.layer.withdraw(request) ? "none" : "unknown";
       request.onFailure(errorOf(outcome));
     }
     this.#waiting.stop();
+  }
+
+  #rejectionOf(request: Request, signal: AbortSignal | undefined): QuorateError | undefined {
+    if (this.#errorOfClose !== undefined) return this.#errorOfClose("none");
+    if (signal?.aborted === true) return aborted(signal.reason, "none");
+    if (request.type !== "call" || request.engine === TABLES) return undefined;
+    // Other engines trust their requests, because only members make them.
+    const { engine } = request;
+    const message = `clients can call only tables, but the request is for the engine ${engine}`;
+    return new QuorateError({ code: "QUORATE_INPUT_INVALID", reason: "malformedBytes", message });
   }
 }
 

@@ -17,7 +17,8 @@ function started() {
     submit: (submission: Submission) => void submissions.push(submission),
     withdraw: (submission: Submission) => !begun.has(submission),
   };
-  const requests = new ClientRequests(layer, clock, operation);
+  const node = { id: "a", cluster: "shop" };
+  const requests = new ClientRequests({ node, layer, clock, operation });
   function submit(options?: CallOptions, request: Request = task) {
     const end = endOf(requests.submit(request, options));
     const submission = submissions.pop();
