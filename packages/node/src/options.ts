@@ -14,7 +14,7 @@ import {
   transportSchema,
 } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
-import type { TimeLimit } from "./calls/leader/time-limit.ts";
+import type { TimeLimit } from "./calls/poison-guard/time-limit.ts";
 import type { ReplicatedStateParts } from "./state/replicated-state.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 

@@ -31,7 +31,7 @@ import {
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import { vmTimeLimit } from "./calls/leader/time-limit.ts";
+import { vmTimeLimit } from "./calls/poison-guard/time-limit.ts";
 import { type EphemeralNodeOptions, isEphemeral, withMemoryStores } from "./ephemeral.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";

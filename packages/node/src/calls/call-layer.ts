@@ -18,6 +18,7 @@
 //   node-calls.ts   connects this layer to a node
 //   callers/        the sources of requests: this member, its clients, other members
 //   leader/         runs requests, detects duplicates, proposes batches
+//   poison-guard/   keeps one command from stopping every leader in turn
 //   committed/      the state that every member derives from the log
 //   format/         the bytes of entries and snapshots
 

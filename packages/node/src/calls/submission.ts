@@ -22,8 +22,8 @@ export type Submission = {
   /** True if a member makes the request for itself, and not for a client. */
   readonly isOfMember?: boolean;
   /** True if the caller has given up. The leader then drops the request if it is still queued. */
-  readonly isAbandoned: boolean;
-  /** Called if the leader skips the abandoned request in its queue. */
+  readonly isCancelled: boolean;
+  /** Called if the leader skips the cancelled request in its queue. */
   onDropped?(): void;
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;

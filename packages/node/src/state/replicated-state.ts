@@ -26,12 +26,12 @@ import {
 } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";
 import type { AnswersSize } from "../calls/committed/answer-cache.ts";
-import type { TimeLimit } from "../calls/leader/time-limit.ts";
-import { HangNotices } from "../worker/hang-notices.ts";
+import type { TimeLimit } from "../calls/poison-guard/time-limit.ts";
+import { HangNotices } from "../calls/poison-guard/hang-notices.ts";
 import { LongWork } from "../worker/long-work.ts";
 import { diagnosticsOf, type StateDiagnostics } from "./diagnostics.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
-import { QueryGuard } from "./query-guard.ts";
+import { QueryGuard } from "../calls/poison-guard/query-guard.ts";
 
 export type ReplicatedStateParts = {
   readonly limits: StateLimits;

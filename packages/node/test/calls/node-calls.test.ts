@@ -65,7 +65,7 @@ test("a layer takes no request before it has a log, but remembers its role", () 
   const { layer } = newState({ bank }, clock);
   const callbacks = { onResult() {}, onFailure() {} };
   layer.setRole(2);
-  expect(() => layer.submit({ request: task, isAbandoned: false, ...callbacks })).toThrow(
+  expect(() => layer.submit({ request: task, isCancelled: false, ...callbacks })).toThrow(
     "the layer for calls is not connected to a log",
   );
   expect(layer.leadingTerm).toBeUndefined();

@@ -25,7 +25,7 @@ test("removals keep the order and the size of the other submissions", () => {
   ];
   const request = { type: "openSession" } as const;
   for (let count = 0; count < 2000; count += 1) {
-    const fresh = { request, isAbandoned: false, onResult() {}, onFailure() {} };
+    const fresh = { request, isCancelled: false, onResult() {}, onFailure() {} };
     steps[below(steps.length)]?.(fresh);
     expect([queue.size, queue.sizeBytes]).toEqual([model.length, model.length * sizeOf(fresh)]);
   }

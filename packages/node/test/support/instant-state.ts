@@ -53,7 +53,7 @@ export class InstantState {
     return new Promise((resolve, reject) => {
       this.machine.layer.submit({
         request: decodeRequest(data),
-        isAbandoned: false,
+        isCancelled: false,
         onResult: (end) => resolve(resultOf(decodeOutcome(end.outcome), end, end.replayed)),
         onFailure: reject,
       });

@@ -11,7 +11,7 @@ export function callOf(byte: number, fields: Partial<CallRequest> = {}): CallReq
 
 export class RecordedSubmission implements Submission {
   readonly request: Request;
-  isAbandoned = false;
+  isCancelled = false;
   readonly results: EncodedResult[] = [];
   readonly errors: QuorateError[] = [];
 

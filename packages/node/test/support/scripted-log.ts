@@ -18,7 +18,7 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import { CallLayer } from "../../src/calls/call-layer.ts";
-import type { TimeLimit } from "../../src/calls/leader/time-limit.ts";
+import type { TimeLimit } from "../../src/calls/poison-guard/time-limit.ts";
 import { seededRandom } from "./seeded-random.ts";
 
 const numbers = table<number>("numbers");
@@ -186,7 +186,7 @@ export class Member {
     const attempt: Attempt = {};
     this.layer.submit({
       request,
-      isAbandoned: false,
+      isCancelled: false,
       onResult(encoded) {
         attempt.result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
       },

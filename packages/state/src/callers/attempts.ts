@@ -6,10 +6,7 @@
 // the outcome is `unknown`, which is always true.
 
 import type { Outcome, QuorateError } from "@quorate/contracts";
-import type { RequestId } from "../protocol/request.ts";
-
-/** Tells a leader whether the call may have stopped its predecessors. */
-type History = Required<Pick<RequestId, "isRetry" | "wasLostTwice" | "survivals">>;
+import type { PoisonMarks } from "../protocol/request.ts";
 
 export class Attempts<Attempt> {
   /** 1 if the call comes from a bundle that has already lost a leader. */
@@ -21,7 +18,7 @@ export class Attempts<Attempt> {
   #lost = 0;
   /** True if the latest failed attempt has run on a leader that could not commit it. */
   #wasDropped = false;
-  #survivals = 0;
+  #clearedStarts = 0;
 
   /** `isRetry` is true if the call was part of a bundle that got no answer. */
   constructor(isRetry = false) {
@@ -38,12 +35,12 @@ export class Attempts<Attempt> {
     return this.#open.length === 0 && !this.#hasUndecided ? "none" : "unknown";
   }
 
-  /** The marks for the next attempt. */
-  get history(): History {
-    const survivals = this.#survivals;
+  /** The marks for the next attempt, which show whether the call may have stopped a leader. */
+  get history(): Required<PoisonMarks> {
+    const clearedStarts = this.#clearedStarts;
     const unanswered = this.#lostBefore + this.#lost + this.#open.length;
-    const isRetry = unanswered > 0 || this.#hasUndecided || this.#wasDropped || survivals > 0;
-    return { isRetry, wasLostTwice: unanswered >= 2, survivals };
+    const isRetry = unanswered > 0 || this.#hasUndecided || this.#wasDropped || clearedStarts > 0;
+    return { isRetry, wasLostTwice: unanswered >= 2, clearedStarts };
   }
 
   /** Call it before the attempt is handed to anything that could run it. */
@@ -62,9 +59,9 @@ export class Attempts<Attempt> {
     if (!this.#end(attempt)) return;
     if (outcome !== "none") this.#hasUndecided = true;
     this.#wasDropped = code === "QUORATE_PROPOSAL_DROPPED";
-    const { survivals } = details;
-    const isCount = typeof survivals === "number" && Number.isSafeInteger(survivals);
-    if (isCount) this.#survivals = Math.max(this.#survivals, survivals);
+    const { clearedStarts } = details;
+    const isCount = typeof clearedStarts === "number" && Number.isSafeInteger(clearedStarts);
+    if (isCount) this.#clearedStarts = Math.max(this.#clearedStarts, clearedStarts);
   }
 
   /** Ends an attempt without a response. With the outcome `none`, it has reached no node. */
@@ -85,7 +82,7 @@ export class Attempts<Attempt> {
     this.#hasUndecided = false;
     this.#lost = 0;
     this.#wasDropped = false;
-    this.#survivals = 0;
+    this.#clearedStarts = 0;
   }
 
   /** Returns false if the attempt has ended before. */

@@ -23,7 +23,7 @@ export type OutgoingRequest = {
   readonly path: string;
   readonly body: Uint8Array;
   readonly isBundle: boolean;
-  /** True if an earlier attempt may have stopped a leader. See `RequestId.isRetry`. */
+  /** True if an earlier attempt may have stopped a leader. See `PoisonMarks`. */
   readonly isRetry: boolean;
   readonly timeoutMs: number;
   readonly traceparents: CallRequest["traceparents"];

@@ -1,7 +1,7 @@
 // The requests that callers send to the leader, and their bytes. Requests are not written to the
 // log. The parts in brackets are optional.
 //
-//   call      kind and flags · [survivals] · engine · [limit] · [number] · [key · began] ·
+//   call      kind and flags · [clearedStarts] · engine · [limit] · [number] · [key · began] ·
 //             [traces] · body
 //   traces    number of calls · the traceparent of each call, or an empty string
 //   number    session · secret · sequence · acknowledged
@@ -25,27 +25,31 @@ export type NumberedCall = SessionName & {
 };
 
 /** Identifies a call, so that a repetition gets the first answer and has no second effect. */
-export type RequestId = {
+export type RequestId = PoisonMarks & {
   readonly numbered?: NumberedCall | undefined;
   /** An idempotency key of 1 to 128 bytes. Its answer is kept for the time `keyWindowMs`. */
   readonly key?: string | undefined;
   /** For a call with a key: the `elapsedMs` at which it began, or an earlier one. Default 0. */
   readonly beganMs?: number | undefined;
+};
+
+/** The evidence of a caller for the guard against poison commands, which runs on the leader. */
+export type PoisonMarks = {
   /**
    * True if an earlier attempt may have reached a leader that did not respond. The call itself may
    * have stopped that leader, so the next leader runs it with a time limit.
    */
   readonly isRetry?: boolean;
   /**
-   * True if two attempts got no response. Only then may a leader abandon the call without running
-   * it.
+   * True if two attempts got no response. Only then may a leader reject the call as poison without
+   * running it.
    */
   readonly wasLostTwice?: boolean;
   /**
-   * How often a leader has survived a retry of this call: the highest `details.survivals` in the
-   * errors of earlier attempts. The call is not abandoned because of those retries.
+   * The retries that a leader has started without harm: the highest `details.clearedStarts` in the
+   * errors of earlier attempts.
    */
-  readonly survivals?: number;
+  readonly clearedStarts?: number;
 };
 
 /** A request to run a call. Only the engine with the number `engine` reads `body`. */
@@ -97,7 +101,7 @@ const flags = {
   retry: 4,
   bundle: 8,
   lostTwice: 16,
-  survived: 32,
+  cleared: 32,
   traced: 128,
   all: 0b1011_1111,
 } as const;
@@ -168,14 +172,11 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
  * Returns the bytes of a call's first attempt, marked as a retry. A session request is returned
  * unchanged.
  */
-export function markRetry(
-  bytes: Uint8Array,
-  history: Pick<RequestId, "wasLostTwice" | "survivals">,
-): Uint8Array {
+export function markRetry(bytes: Uint8Array, marks: PoisonMarks): Uint8Array {
   const [first = 0] = bytes;
   if (!isCall(first)) return bytes;
   return bytesOf((writer) => {
-    writeFlags(writer, first | flags.retry, history);
+    writeFlags(writer, first | flags.retry, marks);
     writer.raw(bytes.subarray(1));
   });
 }
@@ -240,17 +241,17 @@ function writeCallHeader(
 function writeFlags(
   writer: Encoder,
   otherFlags: number,
-  { wasLostTwice, survivals = 0 }: RequestId,
+  { wasLostTwice, clearedStarts = 0 }: PoisonMarks,
 ): void {
   let first = otherFlags;
   if (wasLostTwice === true) first |= flags.lostTwice;
-  if (survivals > 0) first |= flags.survived;
+  if (clearedStarts > 0) first |= flags.cleared;
   writer.byte(first);
-  if (survivals > 0) writer.value(survivals);
+  if (clearedStarts > 0) writer.value(clearedStarts);
 }
 
 function readCallRequest(reader: Decoder, first: number): CallRequest {
-  const survivals = (first & flags.survived) === 0 ? 0 : reader.wholeNumber(1);
+  const clearedStarts = (first & flags.cleared) === 0 ? 0 : reader.wholeNumber(1);
   const engine = reader.wholeNumber(0);
   const limit = engine === TABLES ? undefined : reader.value();
   const numbered = (first & flags.numbered) === 0 ? undefined : readNumber(reader);
@@ -272,7 +273,7 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
     beganMs,
     isRetry,
     wasLostTwice,
-    survivals,
+    clearedStarts,
     isBundle,
     traceparents,
     limitMs: typeof limit === "number" ? limit : undefined,

@@ -49,7 +49,7 @@ for (const [name, target] of Object.entries(targets)) {
 type Source = { readonly name: string; readonly path: string; readonly target: Target };
 
 function sourcesOf(targetName: string, target: Target): readonly Source[] {
-  return globSync("**/*.ts", { cwd: target.folder })
+  return globSync("**/*.ts", { cwd: target.folder, exclude: target.omittedFiles ?? [] })
     .toSorted()
     .map((file) => ({ name: join(targetName, file), path: join(target.folder, file), target }));
 }

@@ -4,6 +4,8 @@
 export type Target = {
   /** The folder with the sources. */
   readonly folder: string;
+  /** The files of that folder that only tests with threads or servers cover. */
+  readonly omittedFiles?: string[];
   readonly tests: readonly string[];
   /** Test files that take too long to run for each mutant. */
   readonly omittedTests: readonly string[];
@@ -27,6 +29,11 @@ export const targets: Readonly<Record<string, Target>> = {
   },
   effects: {
     folder: "packages/node/src/calls",
+    omittedFiles: [
+      "callers/leader-spans.ts",
+      "poison-guard/hang-notices.ts",
+      "poison-guard/query-guard.ts",
+    ],
     tests: [
       "packages/node/test/{calls,migrations,state}/**/*.test.ts",
       "packages/node/test/state-node.test.ts",

@@ -107,7 +107,7 @@ class ClientRequest implements Submission, Wakeable {
     this.#key = timer.add(this);
   }
 
-  get isAbandoned(): boolean {
+  get isCancelled(): boolean {
     return this.#caller.isSettled || this.#hasLeft?.() === true;
   }
 

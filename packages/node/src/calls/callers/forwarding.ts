@@ -113,7 +113,7 @@ export class Forwarder {
   }
 
   #waitingSessions(): Set<number> {
-    const waiting = [...this.#inFlight].flat().filter(({ isAbandoned }) => !isAbandoned);
+    const waiting = [...this.#inFlight].flat().filter(({ isCancelled }) => !isCancelled);
     return new Set(waiting.flatMap((submission) => numberOf(submission)?.session ?? []));
   }
 
@@ -124,7 +124,7 @@ export class Forwarder {
   }
 
   #flush(): void {
-    const unsent = [...this.#unsent].filter(({ isAbandoned }) => !isAbandoned);
+    const unsent = [...this.#unsent].filter(({ isCancelled }) => !isCancelled);
     this.#unsent.clear();
     const leader = this.#dependencies.findLeader();
     if (leader instanceof QuorateError) {

@@ -220,7 +220,6 @@ export class MemberCalls implements CallOwner {
       return undefined;
     }
     const { engine, body, key, isBundle, travelsAlone } = task;
-    const { isRetry, wasLostTwice, survivals } = call.attempts.history;
     return {
       type: "call",
       engine,
@@ -228,14 +227,12 @@ export class MemberCalls implements CallOwner {
       key,
       beganMs: call.start?.beganMs,
       numbered,
-      isRetry,
-      wasLostTwice,
-      survivals,
       isBundle,
       travelsAlone,
       holdsLock: task.holdsLock,
       limitMs: task.limitMs,
       traceparents: task.traceparents,
+      ...call.attempts.history,
     };
   }
 

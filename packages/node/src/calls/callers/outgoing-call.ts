@@ -183,7 +183,7 @@ class Attempt implements ForwardedSubmission {
     this.timeoutMs = timeoutMs;
   }
 
-  get isAbandoned(): boolean {
+  get isCancelled(): boolean {
     return !this.#call.isCurrent(this);
   }
 

@@ -44,7 +44,7 @@ export class RemoteCallers {
     const cancelledKeys = new Set(cancelled.map(keyOf));
     for (const [call, number] of this.#calls()) {
       if (sessions.has(number.session)) call.silentTicks = 0;
-      if (cancelledKeys.has(keyOf(number))) call.abandon();
+      if (cancelledKeys.has(keyOf(number))) call.cancel();
     }
   }
 
@@ -52,7 +52,7 @@ export class RemoteCallers {
   onDisconnected(peer: NodeId): void {
     for (const [requests, from] of this.#messages) {
       if (from !== peer) continue;
-      for (const request of requests) request.abandon();
+      for (const request of requests) request.cancel();
     }
   }
 
@@ -69,7 +69,7 @@ export class RemoteCallers {
     this.#cancelTimer = undefined;
     for (const [call] of this.#calls()) {
       call.silentTicks += 1;
-      if (call.silentTicks >= MAX_SILENT_TICKS) call.abandon();
+      if (call.silentTicks >= MAX_SILENT_TICKS) call.cancel();
     }
     if (this.#messages.size > 0) this.#planTick();
   }
@@ -89,7 +89,7 @@ export class RemoteCallers {
 export class RemoteRequest implements Submission {
   readonly request: Request;
   readonly isOfMember = true;
-  isAbandoned = false;
+  isCancelled = false;
   silentTicks = 0;
   spans: LeaderSpans | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
@@ -110,9 +110,9 @@ export class RemoteRequest implements Submission {
   }
 
   /** Replies at once, because the other requests of the message wait for this reply. */
-  abandon(): void {
+  cancel(): void {
     if (this.#onReply === undefined) return;
-    this.isAbandoned = true;
+    this.isCancelled = true;
     // The outcome is not `none`, because the request may have run, and only wait for its commit.
     this.onFailure(outcomeUnknown("the leader lost contact with the caller while the call waited"));
   }

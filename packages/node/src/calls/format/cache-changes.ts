@@ -7,10 +7,10 @@ import type { Decoder, Encoder, OpenedSession } from "@quorate/state/internal";
 export type CachedAnswer = {
   /** Detects a different request that uses the same sequence number or key. */
   readonly requestHash: number;
-  /** Undefined for a retry that is started but has not run. See leader/retries.ts. */
+  /** Undefined for a retry that is started but has not run. See poison-guard.ts. */
   readonly outcome: Uint8Array | undefined;
-  /** For a retry that is started, the `survivals` of its request. */
-  readonly survivals?: number;
+  /** For a retry that is started, the `clearedStarts` of its request. */
+  readonly clearedStarts?: number;
   /** The index and term of the batch in the log. Both are 0 while the batch is pending. */
   index: number;
   term: number;
@@ -137,7 +137,7 @@ export function readOpened(reader: Decoder): OpenedSession {
 export function writeAnswer(writer: Encoder, answer: CachedAnswer): void {
   writer.value(answer.requestHash);
   writer.value(answer.outcome);
-  if (answer.outcome === undefined) writer.value(answer.survivals ?? 0);
+  if (answer.outcome === undefined) writer.value(answer.clearedStarts ?? 0);
 }
 
 export function readAnswer(reader: Decoder): CachedAnswer {
@@ -146,7 +146,7 @@ export function readAnswer(reader: Decoder): CachedAnswer {
   // cached.
   const outcome = reader.value();
   if (outcome === undefined) {
-    return { requestHash, outcome, survivals: reader.wholeNumber(0), index: 0, term: 0 };
+    return { requestHash, outcome, clearedStarts: reader.wholeNumber(0), index: 0, term: 0 };
   }
   if (!(outcome instanceof Uint8Array)) reader.fail("an outcome expected");
   return { requestHash, outcome, index: 0, term: 0 };

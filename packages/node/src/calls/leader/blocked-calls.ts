@@ -21,7 +21,7 @@ export class BlockedCalls {
 
   /** The number of calls whose callers still wait. */
   get size(): number {
-    return [...this.#calls.values()].filter(({ isAbandoned }) => !isAbandoned).length;
+    return [...this.#calls.values()].filter(({ isCancelled }) => !isCancelled).length;
   }
 
   /** True if `take` has a call. */
@@ -77,7 +77,7 @@ export class BlockedCalls {
     if (nowMs < this.#nextSweepMs) return;
     this.#nextSweepMs = nowMs + SWEEP_EVERY_MS;
     for (const [call, submission] of this.#calls) {
-      if (!submission.isAbandoned) continue;
+      if (!submission.isCancelled) continue;
       this.#calls.delete(call);
       this.sizeBytes -= sizeOf(submission);
     }
@@ -100,8 +100,8 @@ function identityOf(submission: Submission): unknown {
 function inPlaceOf({ request }: Submission, latest: Submission): Submission {
   return {
     request,
-    get isAbandoned() {
-      return latest.isAbandoned;
+    get isCancelled() {
+      return latest.isCancelled;
     },
     onResult: (result) => latest.onResult(result),
     onFailure: (error) => latest.onFailure(error),

@@ -7,7 +7,7 @@
 //   deduplicator.ts     finds the first answer to a repeated call
 //   sealed-batches.ts   proposes batches, and answers their callers
 //   blocked-calls.ts    keeps the calls that wait for an engine, for example for its write lock
-//   retries.ts          protects the leader from a call that may have stopped its predecessor
+//   ../poison-guard/    protects the leader from a call that may have stopped its predecessor
 
 import { type Clock, type Condition, messageOf, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -19,9 +19,9 @@ import { type Submission, SubmissionQueue } from "../submission.ts";
 import { BlockedCalls } from "./blocked-calls.ts";
 import { nextLoggingMs } from "./idle-time.ts";
 import { Pipeline, type PipelineDependencies } from "./pipeline.ts";
-import { reportingSurvival, Retries } from "./retries.ts";
+import { clearingStart, PoisonGuard } from "../poison-guard/poison-guard.ts";
 import { BatchProposer, type WaitingCallers } from "./sealed-batches.ts";
-import { TIME_LIMIT_MS } from "./time-limit.ts";
+import { TIME_LIMIT_MS } from "../poison-guard/time-limit.ts";
 import { TurnTimer } from "./turn-timer.ts";
 
 export type LeaderDependencies = PipelineDependencies & {
@@ -66,7 +66,7 @@ export class Leader {
   readonly #dependencies: LeaderDependencies;
   readonly #turns: TurnTimer;
   readonly #queue = new SubmissionQueue();
-  readonly #retries = new Retries();
+  readonly #poisonGuard = new PoisonGuard();
   readonly #blocked: BlockedCalls;
   #phase: Phase = { type: "needsBarrier" };
   /** The counter of the next batch or barrier. */
@@ -115,7 +115,7 @@ export class Leader {
     const { request } = submission;
     const isOrdinary = request.type === "call" && request.holdsLock !== true;
     const limitBytes = isOrdinary ? maxUncommittedBytes : 2 * maxUncommittedBytes;
-    if (this.#queue.sizeBytes + this.#retries.sizeBytes >= limitBytes) {
+    if (this.#queue.sizeBytes + this.#poisonGuard.sizeBytes >= limitBytes) {
       submission.onFailure(busy("calls"));
       return;
     }
@@ -155,7 +155,7 @@ export class Leader {
   /** Called when the batch that `pendingBatch` returned is committed. */
   onConfirmed({ counter }: BatchName): void {
     if (this.#phase.type === "running") this.#phase.pipeline.confirm();
-    this.#retries.onConfirmed(counter);
+    this.#poisonGuard.onConfirmed(counter);
     this.#turns.runSoon();
   }
 
@@ -168,7 +168,7 @@ export class Leader {
     if (phase.type !== "running") return;
     this.#phase = { type: "needsBarrier" };
     for (const engine of this.#dependencies.committed.engines) engine.undo();
-    const waiting = [...this.#retries.takeAll(), ...this.#blocked.takeAll()];
+    const waiting = [...this.#poisonGuard.takeAll(), ...this.#blocked.takeAll()];
     this.#queue.putBack([...phase.pipeline.unsealed, ...waiting]);
     phase.proposer.close();
     this.#turns.runSoon();
@@ -198,7 +198,7 @@ export class Leader {
     this.#runQueued(pipeline, elapsedMs);
     // A retry that exceeds its time limit causes an undo.
     if (this.#phase !== phase) return;
-    this.#retries.startNext(this.#counter, this.#dependencies.clock.now(), (submission) =>
+    this.#poisonGuard.startNext(this.#counter, this.#dependencies.clock.now(), (submission) =>
       pipeline.start(submission, elapsedMs),
     );
     if (pipeline.canSeal) this.#seal(phase);
@@ -207,7 +207,7 @@ export class Leader {
     // If the pipeline is full, `onConfirmed` plans the next turn.
     if (pipeline.hasRoom) this.#planNextTurn(pipeline);
     // Keep the followers from starting an election while a slow step blocks this event loop.
-    this.#expectPause(this.#retries.isStarting || pipeline.hasLargeBatch);
+    this.#expectPause(this.#poisonGuard.isStarting || pipeline.hasLargeBatch);
   }
 
   /** Runs requests until the queue is empty, the batch is full, or the turn's budget is spent. */
@@ -219,19 +219,20 @@ export class Leader {
         pipeline.continueBundle(elapsedMs);
         continue;
       }
-      const submission = this.#retries.takeStarted() ?? this.#blocked.take() ?? this.#queue.take();
+      const submission =
+        this.#poisonGuard.takeStarted() ?? this.#blocked.take() ?? this.#queue.take();
       if (submission === undefined) return;
       // A timeout is recorded even if the caller has given up. Otherwise each repetition of the
       // call would block the leader for another second.
       const hasTimedOut = submission === this.#timedOut;
-      if (submission.isAbandoned && !hasTimedOut) {
+      if (submission.isCancelled && !hasTimedOut) {
         submission.onDropped?.();
         continue;
       }
       const result = pipeline.run(submission, elapsedMs, hasTimedOut);
       if (result === "blocked") this.#block(submission);
       if (result === "needsStart") {
-        this.#retries.add(reportingSurvival(submission), clock.now());
+        this.#poisonGuard.add(clearingStart(submission), clock.now());
       }
       if (result === "timedOut") {
         this.undo();
@@ -266,7 +267,8 @@ export class Leader {
   }
 
   #planNextTurn(pipeline: Pipeline): void {
-    const hasCalls = this.#queue.size > 0 || this.#retries.hasStarted || this.#blocked.canContinue;
+    const hasCalls =
+      this.#queue.size > 0 || this.#poisonGuard.hasStarted || this.#blocked.canContinue;
     if (hasCalls || pipeline.isInBundle || pipeline.canSeal) {
       this.#turns.runSoon();
       return;

@@ -17,12 +17,13 @@ import type { CommittedState } from "../committed/committed-state.ts";
 import type { Batch } from "../format/batch.ts";
 import type { CachedAnswer } from "../format/cache-changes.ts";
 import { type BatchName, isSameName } from "../format/entries.ts";
+import { poisonOutcome, startOf, verdictOn } from "../poison-guard/poison-guard.ts";
 import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
 import { type NewCall, RunningCall } from "./running-call.ts";
 import type { WaitingCaller } from "./sealed-batches.ts";
-import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
+import type { TimeLimit } from "../poison-guard/time-limit.ts";
 
 export type PipelineDependencies = {
   readonly committed: CommittedState;
@@ -38,7 +39,7 @@ export type PipelineDependencies = {
  * - `answered`: the call is provisional, and its caller has received the outcome.
  * - `blocked`: the engine cannot run the call yet. See blocked-calls.ts.
  * - `needsStart`: the call is a retry. The leader must first commit a record that it starts this
- *   call. See retries.ts.
+ *   call. See poison-guard.ts.
  * - `timedOut`: a retry was interrupted, and left the engines in an arbitrary state. Undo it.
  */
 export type RunResult = "held" | "answered" | "blocked" | "needsStart" | "timedOut";
@@ -152,8 +153,7 @@ export class Pipeline {
       this.run(submission, elapsedMs, false);
       return false;
     }
-    const { survivals = 0 } = request;
-    this.#save(request, { requestHash, outcome: undefined, survivals, index: 0, term: 0 }, false);
+    this.#save(request, startOf(request, requestHash), false);
     this.mustSeal = true;
     return true;
   }
@@ -253,9 +253,7 @@ export class Pipeline {
     if (engine.isBlocked(body)) return "blocked";
     const call = { submission, request, requestHash, engine };
     if (request.isBundle) return this.#beginBundle(call);
-    const { started } = lookup;
-    if (this.#needsStart(request, started)) return "needsStart";
-    return this.#runCall(call, started, time);
+    return this.#runCall(call, lookup.started, time);
   }
 
   #runCall(
@@ -264,13 +262,13 @@ export class Pipeline {
     { elapsedMs, hasTimedOut }: CallTime,
   ): RunResult {
     const { submission, request, engine } = call;
+    const verdict = verdictOn(request, { started, term: this.#term, hasTimedOut });
+    if (verdict === "needsStart") return verdict;
     let run: ReturnType<Engine["run"]> | undefined;
-    if (started === undefined) {
-      // The usual case: this call is not a retry.
+    if (verdict === "run") {
       run = this.#execute(engine, request, elapsedMs);
-    } else if (hasTimedOut || started.term !== this.#term) {
-      // The retry has exceeded its time limit here, or the leader that started it was lost too.
-      run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
+    } else if (verdict === "poison") {
+      run = { outcome: encodeOutcome(poisonOutcome(hasTimedOut)), revisions: 0 };
     } else {
       const execute = () => this.#execute(engine, request, elapsedMs);
       run = engine.canBeInterrupted ? this.#dependencies.timeLimit(execute) : execute();
@@ -301,24 +299,11 @@ export class Pipeline {
     }
   }
 
-  /** True if this leader must commit the start of a retry before it runs the call. */
-  #needsStart(request: CallRequest, started: CachedAnswer | undefined): boolean {
-    // The start of an anonymous call could never be found again, so it would be started for ever.
-    if (started === undefined) return request.isRetry === true && !isAnonymous(request);
-    // The start is recorded, but not committed yet.
-    if (started.index === 0) return true;
-    // The leader of this start has since responded with an error, so the call has not stopped it.
-    if ((request.survivals ?? 0) > (started.survivals ?? 0)) return true;
-    // An earlier leader started the call. Unless the caller has lost that leader too, the call gets
-    // another start.
-    return started.term !== this.#term && request.wasLostTwice !== true;
-  }
-
   #beginBundle(call: NewCall): RunResult {
     let bodies: readonly Uint8Array[];
     try {
       // A retried bundle runs none of its calls. The caller then repeats each call alone, so that
-      // the leader can find a harmful call. See retries.ts.
+      // the leader can find a harmful call. See poison-guard.ts.
       bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
     } catch (error) {
       return this.#encodeAndHold(
@@ -411,13 +396,6 @@ export class Pipeline {
 
 function isAnonymous({ numbered, key }: CallRequest): boolean {
   return numbered === undefined && key === undefined;
-}
-
-function abandoned(hasTimedOut: boolean): CallOutcome {
-  const message = hasTimedOut
-    ? `the call was repeated after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
-    : "the call was repeated after its leader was lost, and the next leader was lost with it too";
-  return rejectedOutcome("QUORATE_COMMAND_ABANDONED", message);
 }
 
 function engineUnknown({ engine }: CallRequest): CallOutcome {

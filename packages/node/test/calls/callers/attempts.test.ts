@@ -29,9 +29,9 @@ test("a first attempt carries the fields of its call, and no history", async () 
   const end = member.call(fields);
   await member.open();
   const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
-  const history = { isRetry: false, wasLostTwice: false, survivals: 0 };
+  const history = { isRetry: false, wasLostTwice: false, clearedStarts: 0 };
   expect(member.requests).toEqual([{ ...task, ...fields, numbered, beganMs: 0, ...history }]);
-  expect(member.attempts).toMatchObject([{ isOfMember: true, isAbandoned: false }]);
+  expect(member.attempts).toMatchObject([{ isOfMember: true, isCancelled: false }]);
   await member.answer();
   expect(end).toEqual({ result: { ...done, index: 7, term: 2, replayed: false } });
 });
@@ -109,10 +109,10 @@ test("a call from a lost bundle begins with one lost attempt", async () => {
 
 test("an attempt tells how often a leader has survived the call", async () => {
   const { member, clock } = await calling();
-  const details = { survivals: 2 };
+  const details = { clearedStarts: 2 };
   member.run().onFailure(new QuorateError({ code: "QUORATE_NO_LEADER", message: "", details }));
   clock.runSync(10);
-  expect(member.requests).toMatchObject([{ survivals: 2 }]);
+  expect(member.requests).toMatchObject([{ clearedStarts: 2 }]);
 });
 
 test("a new leader gets all calls at once, and their earlier attempts are abandoned", async () => {
@@ -120,10 +120,10 @@ test("a new leader gets all calls at once, and their earlier attempts are abando
   member.call();
   member.calls.onNewLeader();
   expect(member.attempts).toMatchObject([
-    { isAbandoned: true, request: { numbered: { sequence: 1 } } },
-    { isAbandoned: true, request: { numbered: { sequence: 2 } } },
-    { isAbandoned: false, request: { numbered: { sequence: 1 } } },
-    { isAbandoned: false, request: { numbered: { sequence: 2 } } },
+    { isCancelled: true, request: { numbered: { sequence: 1 } } },
+    { isCancelled: true, request: { numbered: { sequence: 2 } } },
+    { isCancelled: false, request: { numbered: { sequence: 1 } } },
+    { isCancelled: false, request: { numbered: { sequence: 2 } } },
   ]);
 });
 
@@ -138,7 +138,7 @@ test("an earlier attempt can answer a call, but cannot make it fail", async () =
   expect(end).toEqual({});
   await member.answer(done, second);
   expect(end).toMatchObject({ result: done });
-  expect(member.attempts).toMatchObject([{ isAbandoned: true }]);
+  expect(member.attempts).toMatchObject([{ isCancelled: true }]);
 });
 
 test("an answer that has arrived through the log needs no further attempt", async () => {
@@ -174,7 +174,7 @@ test("a call that the leader lacks gets a new number, and ignores the old one", 
   await member.answer(rejected("QUORATE_NOT_DEFINED/command"), first);
   clock.runSync(100);
   expect(member.attempts).toMatchObject([
-    { isAbandoned: false, request: { isRetry: false, numbered: { sequence: 2 } } },
+    { isCancelled: false, request: { isRetry: false, numbered: { sequence: 2 } } },
   ]);
   await member.answer();
   expect(end).toMatchObject({ result: done });
@@ -246,7 +246,7 @@ test("a call that has not run has no effect at its deadline", async () => {
     message: "the call has waited behind other work for 100 ms, and has no effect",
     outcome: "none",
   });
-  expect(member.attempts).toMatchObject([{ isAbandoned: true }]);
+  expect(member.attempts).toMatchObject([{ isCancelled: true }]);
 });
 
 test.each([

@@ -46,9 +46,9 @@ test.each([
   const { end, submission, run } = submit({ timeoutMs: 100 });
   if (hasRun) run();
   await clock.run(99);
-  expect(submission.isAbandoned).toBe(false);
+  expect(submission.isCancelled).toBe(false);
   await clock.run(1);
-  expect(submission.isAbandoned).toBe(true);
+  expect(submission.isCancelled).toBe(true);
   expect(end).toMatchObject({ error });
   expect(clock.dueTimesMs).toEqual([]);
 });

@@ -54,7 +54,7 @@ class Link {
     const events: unknown[] = [];
     this.#forwarder.submit({
       request,
-      isAbandoned: false,
+      isCancelled: false,
       timeoutMs: 500,
       onResult: (result) => void events.push({ ...result, outcome: [...result.outcome] }),
       onFailure: (failure) => void events.push({ failure }),
@@ -93,10 +93,10 @@ test.each([
 test("a turn's requests share a message, which waits as long as the most patient", async () => {
   const link = new Link();
   const events = link.submit({ ...task, key: "first" });
-  link.submit(task, { isAbandoned: true, timeoutMs: 4000 });
+  link.submit(task, { isCancelled: true, timeoutMs: 4000 });
   link.submit({ type: "openSession" }, { timeoutMs: 2000 });
   await link.clock.run(0);
-  const ofMember = { isOfMember: true, isAbandoned: false };
+  const ofMember = { isOfMember: true, isCancelled: false };
   expect(link.messages).toMatchObject([
     {
       to: "b",

@@ -31,8 +31,8 @@ function linked() {
   return { clock, leader, follower, sessions, send, replies, forward };
 }
 
-const waits = { isAbandoned: false };
-const dropped = { isAbandoned: true };
+const waits = { isCancelled: false };
+const dropped = { isCancelled: true };
 
 test("keep-alives keep the calls of their own process, and not those of its predecessor", async () => {
   const { clock, forward, replies } = linked();

@@ -82,7 +82,7 @@ describe("opening a session", () => {
     member.call({}, { timeoutMs: 5 });
     member.call();
     await member.clock.run(5);
-    expect(member.attempts).toMatchObject([{ isAbandoned: false }]);
+    expect(member.attempts).toMatchObject([{ isCancelled: false }]);
   });
 
   test("a call that arrives just as the request is given up gets a session", async () => {
@@ -246,9 +246,9 @@ describe("a full window", () => {
     await member.answer(done, old[1]);
     expect(member.requests).toEqual([keep(7)]);
     await member.clock.run(19_999);
-    expect(member.attempts).toMatchObject([{ isAbandoned: false }]);
+    expect(member.attempts).toMatchObject([{ isCancelled: false }]);
     await member.clock.run(1);
-    expect(member.attempts).toMatchObject([{ isAbandoned: true }]);
+    expect(member.attempts).toMatchObject([{ isCancelled: true }]);
   });
 
   test("is not acknowledged by a member that is closed", async () => {

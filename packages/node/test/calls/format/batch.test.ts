@@ -6,7 +6,7 @@ import { CacheChanges, readAnswer, sizeOf } from "../../../src/calls/format/cach
 import { encodeEntry } from "../../../src/calls/format/entries.ts";
 import { answerOf, batchOf, encoded, fragmentOf, sessionOf } from "../../support/batch-parts.ts";
 
-const startedRetry = answerOf(0, { outcome: undefined, survivals: 2 });
+const startedRetry = answerOf(0, { outcome: undefined, clearedStarts: 2 });
 
 function everyChange(): CacheChanges {
   const changes = new CacheChanges(100);

@@ -22,11 +22,11 @@ test("a later attempt takes over the waiting request, and the earlier attempt en
   blocked.add(earlier);
   blocked.add(later);
 
-  later.isAbandoned = true;
+  later.isCancelled = true;
   const taken = blocked.take();
 
   expect(taken?.request).toBe(earlier.request);
-  expect(taken?.isAbandoned).toBe(true);
+  expect(taken?.isCancelled).toBe(true);
   expect(earlier.errors.map(({ message }) => message)).toEqual([
     "a later attempt of the call waits in its place; the outcome is unknown",
   ]);

@@ -171,7 +171,7 @@ describe("the waiting requests", () => {
 
   test("do not run if their caller has given up", async () => {
     const { log, engine, queue } = await running();
-    queue(callOf(1)).isAbandoned = true;
+    queue(callOf(1)).isCancelled = true;
     queue(callOf(2));
     await log.commitAll();
     expect(engine.runs).toEqual([2]);
@@ -235,7 +235,7 @@ describe("a retry that exceeds its time limit", () => {
     const { log, engine, queue } = await running(interrupting);
     const slow = queue(callOf(1, retry));
     engine.duringCall = () => {
-      slow.isAbandoned = true;
+      slow.isCancelled = true;
     };
     await log.commitAll();
     const { results } = queue(callOf(1, retry));

@@ -83,7 +83,7 @@ export class RealMember {
   submit(id: number, request: Request): void {
     this.layer.submit({
       request,
-      isAbandoned: false,
+      isCancelled: false,
       onResult: ({ outcome }) => this.#released.push([id, outcomeView(outcome)]),
       onFailure: ({ outcome }) =>
         this.#released.push([id, outcome === "none" ? "Dropped" : "Unknown"]),

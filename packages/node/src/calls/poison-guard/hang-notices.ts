@@ -11,7 +11,7 @@ import { concatBytes, schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { ConditionEvent } from "@quorate/raft";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
-import type { Culprit } from "./block.ts";
+import type { Culprit } from "../../worker/block.ts";
 
 type Notice = Pick<ConditionEvent, "detail" | "hint"> & {
   readonly peer: NodeId;

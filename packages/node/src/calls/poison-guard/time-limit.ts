@@ -1,5 +1,5 @@
 // Interrupts a retry that runs for too long, such as an endless loop or a slow regular expression.
-// See retries.ts.
+// See poison-guard.ts.
 
 import { codeOf } from "@quorate/contracts";
 import { inInterruptibleContext } from "@quorate/contracts/internal";

@@ -1,8 +1,8 @@
 // A call that may have stopped one leader must not stop all members in turn.
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
-import { vmTimeLimit } from "../../src/calls/leader/time-limit.ts";
-import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
+import { vmTimeLimit } from "../../../src/calls/poison-guard/time-limit.ts";
+import { add, bank, ScriptedLog } from "../../support/scripted-log.ts";
 
 const retry = { key: "k", isRetry: true, wasLostTwice: true };
 
@@ -90,15 +90,15 @@ test("a leader reports that it has survived a started retry, and the next leader
   const attempt = await first.send(add(1), retry);
   await log.commit();
   await log.reject("none");
-  expect(attempt.error?.details).toEqual({ survivals: 1 });
+  expect(attempt.error?.details).toEqual({ clearedStarts: 1 });
   log.proposals.length = 0;
   const second = await log.addLeader();
-  expect(await second.call(add(1), { ...retry, survivals: 1 })).toMatchObject({ answer: 1 });
+  expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ answer: 1 });
 });
 
 test("a call that a leader has survived once is still abandoned if it then stops that leader", async () => {
   const log = new ScriptedLog();
-  const survived = { ...retry, survivals: 1 };
+  const survived = { ...retry, clearedStarts: 1 };
   const first = await log.addLeader();
   await first.send(add(1), retry);
   await log.commit();

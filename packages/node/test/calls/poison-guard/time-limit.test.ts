@@ -1,7 +1,7 @@
 // The time limit for retries. ../retries.test.ts interrupts a real endless loop.
 import vm from "node:vm";
 import { afterEach, expect, test, vi } from "vitest";
-import { vmTimeLimit } from "../../../src/calls/leader/time-limit.ts";
+import { vmTimeLimit } from "../../../src/calls/poison-guard/time-limit.ts";
 
 const result = { answer: 1 };
 

@@ -6,9 +6,9 @@
 
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
-import { TIME_LIMIT_MS, type TimeLimit } from "../calls/leader/time-limit.ts";
-import { blockCondition, READ_LIMIT_MS } from "../worker/block.ts";
-import type { LongWork } from "../worker/long-work.ts";
+import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
+import { blockCondition, READ_LIMIT_MS } from "../../worker/block.ts";
+import type { LongWork } from "../../worker/long-work.ts";
 
 type GuardParts = {
   readonly clock: Clock;
