@@ -285,7 +285,7 @@ export class PendingCall {
     this.#errors ??= new Map();
     this.#errors.set(endpoint, error);
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
-    if (error.code === "QUORATE_COMMAND_ABANDONED") this.#interruption = error;
+    if (error.code === "QUORATE_POISON_COMMAND") this.#interruption = error;
     // The first attempt has no time limit, and may still be answered.
     if (this.#interruption !== undefined && this.#attempts.open.length > 0) return;
     if (this.#interruption !== undefined || this.#isFinal(error)) {

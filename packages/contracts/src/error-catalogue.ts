@@ -451,7 +451,7 @@ const descriptions = {
       ),
     },
   },
-  QUORATE_COMMAND_ABANDONED: rejection(
+  QUORATE_POISON_COMMAND: rejection(
     "The command did not finish on a leader, and is not run again",
     "The call had no effect. If this repeats, look for an endless loop or a large allocation.",
   ),

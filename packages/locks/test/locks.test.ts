@@ -318,7 +318,7 @@ test("without a majority, tryAcquire rejects and acquire waits", async () => {
 
 test("a call that was abandoned after two lost leaders is repeated", async () => {
   const { node } = (await startCluster()).a;
-  const abandoned = new QuorateError({ code: "QUORATE_COMMAND_ABANDONED", message: "abandoned" });
+  const abandoned = new QuorateError({ code: "QUORATE_POISON_COMMAND", message: "abandoned" });
   const acquire = vi
     .fn<typeof node.call.locks.acquire>(node.call.locks.acquire)
     .mockRejectedValueOnce(abandoned);

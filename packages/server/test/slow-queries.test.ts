@@ -6,7 +6,7 @@ import { Cluster } from "./support/cluster.ts";
 let cluster: Cluster;
 afterEach(() => cluster.close());
 
-const abandoned = { code: "QUORATE_COMMAND_ABANDONED" };
+const abandoned = { code: "QUORATE_POISON_COMMAND" };
 
 describe.each(["tcp", "http"] as const)("over %s", (wire) => {
   /** Every query that runs under a time limit exceeds it. The client asks the leader first. */

@@ -213,7 +213,7 @@ export class Database<S extends State = State>
    * `details.step` of an error is the number of its step, from 1.
    *
    * A step may run for `timeoutMs`, or else for the option `statementHangMs`. A longer step is
-   * discarded. If the call still waits then, it rejects with `QUORATE_COMMAND_ABANDONED`.
+   * discarded. If the call still waits then, it rejects with `QUORATE_POISON_COMMAND`.
    */
   async migrate(steps: readonly string[], options?: MigrateOptions): Promise<void> {
     checkArgument(schema.listOf(schema.string), "steps", steps);

@@ -342,14 +342,14 @@ export class Lease {
 /**
  * Returns true if a failed call should be repeated.
  *
- * `QUORATE_COMMAND_ABANDONED` is temporary only for locks. Two leaders in a row were lost during
+ * `QUORATE_POISON_COMMAND` is temporary only for locks. Two leaders in a row were lost during
  * the call, so the cluster suspects its command. The commands of locks are harmless, and two
  * elections must not end a lease.
  */
 function isTemporary(error: unknown): boolean {
   if (!isQuorateError(error)) return false;
   if (error.retryable || error.outcome === "unknown") return true;
-  return error.code === "QUORATE_COMMAND_ABANDONED";
+  return error.code === "QUORATE_POISON_COMMAND";
 }
 
 /**

@@ -25,7 +25,7 @@ const WORKERS = 2;
 /** A closed node is started again only until the faults end. */
 const CLOSES_UNTIL_MS = 4000;
 /** These rejections are recorded under the name of their request. */
-const finalCodes = ["QUORATE_NOT_DEFINED/command", "QUORATE_COMMAND_ABANDONED"];
+const finalCodes = ["QUORATE_NOT_DEFINED/command", "QUORATE_POISON_COMMAND"];
 
 export class Callers {
   readonly #records: Records;

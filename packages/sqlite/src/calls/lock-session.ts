@@ -110,8 +110,8 @@ export class LockSession {
 function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
   // Callers repeat a lost transaction. That is useless after their abort, or on a stopped member.
   // It is harmful if a statement has cost a leader.
-  const isAbandoned = codeOf(cause) === "QUORATE_COMMAND_ABANDONED";
-  const isFinal = ending.aborted || isAbandoned || codeOf(cause) === "QUORATE_ABORTED";
+  const isPoison = codeOf(cause) === "QUORATE_POISON_COMMAND";
+  const isFinal = ending.aborted || isPoison || codeOf(cause) === "QUORATE_ABORTED";
   if (isFinal && isQuorateError(cause)) {
     return copyError(cause, { outcome: "none", retryable: false, cause });
   }

@@ -7,7 +7,7 @@ import { expectEqualFiles } from "../support/equal-files.ts";
 import { type MemberOptions, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const patient = { timeoutMs: 600_000 };
-const abandoned = { code: "QUORATE_COMMAND_ABANDONED", outcome: "none" };
+const abandoned = { code: "QUORATE_POISON_COMMAND", outcome: "none" };
 const report = "select slow() where 'secret' > 4711";
 const insert = "insert into t values (slow())";
 const steps = ["create table t (n)", insert];

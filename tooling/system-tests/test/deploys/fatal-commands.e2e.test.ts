@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Cluster, type Id, ids } from "../../src/deploys/cluster.ts";
 
-const abandoned = { code: "QUORATE_COMMAND_ABANDONED", outcome: "none" };
+const abandoned = { code: "QUORATE_POISON_COMMAND", outcome: "none" };
 
 async function expectRecovery(cluster: Cluster): Promise<void> {
   await cluster.restartAll("faulty");
@@ -11,7 +11,7 @@ async function expectRecovery(cluster: Cluster): Promise<void> {
   expect(await cluster.member("a").ask("read", "all")).toMatchObject({ calls: 3 });
 }
 
-test("an endless loop stops one member, and its caller gets QUORATE_COMMAND_ABANDONED", async () => {
+test("an endless loop stops one member, and its caller gets QUORATE_POISON_COMMAND", async () => {
   const cluster = await Cluster.start("faulty");
   await cluster.elect("a");
 

@@ -74,7 +74,7 @@ export class HangNotices {
     for (const { culprit, detail } of this.#latest.values()) {
       if (culprit?.fingerprint !== write.fingerprint) continue;
       return new QuorateError({
-        code: write.limitMs > culprit.limitMs ? "QUORATE_BUSY" : "QUORATE_COMMAND_ABANDONED",
+        code: write.limitMs > culprit.limitMs ? "QUORATE_BUSY" : "QUORATE_POISON_COMMAND",
         message: `the same write took too long on an earlier leader (${detail})`,
         hint: "it had no effect. Correct or split the write, or give its call a higher timeoutMs",
         details: { limitMs: culprit.limitMs },

@@ -74,7 +74,7 @@ export function poisonOutcome(hasTimedOut: boolean): CallOutcome {
   const message = hasTimedOut
     ? `the call was repeated after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
     : "the call was repeated after its leader was lost, and the next leader was lost with it too";
-  return rejectedOutcome("QUORATE_COMMAND_ABANDONED", message);
+  return rejectedOutcome("QUORATE_POISON_COMMAND", message);
 }
 
 /** The retries of one leader. Each moves from `#waiting` through `#starting` to `#started`. */

@@ -26,7 +26,7 @@ export class QueryGuard {
     this.#parts = parts;
   }
 
-  /** Returns the result of `read`. Throws its error, or `QUORATE_COMMAND_ABANDONED`. */
+  /** Returns the result of `read`. Throws its error, or `QUORATE_POISON_COMMAND`. */
   run(call: Call, read: () => unknown): unknown {
     const { clock, longWork } = this.#parts;
     const isSuspect = call.isRetry === true && !this.#proven.has(call);
@@ -51,7 +51,7 @@ export class QueryGuard {
     }
     this.#warn(call, TIME_LIMIT_MS);
     throw new QuorateError({
-      code: "QUORATE_COMMAND_ABANDONED",
+      code: "QUORATE_POISON_COMMAND",
       message:
         `the query ${call.path} was repeated after a member did not respond, ` +
         `and did not end within ${TIME_LIMIT_MS} ms`,

@@ -215,7 +215,7 @@ describe("a retry that exceeds its time limit", () => {
     const slow = await leader.send(add(1000), retry);
     const others = [await leader.send(add(1)), await leader.send(add(1))];
     await log.commitAll();
-    expect(slow).toMatchObject({ result: { code: "QUORATE_COMMAND_ABANDONED" } });
+    expect(slow).toMatchObject({ result: { code: "QUORATE_POISON_COMMAND" } });
     expect(others).toMatchObject([{ result: { answer: 1 } }, { result: { answer: 2 } }]);
     expect(leader.read()).toBe(2);
   });
@@ -242,7 +242,7 @@ describe("a retry that exceeds its time limit", () => {
     await log.commitAll();
     expect(engine.runs).toEqual([1]);
     expect(results.map(({ outcome }) => decodeOutcome(outcome))).toMatchObject([
-      { code: "QUORATE_COMMAND_ABANDONED" },
+      { code: "QUORATE_POISON_COMMAND" },
     ]);
   });
 });

@@ -257,7 +257,7 @@ describe("a retry", () => {
     pipeline.run(new RecordedSubmission(retry), 0, true);
     const message =
       "the call was repeated after its leader was lost, and did not end within 1000 ms";
-    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_COMMAND_ABANDONED", message)]);
+    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_POISON_COMMAND", message)]);
   });
 
   test("is abandoned if the leader that started it was lost too", () => {
@@ -266,6 +266,6 @@ describe("a retry", () => {
     run(retry);
     const message =
       "the call was repeated after its leader was lost, and the next leader was lost with it too";
-    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_COMMAND_ABANDONED", message)]);
+    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_POISON_COMMAND", message)]);
   });
 });

@@ -29,7 +29,7 @@ test("a call that was started under a lost leader is abandoned, but not the retr
   await log.commit();
   log.proposals.length = 0;
   const second = await log.addLeader();
-  expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
+  expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
   expect(await second.call(add(10), { ...retry, key: "innocent" })).toMatchObject({ answer: 10 });
 });
 
@@ -48,7 +48,7 @@ test("an endless loop in a retry is ended and undone, and the other calls take e
   const loop = await leader.send({ path: "bank.loop" }, retry);
   const others = [await leader.send(add(1)), await leader.send(add(1))];
   await log.commitAll();
-  expect(loop.result).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
+  expect(loop.result).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
   expect(others).toMatchObject([{ result: { answer: 1 } }, { result: { answer: 2 } }]);
   expect(await leader.call({ path: "bank.loop" }, retry)).toMatchObject({ replayed: true });
 });
@@ -108,5 +108,5 @@ test("a call that a leader has survived once is still abandoned if it then stops
   await log.commit();
   log.proposals.length = 0;
   const second = await log.addLeader();
-  expect(await second.call(add(1), survived)).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
+  expect(await second.call(add(1), survived)).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
 });

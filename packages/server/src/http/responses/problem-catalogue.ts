@@ -88,7 +88,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_MIGRATION_BLOCKED: known(409),
   // 500 and not 503: only a corrected release helps.
   QUORATE_COMMAND_FAILED: known(500),
-  QUORATE_COMMAND_ABANDONED: known(500),
+  QUORATE_POISON_COMMAND: known(500),
   QUORATE_STATE_CORRUPT: known(503),
   "QUORATE_TOO_LARGE/batch": known(413),
   QUORATE_CURSOR_EXPIRED: known(410),

@@ -25,7 +25,7 @@ export const ids: readonly string[] = ["n1", "n2", "n3"];
 /** The errors that an election, a killed process or a member that is behind can cause. */
 const usualCodes = [
   /^ended$/,
-  /^QUORATE_(TRANSACTION_LOST|COMMAND_ABANDONED|NO_LEADER|NOT_LEADER)$/,
+  /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER)$/,
   /^QUORATE_(MEMBER_BEHIND|\w+_TIMEOUT)$/,
 ];
 
