@@ -1,7 +1,7 @@
 // The parser of `host:port`, and the test for loopback on which unencrypted traffic depends.
 
 import { expect, test } from "vitest";
-import { formatHostPort, isLoopback, parseHostPort } from "../src/internal/host-port.ts";
+import { formatHostPort, isLoopback, parseHostPort } from "../src/adapter-kit/host-port.ts";
 
 test.each([
   ["10.0.0.2:7102", { host: "10.0.0.2", port: 7102 }],

@@ -1,7 +1,7 @@
 // The checksum of frames and snapshots: CRC-32 as in zlib, PNG and Ethernet. Node's own function
 // is many times faster than the loop here, which browsers need.
 
-import * as schema from "../internal/schema.ts";
+import * as schema from "./schema.ts";
 
 type Runtime = { getBuiltinModule?(name: "node:zlib"): { crc32?: typeof crc32 } };
 // An import would break the bundles for browsers.

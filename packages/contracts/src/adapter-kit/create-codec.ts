@@ -12,7 +12,7 @@ import {
   port,
   type Schema,
   wholeNumber,
-} from "../internal/schema.ts";
+} from "./schema.ts";
 import type { Envelope } from "../message.ts";
 import { envelopeFields, findMalformed, headerFields, messageFields } from "./message-fields.ts";
 

@@ -1,7 +1,7 @@
 // Builds a log storage from two functions that load the content and store changes. The whole log is
 // also kept in memory, which suits logs that snapshots keep short.
 
-import * as schema from "../internal/schema.ts";
+import * as schema from "./schema.ts";
 import type { LogStorage, LogStorageSupports } from "../log-storage.ts";
 import {
   changeLog,

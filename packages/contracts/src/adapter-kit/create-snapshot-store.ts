@@ -3,8 +3,8 @@
 
 import { codeOf, QuorateError } from "../errors.ts";
 import { serialQueue } from "../internal/serial-queue.ts";
-import * as schema from "../internal/schema.ts";
-import { isCount } from "../internal/whole-number.ts";
+import * as schema from "./schema.ts";
+import { isCount } from "./whole-number.ts";
 import type {
   ChecksummedSnapshot,
   SnapshotPosition,

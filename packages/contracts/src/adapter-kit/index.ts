@@ -2,7 +2,13 @@
 
 export { type AdapterOrigin, portable } from "./portable.ts";
 
+// Options and arguments
+export { check, checkArgument } from "./schema.ts";
+export * as schema from "./schema.ts";
+export { wholeNumbersOf } from "./whole-number.ts";
+
 // Codecs
+export { BytePool } from "./byte-pool.ts";
 export { createCodec, decodeFailed, type CodecOptions, type CodecFormat } from "./create-codec.ts";
 export {
   entryKinds,
@@ -30,6 +36,7 @@ export {
   type FailureDetails,
   formatUnsupported,
   logCorrupt,
+  outOfRange,
   queueFull,
   snapshotCorrupt,
   storageFailed,
@@ -42,5 +49,13 @@ export { checkStorageKind, markerFileName, type StorageDirectory } from "./stora
 export { crc32 } from "./crc32.ts";
 
 // Transports
+export {
+  formatHostPort,
+  type HostPort,
+  isLoopback,
+  isRemoteAddress,
+  parseHostPort,
+} from "./host-port.ts";
+export { afterPredecessor, type PredecessorOptions } from "./predecessor.ts";
 export { laneOf, lanes } from "../transport.ts";
 export { alreadyStarted, printable, ReportThrottle } from "./transport-reports.ts";

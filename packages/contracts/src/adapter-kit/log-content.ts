@@ -2,8 +2,8 @@
 // that keeps its log in memory can also leave changes and reads to `changeLog` and `readLog`.
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
-import * as schema from "../internal/schema.ts";
-import { isCount } from "../internal/whole-number.ts";
+import * as schema from "./schema.ts";
+import { isCount } from "./whole-number.ts";
 import type { LogRange, LogWrite, StoredState, StoreIdentity } from "../log-storage.ts";
 import { alreadyInitialised, outOfRange, writeRejected } from "./store-errors.ts";
 

@@ -1,7 +1,7 @@
 // An object cannot move to a worker thread. So an adapter records the call that has created it, and
 // the worker repeats that call.
 
-import { checkArgument, is, object, text } from "../internal/schema.ts";
+import { checkArgument, is, object, text } from "./schema.ts";
 
 /** The call that has created an adapter. */
 export type AdapterOrigin = {

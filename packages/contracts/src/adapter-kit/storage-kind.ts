@@ -7,7 +7,7 @@
 // marker is a file that the storage needs anyway, so no crash can separate it from the data.
 
 import { QuorateError } from "../errors.ts";
-import * as schema from "../internal/schema.ts";
+import * as schema from "./schema.ts";
 
 /** A directory that a log storage is about to open. */
 export type StorageDirectory = {

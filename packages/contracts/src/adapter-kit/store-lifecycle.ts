@@ -4,7 +4,7 @@
 // all calls until it is opened again.
 
 import { codeOf, isQuorateError, QuorateError } from "../errors.ts";
-import * as schema from "../internal/schema.ts";
+import * as schema from "./schema.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
 /** Tracks whether a store may be used. `Loaded` is the value that loading the store produces. */

@@ -3,7 +3,7 @@
 
 import type { Clock } from "../clock.ts";
 import { QuorateError } from "../errors.ts";
-import * as schema from "../internal/schema.ts";
+import * as schema from "./schema.ts";
 
 const intervalMs = 1000;
 /**

@@ -2,7 +2,7 @@
 // can carry, a node would start, and then drop every message to its peers.
 
 import { idRule, isId } from "@quorate/core/internal";
-import { type Mismatch, text } from "./schema.ts";
+import { type Mismatch, text } from "../adapter-kit/schema.ts";
 
 /** The schema of the name of a cluster or a node. */
 export function idSchema(value: unknown, path: string): Mismatch | undefined {

@@ -3,7 +3,7 @@
 
 import type { SnapshotContent } from "../state-machine.ts";
 import { concatBytes } from "./bytes.ts";
-import { bytes, checkArgument, is, listOf } from "./schema.ts";
+import { bytes, checkArgument, is, listOf } from "../adapter-kit/schema.ts";
 
 const contentSchema = is(
   "a Uint8Array or an iterable of them",

@@ -36,7 +36,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "server/http requestError",
       "simulator SimulationFailure",
       ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt alreadyStarted
-        queueFull snapshotCorrupt storageFailed storeClosed writeRejected writeTooLarge`
+        outOfRange queueFull snapshotCorrupt storageFailed storeClosed writeRejected writeTooLarge`
         .split(/\s+/)
         .map((name) => `contracts/adapter-kit ${name}`),
     ],

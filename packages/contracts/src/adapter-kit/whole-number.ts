@@ -1,6 +1,6 @@
 // Reads and checks whole numbers, the most common kind of option.
 
-import { check, wholeNumber } from "./schema.ts";
+import { check, checkArgument, string, wholeNumber } from "./schema.ts";
 
 /**
  * Returns a function that reads the whole-number options of a group one at a time, so that the
@@ -14,6 +14,7 @@ export function wholeNumbersOf<Name extends string>(
   given: { readonly [Key in Name]?: number } | undefined,
   hint: string,
 ): (name: Name, byDefault: number, bounds?: Parameters<typeof wholeNumber>[0]) => number {
+  checkArgument(string, "group", group);
   return (name, byDefault, bounds = { from: 1 }) => {
     const value = given?.[name] ?? Math.max(byDefault, bounds.from);
     check(wholeNumber(bounds), { name: `${group}.${name}`, value, hint });

@@ -6,6 +6,7 @@
 import { type Clock, systemClock } from "../clock.ts";
 import type { Condition } from "../conditions.ts";
 import { codeOf, fullCodeOf, isQuorateError, type QuorateError } from "../errors.ts";
+import { anyObject, callback, checkArgument } from "./schema.ts";
 
 /** A process manager lets the processes overlap for some seconds, and a close takes up to 15 s. */
 const MAX_WAIT_MS = 30_000;
@@ -23,8 +24,11 @@ export type PredecessorOptions = {
 /** Retries `acquire` while its directory or port is in use. Rejects with that error after 30 s. */
 export async function afterPredecessor<Acquired>(
   acquire: () => Promise<Acquired>,
-  { clock = systemClock, signal, onWaiting }: PredecessorOptions,
+  options: PredecessorOptions,
 ): Promise<Acquired> {
+  checkArgument(callback, "acquire", acquire);
+  checkArgument(anyObject, "options", options);
+  const { clock = systemClock, signal, onWaiting } = options;
   const deadlineMs = clock.now() + MAX_WAIT_MS;
   let inUse: QuorateError | undefined;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {

@@ -35,10 +35,10 @@ export type Checked = {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not have the
  *   schema.
  */
-export function check(
-  schema: Schema,
-  { name, value, hint, code = "QUORATE_OPTIONS_INVALID" }: Checked,
-): void {
+export function check(schema: Schema, checked: Checked): void {
+  checkArgument(callback, "schema", schema);
+  checkArgument(anyObject, "checked", checked);
+  const { name, value, hint, code = "QUORATE_OPTIONS_INVALID" } = checked;
   const mismatch = schema(value, name);
   if (mismatch === undefined) return;
   const { path, expected } = mismatch;
@@ -59,7 +59,7 @@ export function check(
  * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not have the schema.
  */
 export function checkArgument(schema: Schema, name: string, value: unknown): void {
-  if (schema(value, name) === undefined) return;
+  if (typeof schema === "function" && schema(value, name) === undefined) return;
   check(schema, {
     name,
     value,

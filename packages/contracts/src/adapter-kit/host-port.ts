@@ -1,7 +1,11 @@
 // Parses and formats `host:port`, and tells the addresses of this machine from all others.
 
+import { checkArgument, number, object, string } from "./schema.ts";
+
 /** A host name or IP address, and a port. An IPv6 address has no brackets. */
 export type HostPort = { readonly host: string; readonly port: number };
+
+const hostPortSchema = object<HostPort>({ host: string, port: number });
 
 const HOST_PORT =
   /^(?:\[(?<ipv6>[\da-f:.]+(?:%[\w.-]+)?)\]|(?<name>[^\s:/,@[\]]+)):(?<digits>\d{1,5})$/i;
@@ -12,6 +16,7 @@ const LOOPBACK = /^(?:localhost|::1|\[::1\]|127(?:\.(?:25[0-5]|2[0-4]\d|1?\d?\d)
  * where the system may choose the port.
  */
 export function parseHostPort(text: string, minPort: 0 | 1 = 1): HostPort | undefined {
+  checkArgument(string, "text", text);
   const { ipv6, name, digits } = HOST_PORT.exec(text)?.groups ?? {};
   const host = ipv6 ?? name;
   const port = Number(digits);
@@ -19,7 +24,9 @@ export function parseHostPort(text: string, minPort: 0 | 1 = 1): HostPort | unde
 }
 
 /** Returns `HOST:PORT`, with brackets around an IPv6 address. */
-export function formatHostPort({ host, port }: HostPort): string {
+export function formatHostPort(address: HostPort): string {
+  checkArgument(hostPortSchema, "address", address);
+  const { host, port } = address;
   return `${formatHost(host)}:${port}`;
 }
 
@@ -30,6 +37,7 @@ export function formatHost(host: string): string {
 
 /** True if only this machine can reach a host, a `host:port` or a URL. */
 export function isLoopback(address: string): boolean {
+  checkArgument(string, "address", address);
   const isUrl = address.includes("://") && URL.canParse(address);
   const host = isUrl ? new URL(address).hostname : parseHostPort(address, 0)?.host;
   return LOOPBACK.test(host ?? address);
@@ -40,5 +48,7 @@ export function isLoopback(address: string): boolean {
  * memory or a broker can deliver to.
  */
 export function isRemoteAddress(address: string | undefined): boolean {
-  return address !== undefined && address.includes(":") && !isLoopback(address);
+  if (address === undefined) return false;
+  checkArgument(string, "address", address);
+  return address.includes(":") && !isLoopback(address);
 }
