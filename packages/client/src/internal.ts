@@ -7,23 +7,26 @@ export { isUntrusted, wasNotSent } from "./links/http.ts";
 export type { FetchFunction } from "./links/link.ts";
 export { type ByteChannel, type ByteChannelEvents, channelOf } from "./protocol/channel.ts";
 export { clusterChanged } from "./protocol/cluster-changed.ts";
-export * from "./protocol/frames.ts";
+export {
+  helloFrame,
+  maxContentBytes,
+  maxFrameBytes,
+  type Message,
+  MessageReader,
+  MessageWriter,
+  readHello,
+  welcomeFrame,
+} from "./protocol/frames.ts";
 export {
   clientPath,
   clusterIdHeader,
   contentType,
   keyWindowHeader,
-  keyWindowIn,
   maxSilenceMs,
   streamPiece,
 } from "./protocol/http.ts";
 export { answerKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
-export type {
-  ClientRequest,
-  EncodedRequest,
-  ReadConditions,
-} from "./protocol/requests.ts";
-export type { ServerStatus, Transferred } from "./protocol/status.ts";
+export type { ClientRequest } from "./protocol/requests.ts";
 export {
   decodeStreamRequest,
   encodeStreamRequest,

@@ -4,7 +4,7 @@
 import type { Random } from "@quorate/contracts";
 
 /** The bounds of pauses, in ms. */
-export type PauseBounds = {
+type PauseBounds = {
   readonly minMs: number;
   readonly maxMs: number;
   readonly random: Random;

@@ -2,7 +2,6 @@
 // These exports trust their types, and follow semantic versioning.
 
 export { Backoff, backoffMs } from "./backoff.ts";
-export type { PauseBounds } from "./backoff.ts";
 export { CertificateBundles } from "./bundles.ts";
 export type { ArrangedBundles } from "./bundles.ts";
 export { frameHeader, headerBytes, protocolVersion, writeHeader } from "./frame.ts";
@@ -17,6 +16,6 @@ export {
 export type { Rejection } from "./handshake.ts";
 export { listenError } from "./listen-error.ts";
 export { Liveness } from "./liveness.ts";
-export type { LivenessTimeouts, Overdue } from "./liveness.ts";
-export { certificatesIn, privateKeyIn } from "./pem.ts";
+export type { Overdue } from "./liveness.ts";
+export { certificatesIn } from "./pem.ts";
 export { encodingOfSecret, splitSecrets } from "./secrets.ts";

@@ -5,7 +5,7 @@ import type { Clock } from "@quorate/contracts";
 import type { FrameReader } from "./frame-reader.ts";
 
 /** How long the other end may take, in ms. */
-export type LivenessTimeouts = {
+type LivenessTimeouts = {
   /** From the creation of the connection until `opened`. */
   readonly handshakeMs: number;
   /**

@@ -1,8 +1,9 @@
 // A PEM string is read completely, or the error names the part that cannot be read.
 
-import { certificatesIn, privateKeyIn } from "@quorate/connection/internal";
+import { certificatesIn } from "@quorate/connection/internal";
 import { Authority } from "@quorate/testkit/certificates";
 import { describe, expect, test } from "vitest";
+import { privateKeyIn } from "../src/pem.ts";
 
 const [older, newer] = [new Authority("Older").pem, new Authority("Newer").pem];
 const { cert, key } = new Authority().issue({ name: "n1" });

@@ -3,5 +3,21 @@
 
 export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export { maxEntriesPerMessage } from "./data/message.ts";
-export * from "./data/message-fields.ts";
+export {
+  type Choice,
+  entryKinds,
+  type FieldKind,
+  type Fields,
+  type FieldsByType,
+  type FieldsOf,
+  findMalformedField,
+  findMismatch,
+  headerFields,
+  idRule,
+  isId,
+  type Malformed,
+  raftMessageFields,
+  visitFields,
+  voteRejections,
+} from "./data/message-fields.ts";
 export { defaultLimits, type OptionRules, optionRules } from "./data/options.ts";

@@ -3,12 +3,8 @@
 
 import { type Clock, isQuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import {
-  aborted,
-  DEFAULT_TIMEOUT_MS,
-  type LeaderChanges,
-  outcomeUnknown,
-} from "@quorate/raft/internal";
+import { aborted, DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
+import type { LeaderChanges } from "./leader-changes.ts";
 
 /** The time for the first attempt. It doubles after each attempt that has used all of it. */
 export const FIRST_ATTEMPT_MS = 500;

@@ -31,7 +31,6 @@ import {
   ChecksumReader,
   chunksOf,
   DEFAULT_TIMEOUT_MS,
-  LeaderChanges,
   optionsOf,
   untilInPlace,
 } from "@quorate/raft/internal";
@@ -60,6 +59,7 @@ import {
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
 import { DATABASE } from "./calls/format/batch.ts";
+import { LeaderChanges } from "./leader-changes.ts";
 import { repeat } from "./repeat.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";

@@ -1,8 +1,8 @@
 // The timeouts of repeated attempts, and the error that their caller gets.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { LeaderChanges } from "@quorate/raft/internal";
 import { expect, test } from "vitest";
+import { LeaderChanges } from "../src/leader-changes.ts";
 import { repeat } from "../src/repeat.ts";
 
 const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };

@@ -12,7 +12,6 @@ export {
 export { checkCoreOptions } from "./driver/core-options.ts";
 export { Broadcast, printProblem } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";
-export { LeaderChanges } from "./driver/leader-changes.ts";
 export type { Input } from "./driver/loop.ts";
 export {
   type AnyNodeOptions,
@@ -34,7 +33,6 @@ export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {
   aborted,
   busy,
-  closeAll,
   failedEvent,
   failureOf,
   mayHaveRun,

@@ -2,7 +2,7 @@
 // not check their arguments and follow semantic versioning. This module does not load the server.
 
 export { accessMistake, checkAccess, createToken, roles } from "./access/rules.ts";
-export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
+export type { Access, AccessRules, Role } from "./access/rules.ts";
 
 export { defaultClientLimits } from "./client-port/limits.ts";
 export { defaultHttpLimits } from "./http/listener/limits.ts";

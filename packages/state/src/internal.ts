@@ -67,7 +67,7 @@ export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
 export { storedNamesOf } from "./engine/release.ts";
 export { rowsPath } from "./engine/rows.ts";
-export { TableEngine, type TableEngineOptions } from "./engine/table-engine.ts";
+export { TableEngine } from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { Watches } from "./watches/watches.ts";

@@ -1,6 +1,7 @@
 // An engine in place of a whole member. It counts revisions, and commits when a test calls
 // `commit`.
 import type { EngineContext } from "@quorate/contracts";
+import type { TableEngineOptions } from "../src/engine/table-engine.ts";
 import type { State, StateLimits } from "../src/index.ts";
 import {
   type Call,
@@ -9,7 +10,6 @@ import {
   encodeBody,
   resolveLimits,
   TableEngine,
-  type TableEngineOptions,
 } from "../src/internal.ts";
 
 export type MemberOptions = Omit<TableEngineOptions, "limits"> & {

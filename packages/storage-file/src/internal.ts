@@ -11,7 +11,6 @@ export {
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
 export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.ts";
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
-export { type DatabaseReport, inspectDatabase, readSnapshotStart } from "./inspect-database.ts";
 export type {
   Corruption,
   LogReport,

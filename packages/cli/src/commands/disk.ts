@@ -2,12 +2,9 @@
 // node, and import the storage only when they run. ../offline/reports.ts formats their output.
 
 import { readdirSync, statSync } from "node:fs";
-import type {
-  DatabaseReport,
-  SnapshotReport,
-  SnapshotsReport,
-} from "@quorate/storage-file/internal";
+import type { SnapshotReport, SnapshotsReport } from "@quorate/storage-file/internal";
 import type { Command } from "commander";
+import type { DatabaseReport } from "../offline/inspect-database.ts";
 import {
   describeCorrupted,
   describeDatabase,
@@ -151,7 +148,7 @@ async function inspectDatabaseIn(
   snapshot: SnapshotReport | undefined,
 ): Promise<DatabaseReport | undefined> {
   if (snapshot === undefined || snapshot.corruption !== undefined) return undefined;
-  const { inspectDatabase, readSnapshotStart } = await import("../service/compose.ts");
+  const { inspectDatabase, readSnapshotStart } = await import("../offline/inspect-database.ts");
   const start = await readSnapshotStart(snapshot.file);
   return inspectDatabase(directory, { index: snapshot.index, start });
 }

@@ -10,12 +10,11 @@ import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { syncDirectory } from "../files/output-file.ts";
 import {
   DATABASE_FOLDER,
-  type DatabaseReport,
   hasDatabaseMark,
-  inspectDatabase,
   markDatabaseIn,
   restoredFileIn,
 } from "../service/compose.ts";
+import { type DatabaseReport, inspectDatabase } from "./inspect-database.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
 
 /**

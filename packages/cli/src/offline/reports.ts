@@ -5,13 +5,13 @@ import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import type {
   Corruption,
-  DatabaseReport,
   LogReport,
   ReportedEntry,
   SegmentReport,
   SnapshotsReport,
 } from "@quorate/storage-file/internal";
 import { bytesText } from "../program/table.ts";
+import type { DatabaseReport } from "./inspect-database.ts";
 
 /** Describes files that are intact, but do not belong together. */
 export type Inconsistency = Pick<Corruption, "code" | "file" | "means" | "remedy">;

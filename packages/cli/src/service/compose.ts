@@ -14,13 +14,10 @@ import type { Config } from "../config/types.ts";
 export {
   checkNoDatabaseIn,
   DATABASE_FOLDER,
-  type DatabaseReport,
   hasDatabaseMark,
-  inspectDatabase,
   inspectFileLog,
   inspectFileSnapshots,
   markDatabaseIn,
-  readSnapshotStart,
   restoredFileIn,
 } from "@quorate/storage-file/internal";
 

@@ -15,7 +15,7 @@ import { BytePool, schema } from "@quorate/contracts/internal";
 import { notUnderstood } from "./requests.ts";
 
 /** The client's first frame. */
-export type Hello = { readonly versions: readonly number[]; readonly token?: string };
+type Hello = { readonly versions: readonly number[]; readonly token?: string };
 
 /** The node's response to a hello. The client may send requests after it. */
 export type Welcome = {

@@ -11,8 +11,9 @@ import { fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect, conditionOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "@quorate/raft";
-import { DEFAULT_TIMEOUT_MS, type LeaderChanges } from "@quorate/raft/internal";
+import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
 import { type Call, emptyQuery, migratePath, type MigrationStatus } from "@quorate/state/internal";
+import type { LeaderChanges } from "../leader-changes.ts";
 import type { Member } from "../state/member.ts";
 import { stepsOf } from "./releases.ts";
 

@@ -3,7 +3,7 @@
 // it transfers its leadership whenever it is elected.
 
 import type { NodeId } from "@quorate/core";
-import type { LeaderChanges } from "@quorate/raft/internal";
+import type { LeaderChanges } from "../leader-changes.ts";
 import type { Member } from "../state/member.ts";
 import { stepsOf } from "./releases.ts";
 

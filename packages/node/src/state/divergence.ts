@@ -7,7 +7,8 @@
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import { ask, callTypes, decodeJson, encodeJson, type LeaderChanges } from "@quorate/raft/internal";
+import { ask, callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
+import type { LeaderChanges } from "../leader-changes.ts";
 import type { Member } from "./member.ts";
 
 type Sample = { readonly revision: number; readonly hash: string };

@@ -46,7 +46,7 @@ export async function bundleDeclarations(
   entryFile: string,
   shared: SharedNames,
 ): Promise<string> {
-  // The members are removed before the bundling, which then drops the types that only they refer to.
+  // Members are removed before the bundling, which then drops the types that only they refer to.
   const handler = (declarations: string) => withoutUnsharedMembers(declarations, shared);
   const stripInternal: Plugin = {
     name: "strip-internal",

@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
-import { DATABASE_FOLDER } from "./database-mark.ts";
-import type { Corruption } from "./inspect.ts";
+import type { Corruption } from "@quorate/storage-file/internal";
+import { DATABASE_FOLDER } from "../service/compose.ts";
 
 /** The database as of a snapshot. */
 export type DatabaseReport = {
