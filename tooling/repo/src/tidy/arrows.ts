@@ -41,20 +41,19 @@ const table: Readonly<Record<string, Arrows>> = {
     // Optional peers: the calendars of node-cron and NestJS, each for its own entry point.
     outsideLibraries: 2,
   },
+  // An ephemeral node takes its stores from `memory`.
   "packages/node": {
     mayImport: ["core", "contracts", "raft", "memory", "state"],
-    outsideLibraries: Infinity,
   },
   "packages/connection": { mayImport: ["contracts"] },
   "packages/client": {
     mayImport: ["contracts", "connection", "state"],
     testsMayImport: ["memory"],
-    outsideLibraries: Infinity,
   },
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "raft", "client", "dashboard"],
     testsMayImport: ["locks", "memory"],
-    outsideLibraries: 5,
+    outsideLibraries: 4,
   },
   "packages/cli": {
     mayImport: [
@@ -105,9 +104,8 @@ const table: Readonly<Record<string, Arrows>> = {
     testsMayImport: ["cli", "codec-msgpack", "conformance", "demo", "quorate", "sqlite"],
   },
   "packages/simulator": {
-    mayImport: ["core", "contracts", "node", "raft", "memory", "state"],
+    mayImport: ["core", "contracts", "node", "raft", "state"],
     testsMayImport: ["conformance", "linearizability"],
-    outsideLibraries: Infinity,
   },
   "apps/demo": {
     mayImport: [
@@ -150,7 +148,6 @@ const table: Readonly<Record<string, Arrows>> = {
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
   if (folder === "packages/transport-tcp") {
     return {
-      ...adapter,
       mayImport: ["contracts", "connection"],
       testsMayImport: ["conformance", "memory"],
     };
