@@ -1,7 +1,7 @@
 // The options of `runCli`: everything that differs from one service to another.
 
 import type { Transport } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { State } from "@quorate/state";
 import { checkState } from "@quorate/state/internal";
 import type { CommandContext } from "./program/command-context.ts";

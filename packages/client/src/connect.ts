@@ -2,7 +2,8 @@
 // the arguments of each call. Commands continue in `commands.ts`, watches in `query-watch.ts`, and
 // all other requests in `pending-call.ts`.
 
-import { checkArgument, needsLeader, rethrowAtCaller, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
 import {
   answerOf,

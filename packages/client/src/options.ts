@@ -1,7 +1,8 @@
 // The options of `connect` and of each kind of call, with their checks and defaults.
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
-import { check, consistencies, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
+import { consistencies } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
 import { type CallResult, keySchema } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";

@@ -5,7 +5,7 @@
 // fixture of one law, such as an open store.
 
 import { codeOf, fullCodeOf, messageOf } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { type TestFramework, TestPlan } from "./test-plan.ts";
 
 const { object, port, text } = schema;

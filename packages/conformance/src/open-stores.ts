@@ -1,7 +1,7 @@
 // Closes every store that a test has opened, even if the test fails. A store that stayed open would
 // keep its lock or its thread, so later tests would fail or the test runner would hang.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { failureOf, withDeadline } from "./harness.ts";
 import type { StoreSetup } from "./stores.ts";
 

@@ -4,7 +4,7 @@
 // That buffer grows with the received bytes, and not with the length that the header declares.
 // Otherwise a peer could reserve megabytes by sending 20 bytes.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
   checkPayload,
   type FrameHeader,

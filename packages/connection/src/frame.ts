@@ -6,8 +6,7 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import { crc32 } from "@quorate/contracts/adapter-kit";
-import { BytePool, checkArgument, schema } from "@quorate/contracts/internal";
+import { BytePool, checkArgument, crc32, schema } from "@quorate/contracts/adapter-kit";
 
 /**
  * The type of a frame. Members send `message` frames to each other. Clients send `requests`, and

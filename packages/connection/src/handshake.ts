@@ -5,8 +5,7 @@
 // its own fields. Unknown fields are ignored, so later versions can add some.
 
 import { QuorateError, reasonOf } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
-import { schema } from "@quorate/contracts/internal";
+import { printable, schema } from "@quorate/contracts/adapter-kit";
 import { encodeFrame, protocolVersion } from "./frame.ts";
 
 /** The largest payload of a hello, welcome or rejection. */

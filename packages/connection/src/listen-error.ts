@@ -1,7 +1,7 @@
 // Describes why a server cannot listen on an address, with a remedy.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { formatHostPort, type HostPort } from "@quorate/contracts/internal";
+import { formatHostPort, type HostPort } from "@quorate/contracts/adapter-kit";
 
 /**
  * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or

@@ -7,7 +7,7 @@ import {
   readRejection,
   rejectionFrame,
 } from "@quorate/connection/internal";
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 
 const node = { clusterName: "orders", nodeId: "n1" };

@@ -1,9 +1,8 @@
 // A start waits a bounded time for a directory that is in use.
 
 import { beforeEach, expect, test, vi } from "vitest";
-import { dataLocked } from "../src/adapter-kit/index.ts";
+import { afterPredecessor, dataLocked } from "../src/adapter-kit/index.ts";
 import { QuorateError } from "../src/index.ts";
-import { afterPredecessor } from "../src/internal/index.ts";
 
 const locked = dataLocked({ directory: "/data", holder: "process 0" });
 const corrupt = new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: "corrupted" });

@@ -2,7 +2,8 @@
 // The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, nodeOf, rethrowAtCaller, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { nodeOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
 import { jobLogOf } from "./jobs/log.ts";
 import { jobMembers, type RunOptions, runOptions, type Work } from "./jobs/options.ts";

@@ -10,7 +10,7 @@ import type {
   Transport,
   TransportReceiver,
 } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import { noAnswer } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 

@@ -12,15 +12,17 @@ import {
 } from "@quorate/contracts";
 import {
   changeLog,
+  check,
   createSnapshotStore,
   emptyLog,
   type LogContent,
   portable,
   readLog,
+  schema,
   type SnapshotDraft,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
-import { check, schema, snapshotBytes } from "@quorate/contracts/internal";
+import { snapshotBytes } from "@quorate/contracts/internal";
 
 /**
  * The content of a log storage and a snapshot store. Pass the same object to new stores to simulate

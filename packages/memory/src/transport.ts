@@ -10,8 +10,7 @@ import {
   type TransportEvent,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { laneOf } from "@quorate/contracts/adapter-kit";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, laneOf, schema } from "@quorate/contracts/adapter-kit";
 import { memoryDiscovery, type MemoryDnsRecord } from "./discovery.ts";
 
 export type MemoryNetworkOptions = {

@@ -2,7 +2,7 @@
 // takes no real time and gives the same result on every machine.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
-import { check, checkArgument, schema } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 export type VirtualClockOptions = {
   /**

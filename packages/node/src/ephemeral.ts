@@ -1,7 +1,7 @@
 // The options of a node that keeps nothing on a disk. Its rules are in `members/ephemeral.ts` of
 // `@quorate/raft`.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { SnapshotTuning } from "@quorate/raft";
 import { tuningFields } from "@quorate/raft/internal";

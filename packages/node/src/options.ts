@@ -2,7 +2,8 @@
 // without a disk are in worker/options.ts and ephemeral.ts.
 
 import type { Transport } from "@quorate/contracts";
-import { check, idSchema, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
+import { idSchema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { MemberAddress, NodeMonitor, PeersOptions } from "@quorate/raft";
 import {

@@ -2,8 +2,9 @@
 // `repeat`. The call layer has a loop of its own, with the same timing.
 
 import { type Clock, isQuorateError } from "@quorate/contracts";
+import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import { aborted, DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
+import { DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
 import type { LeaderChanges } from "./leader-changes.ts";
 
 /** The time for the first attempt. It doubles after each attempt that has used all of it. */

@@ -2,7 +2,8 @@
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { type Logger, QuorateError, systemClock } from "@quorate/contracts";
-import { check, inEmptyContext, remedyOf } from "@quorate/contracts/internal";
+import { check } from "@quorate/contracts/adapter-kit";
+import { inEmptyContext, remedyOf } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import {
   encodeAddress,

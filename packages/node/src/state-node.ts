@@ -8,13 +8,8 @@ import {
   isQuorateError,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import {
-  checkArgument,
-  conditionOf,
-  remedyOf,
-  rethrowAtCaller,
-  schema,
-} from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { conditionOf, remedyOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,

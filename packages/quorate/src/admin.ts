@@ -2,7 +2,8 @@
 // if the option is set.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { check, formatHost, isLoopback, parseHostPort, schema } from "@quorate/contracts/internal";
+import { check, isLoopback, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
+import { formatHost } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { addressesOf } from "./addresses.ts";

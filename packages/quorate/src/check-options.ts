@@ -1,7 +1,7 @@
 // Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, isLoopback, schema } from "@quorate/contracts/internal";
+import { check, isLoopback, schema } from "@quorate/contracts/adapter-kit";
 import { optionNames } from "@quorate/node/internal";
 import { type OptionNames, usesBroker } from "@quorate/raft/internal";
 import { IN_MEMORY, needsCodec } from "./adapters.ts";

@@ -1,7 +1,7 @@
 // The options of `serve`, and their checks.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { check, type HostPort, schema } from "@quorate/contracts/internal";
+import { check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
 import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import type { AccessOptions } from "./access/access-control.ts";

@@ -7,9 +7,9 @@ import {
   check,
   formatHostPort,
   isLoopback,
-  nodeOf,
   schema,
-} from "@quorate/contracts/internal";
+} from "@quorate/contracts/adapter-kit";
+import { nodeOf } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl } from "./access/access-control.ts";

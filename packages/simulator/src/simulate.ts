@@ -1,6 +1,6 @@
 // `simulate`: runs a cluster from one seed and checks all properties.
 
-import { check, checkArgument, schema } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
 import { Nemesis } from "./faults/nemesis.ts";

@@ -3,7 +3,8 @@
 
 import { isPromise } from "node:util/types";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, rethrowAtCaller, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";

@@ -1,7 +1,7 @@
 // The options of `openDatabase`, and the check of those that `start` does not have.
 
 import type { DatabaseSync } from "node:sqlite";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { WorkerOptions } from "@quorate/node";
 import { checkOptionNames } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";

@@ -1,7 +1,8 @@
 // The two ways to write a statement: the tag `sql`, and `execute` for a string. The database, its
 // stale reads and its transactions offer both.
 
-import { checkArgument, rethrowAtCaller, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { noResult, type Result, type Statement } from "./sql/statement.ts";
 import {
   fromValue,

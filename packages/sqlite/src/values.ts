@@ -1,7 +1,7 @@
 // Converts between the values of JavaScript programs and the exact values of SQLite.
 
 import { isUint8Array } from "node:util/types";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { checkValueCount, checkValueNames } from "./parameter-check.ts";
 import type { Result, Statement, Value } from "./sql/statement.ts";
 

@@ -1,7 +1,7 @@
 // The limits of a replicated state. The leader checks them when it runs a call, so members may have
 // different limits.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 
 /** The limits of a replicated state. Only the limits of the current leader apply. */
 export type StateLimits = {

@@ -2,7 +2,7 @@
 // browser. It uses the same engine as a member, with a log that commits at once.
 
 import { codeOf, type EngineContext } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./callers/batch.ts";
 import type { Batch, Calls, Changes, Reads } from "./callers/caller-types.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers/callers.ts";

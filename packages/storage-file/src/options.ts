@@ -2,7 +2,7 @@
 // snapshots/file-snapshot-store.ts, and checks them with `directoryOf`.
 
 import { resolve } from "node:path";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 
 /** An event that an operator should see, usually in the server's diagnostic log. */
 export type FileLogEvent =

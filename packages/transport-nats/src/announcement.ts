@@ -1,7 +1,8 @@
 // The content of the requests and responses of discovery.ts. It is JSON whatever the codec is, so
 // that an operator can read it with `nats sub`.
 
-import { idSchema, schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { idSchema } from "@quorate/contracts/internal";
 
 /** Describes the process that sends it. */
 export type Announcement = {

@@ -17,12 +17,12 @@ import {
 } from "@quorate/contracts";
 import {
   alreadyStarted,
+  isRemoteAddress,
   laneOf,
   portable,
   printable,
   ReportThrottle,
 } from "@quorate/contracts/adapter-kit";
-import { isRemoteAddress } from "@quorate/contracts/internal";
 import { BrokerLink } from "./broker-link.ts";
 import { BrokerDiscovery } from "./discovery.ts";
 import type { Failure } from "./failure.ts";

@@ -7,7 +7,7 @@ import type {
   TlsOptions,
 } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
-import { check, schema, wholeNumbersOf } from "@quorate/contracts/internal";
+import { check, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 
 /** Size limits of messages and queues. Messages that exceed a limit are dropped. */
 export type NatsLimits = {

@@ -2,7 +2,7 @@
 // subject, so a name must never add a token, act as a wildcard, or collide with another name.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 /** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
 const maxSubjectBytes = 1024;

@@ -12,8 +12,7 @@ import {
   rejectionFrame,
 } from "@quorate/connection/internal";
 import type { Envelope } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
-import { formatHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, printable } from "@quorate/contracts/adapter-kit";
 import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
 import { maxBytesOn } from "./options.ts";

@@ -2,7 +2,7 @@
 
 import type { LookupFunction } from "node:net";
 import { QuorateError } from "@quorate/contracts";
-import { formatHostPort, isLoopback } from "@quorate/contracts/internal";
+import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import { codes } from "./handshake.ts";
 
 /**

@@ -13,8 +13,7 @@ import {
   type Rejection,
 } from "@quorate/connection/internal";
 import { codeOf, type Lane } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
-import { formatHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, printable } from "@quorate/contracts/adapter-kit";
 import { checkPlainText, type TcpAddress } from "./address.ts";
 import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";

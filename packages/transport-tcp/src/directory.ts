@@ -1,8 +1,7 @@
 // The addresses of the peers. They come from the options at first, and later from `setPeers`.
 
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
-import { formatHostPort, parseHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, parseHostPort, printable } from "@quorate/contracts/adapter-kit";
 import { type TcpAddress } from "./address.ts";
 import { codes } from "./handshake.ts";
 import type { TcpPeers } from "./options.ts";

@@ -3,8 +3,7 @@
 
 import { isIP } from "node:net";
 import { type Discovery, type FoundServer, QuorateError } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
-import { formatHostPort, parseHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, parseHostPort, printable } from "@quorate/contracts/adapter-kit";
 import { type TcpAddress } from "./address.ts";
 import type { Context } from "./context.ts";
 import { DialledConnection } from "./dial.ts";

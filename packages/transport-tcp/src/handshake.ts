@@ -10,8 +10,7 @@ import {
   reasonOf,
   type TransportIdentity,
 } from "@quorate/contracts";
-import { lanes, printable } from "@quorate/contracts/adapter-kit";
-import { schema } from "@quorate/contracts/internal";
+import { lanes, printable, schema } from "@quorate/contracts/adapter-kit";
 
 /** The upper bound of the option `maxMessageBytes`. */
 export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;

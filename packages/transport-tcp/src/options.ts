@@ -9,8 +9,7 @@ import {
   type Random,
   systemClock,
 } from "@quorate/contracts";
-import { lanes } from "@quorate/contracts/adapter-kit";
-import { check, schema, wholeNumbersOf } from "@quorate/contracts/internal";
+import { check, lanes, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { checkPlainText, type TcpAddress } from "./address.ts";
 import { LARGEST_MESSAGE_BYTES } from "./handshake.ts";

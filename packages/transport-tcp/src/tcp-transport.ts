@@ -13,14 +13,16 @@ import {
   type TransportEvent,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { alreadyStarted, portable, printable } from "@quorate/contracts/adapter-kit";
 import {
   afterPredecessor,
+  alreadyStarted,
   checkArgument,
   isRemoteAddress,
   parseHostPort,
+  portable,
+  printable,
   schema,
-} from "@quorate/contracts/internal";
+} from "@quorate/contracts/adapter-kit";
 import { type TcpAddress } from "./address.ts";
 import { Certificates } from "./certificates.ts";
 import type { Context } from "./context.ts";

@@ -1,6 +1,6 @@
 // `setPeers` changes the peers while servers run. Peers are dialled, and any server may connect.
 
-import { formatHostPort } from "@quorate/contracts/internal";
+import { formatHostPort } from "@quorate/contracts/adapter-kit";
 import { describe, expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";

@@ -2,7 +2,7 @@
 // recover starts from one stopped node after the loss of a majority.
 
 import { randomBytes } from "node:crypto";
-import { parseHostPort } from "@quorate/contracts/internal";
+import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { InitialVoter } from "@quorate/raft";
 import { parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";

@@ -1,6 +1,6 @@
 // Checks `access`, so that no node is exposed to other machines by accident.
 
-import { formatHostPort, isLoopback } from "@quorate/contracts/internal";
+import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import { type Access, accessMistake } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";

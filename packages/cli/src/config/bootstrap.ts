@@ -1,6 +1,6 @@
 // Checks `bootstrapUntil`, and describes whether it lets empty nodes bootstrap a cluster now.
 
-import { isLoopback, isRemoteAddress } from "@quorate/contracts/internal";
+import { isLoopback, isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import { bootstrapPermission, type Permission } from "@quorate/raft/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";

@@ -1,7 +1,7 @@
 // Checks and parses the addresses in `members` and `listen`.
 
 import { networkInterfaces } from "node:os";
-import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
 import { type HttpAddress, isWildcard, parseHttpAddress } from "@quorate/server/internal";
 import { defaultPeerListen } from "./peers.ts";
 import { didYouMean, type Problem, type Problems } from "./problems.ts";

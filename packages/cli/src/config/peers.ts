@@ -1,7 +1,7 @@
 // Checks `peers` and `advertise`. They replace `id` and `members` for instances without stable
 // names, which get random ids and find each other through DNS, a list of addresses or a broker.
 
-import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
 import { isWildcard, normalAddress } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";

@@ -1,6 +1,6 @@
 // Checks `transport`. Plain TCP may leave this machine only if the operator has set `insecure`.
 
-import { formatHostPort, isLoopback, parseHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, isLoopback, parseHostPort } from "@quorate/contracts/adapter-kit";
 import { type Problems, seeExample } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import { checkSecret } from "./secret.ts";

@@ -1,7 +1,7 @@
 // The configuration of a node after all checks. It differs from the `Settings` of schema.ts only in
 // the keys that the checks parse or combine. All other keys pass through unchanged.
 
-import type { HostPort } from "@quorate/contracts/internal";
+import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { Advertised } from "@quorate/raft";
 import type { Access, HttpAddress } from "@quorate/server/internal";
 import type { Settings } from "./schema.ts";

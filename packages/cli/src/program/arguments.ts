@@ -2,7 +2,8 @@
 // of a read.
 
 import type { ClientReadOptions } from "@quorate/client";
-import { checkArgument, consistencies, needsLeader, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { JsonValue } from "@quorate/server/http";
 import { describeInexact, findInexactInteger } from "@quorate/server/internal";
 import { type Command, Option } from "commander";

@@ -1,6 +1,6 @@
 // The options that several commands share.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { nameHint, namePattern } from "../config/values.ts";
 import { UsageError } from "./cli.ts";

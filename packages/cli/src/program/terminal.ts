@@ -1,7 +1,7 @@
 // Makes text from nodes, clients and files safe to print, so that the text can neither control a
 // terminal nor forge lines of output.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 /** Escapes control characters other than line breaks and tabs. A JSON text keeps its value. */
 export function escapeControls(text: string): string {

@@ -9,7 +9,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { afterPredecessor, type PredecessorOptions } from "@quorate/contracts/internal";
+import { afterPredecessor, type PredecessorOptions } from "@quorate/contracts/adapter-kit";
 import { copyStores } from "@quorate/raft";
 import { filesOfStorage, type StorageType, storesIn } from "./compose.ts";
 import { storageTypes } from "../config/schema.ts";

@@ -3,7 +3,8 @@
 
 import { hostname } from "node:os";
 import type { Transport } from "@quorate/contracts";
-import { formatHostPort, isInUse } from "@quorate/contracts/internal";
+import { formatHostPort } from "@quorate/contracts/adapter-kit";
+import { isInUse } from "@quorate/contracts/internal";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/raft";
 import { nameForHost } from "@quorate/raft/internal";
 import { urlOf } from "@quorate/server/internal";

@@ -1,7 +1,7 @@
 // Starts one node of a service over given adapters, and serves it. It reads no configuration and
 // handles no signals, so an application can also embed it. `server.ts` calls it for `start`.
 
-import { check, checkArgument, schema } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
   type EphemeralNodeOptions,
   type StartNodeOptions,

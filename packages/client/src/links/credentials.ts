@@ -2,7 +2,7 @@
 // unencrypted only to loopback addresses.
 
 import { QuorateError } from "@quorate/contracts";
-import { isLoopback } from "@quorate/contracts/internal";
+import { isLoopback } from "@quorate/contracts/adapter-kit";
 import { type FetchFunction, isClientPort } from "./link.ts";
 import { platform, readCertificates, type TlsOptions } from "./sockets.ts";
 

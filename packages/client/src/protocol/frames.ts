@@ -11,7 +11,7 @@ import {
   writeHeader,
 } from "@quorate/connection/internal";
 import type { FrameType } from "@quorate/connection";
-import { BytePool, schema } from "@quorate/contracts/internal";
+import { BytePool, schema } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
 
 /** The client's first frame. */

@@ -1,7 +1,7 @@
 // The conformance suite for clocks.
 
 import type { Clock } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
   assertEqual,
   assertThat,

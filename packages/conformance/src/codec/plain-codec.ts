@@ -2,7 +2,8 @@
 // bytes of its entries.
 
 import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
-import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
 
 const { number, object, optional, text } = schema;
 

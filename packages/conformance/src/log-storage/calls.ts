@@ -2,7 +2,7 @@
 // a store and on the model, and print it after a failure.
 
 import type { LogStorage, LogWrite, StoreIdentity } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Entry, EntryId, EntryKind } from "@quorate/core";
 import { range } from "../harness.ts";
 

@@ -4,7 +4,7 @@
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import { type Clock, codeOf, type Condition, messageOf, systemClock } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { unusable } from "../pem.ts";
 import {
   type CertificateSet,

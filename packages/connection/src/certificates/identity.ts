@@ -4,7 +4,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 const scheme = "quorate://";
 

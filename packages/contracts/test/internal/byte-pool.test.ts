@@ -1,6 +1,6 @@
 // The pool of short arrays of bytes.
 import { expect, test } from "vitest";
-import { BytePool } from "../../src/internal/index.ts";
+import { BytePool } from "../../src/adapter-kit/index.ts";
 
 test("arrays of any size begin as zeros, and keep their contents", () => {
   const pool = new BytePool();

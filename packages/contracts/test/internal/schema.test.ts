@@ -1,7 +1,7 @@
 // Shapes reject invalid arguments of callers without a type checker, and name the invalid part.
 
 import { expect, test } from "vitest";
-import { check, schema } from "../../src/internal/index.ts";
+import { check, schema } from "../../src/adapter-kit/index.ts";
 
 const hint = "Correct this option of aTransport.";
 

@@ -1,6 +1,6 @@
 // The options of jobs and runs, and the argument that the work of a job receives.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import * as inputs from "../state/inputs.ts";
 import type { IncompleteRun, JobRules } from "../state/jobs.ts";
 

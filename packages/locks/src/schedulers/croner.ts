@@ -1,6 +1,6 @@
 // The guard for jobs of Croner. It reads the due times and the options from the `Cron`.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
 import type { Locks } from "../locks.ts";

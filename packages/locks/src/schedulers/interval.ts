@@ -1,6 +1,6 @@
 // The guard for a job that the application calls from its own timer, such as `setInterval`.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { jobMembers, type Work } from "../jobs/options.ts";
 import { guardPeriods, type PeriodOptions } from "../jobs/periods.ts";
 import type { Locks } from "../locks.ts";

@@ -2,7 +2,7 @@
 // to a method, so the guard reads the schedule from the metadata of these decorators.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { CronTime } from "cron";
 import { jobMembers, type JobOptions, type RunOptions, type Work } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";

@@ -6,7 +6,7 @@
 
 import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import { getTasks, type ScheduledTask } from "node-cron";
 
 /** The function `getTasks` of node-cron. */

@@ -4,7 +4,7 @@
 // Unlike the other guards, the coordinator does not call the task. node-cron does that, so the work
 // of a run only waits for the event that reports the end of the task.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { TaskContext } from "node-cron";
 import { jobMembers, type JobOptions, type JobRun } from "../jobs/options.ts";
 import { isCausedByClose } from "../jobs/quiet-close.ts";

@@ -1,7 +1,7 @@
 // Locks and jobs as a replicated state. This file lists the commands and queries with the schemas
 // of their inputs. queue.ts, tokens.ts and jobs.ts contain the rules.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import {
   checked,
   type Context,

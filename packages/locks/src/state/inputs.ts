@@ -2,7 +2,7 @@
 // these schemas, and the leader checks the input of each command again, because it comes from a
 // socket.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "@quorate/state";
 
 /** Identifies a claim on a lock. The id is random, so no other caller uses it by accident. */

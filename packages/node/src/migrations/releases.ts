@@ -1,6 +1,6 @@
 // The request with which a member asks another which migration steps its release has.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { Member } from "../state/member.ts";

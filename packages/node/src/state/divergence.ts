@@ -5,7 +5,7 @@
 // wrong leader learns of the difference, and asks too. A member stops only itself.
 
 import { QuorateError } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { ask, callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { LeaderChanges } from "../leader-changes.ts";

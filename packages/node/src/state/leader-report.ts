@@ -1,7 +1,7 @@
 // Lets a follower request the facts that only the leader has: the summary of its election, its
 // conditions, and the state of each member.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import { type ElectionCompleted, healthOf, type MemberHealth, type Condition } from "@quorate/raft";
 import { ask, callTypes, electionReasons, encodeJson } from "@quorate/raft/internal";
 import type { Member } from "./member.ts";

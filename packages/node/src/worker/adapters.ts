@@ -9,7 +9,7 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import {
   noTransport,
   snapshotStoreSchema,

@@ -2,8 +2,8 @@
 // each adapter is replaced by the name of its module, and the worker creates it again.
 
 import { type LogStorage, type SnapshotStore, QuorateError } from "@quorate/contracts";
-import type { AdapterOrigin } from "@quorate/contracts/adapter-kit";
-import { check, originOf, schema } from "@quorate/contracts/internal";
+import { type AdapterOrigin, check, schema } from "@quorate/contracts/adapter-kit";
+import { originOf } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
 import { peersFields, tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";

@@ -5,16 +5,9 @@
 // ends before its batch is applied for a skipped batch, and report that its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
-import type { Channel } from "@quorate/contracts/internal";
+import { aborted, type Channel } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed, Queried, QueryOptions } from "@quorate/raft";
-import {
-  aborted,
-  busy,
-  outcomeUnknown,
-  readTimeout,
-  tooOld,
-  Waiting,
-} from "@quorate/raft/internal";
+import { busy, outcomeUnknown, readTimeout, tooOld, Waiting } from "@quorate/raft/internal";
 import { type Call, emptyQuery } from "@quorate/state/internal";
 import type { LocalReplica, Task } from "./local-replica.ts";
 import { scalarsOf, withOwnBuffer } from "./port-values.ts";

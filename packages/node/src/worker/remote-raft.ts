@@ -2,18 +2,17 @@
 // documents the methods.
 
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
+  aborted,
   Channel,
-  checkArgument,
   encodeError,
   type Port,
   rethrowAtCaller,
-  schema,
 } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving, NodeLimits } from "@quorate/raft";
 import {
-  aborted,
   Broadcast,
   changesSchema,
   checkCommand,

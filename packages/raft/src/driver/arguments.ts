@@ -1,7 +1,8 @@
 // The schemas of the values that a user passes to a node: adapters, and the arguments of calls.
 // They protect programs without a type checker. A wrong value is rejected before it has any effect.
 
-import { check, consistencies, idSchema, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
+import { consistencies, idSchema } from "@quorate/contracts/internal";
 import type { Configuration, MembershipChange } from "@quorate/core";
 import type { CallOptions, ChangeOptions, QueryOptions } from "../api.ts";
 

@@ -2,7 +2,8 @@
 // is sent only once: a repeated transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
-import { type ErrorData, fieldsOf, schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { type ErrorData, fieldsOf } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";

@@ -1,6 +1,6 @@
 // JSON in the messages between members. A reader checks the schema, because any bytes may arrive.
 
-import type { schema } from "@quorate/contracts/internal";
+import type { schema } from "@quorate/contracts/adapter-kit";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

@@ -10,7 +10,8 @@ import {
   type StateMachine,
   type Transport,
 } from "@quorate/contracts";
-import { check, idSchema, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
+import { idSchema } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { bootstrapUntilSchema } from "../members/bootstrap/bootstrap-until.ts";

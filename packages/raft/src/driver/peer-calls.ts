@@ -3,7 +3,8 @@
 // or duplicated.
 
 import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
-import { RecentMap, type schema } from "@quorate/contracts/internal";
+import type { schema } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 import type { NodeId, Raft } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
 import { busy, outcomeUnknown, stopped } from "../errors.ts";

@@ -2,7 +2,8 @@
 // an unknown outcome. Thesis 6.3 explains why unknown outcomes cannot be avoided.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import { BytePool, RecentMap } from "@quorate/contracts/internal";
+import { BytePool } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 import type { Entry, Raft, Ready } from "@quorate/core";
 import type { Proposed } from "../api.ts";
 import { busy, notLeader, outcomeUnknown, transferring } from "../errors.ts";

@@ -16,7 +16,8 @@ import {
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, rethrowAtCaller, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { aborted, rethrowAtCaller } from "@quorate/contracts/internal";
 import {
   type Entry,
   type EntryId,
@@ -38,15 +39,7 @@ import type {
   QueryOptions,
   Transferred,
 } from "../api.ts";
-import {
-  aborted,
-  closeAfter,
-  closeAll,
-  failedEvent,
-  failureOf,
-  stopped,
-  storageFull,
-} from "../errors.ts";
+import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } from "../errors.ts";
 import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import { secureRandom } from "../members/identity/random-id.ts";

@@ -10,7 +10,8 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
-import { afterPredecessor, inEmptyContext } from "@quorate/contracts/internal";
+import { afterPredecessor } from "@quorate/contracts/adapter-kit";
+import { inEmptyContext } from "@quorate/contracts/internal";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import { copyOfMember, storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInMetadata, type Metadata, parseMetadata } from "../members/identity/metadata.ts";

@@ -1,8 +1,8 @@
 // A call that waits for its result until a deadline or an abort.
 
 import type { Outcome } from "@quorate/contracts";
+import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions } from "../api.ts";
-import { aborted } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
 
 /** The timeout of a call without the option `timeoutMs`. */

@@ -1,6 +1,7 @@
 // Computes the health of a node: its current conditions, and the state of each member.
 
-import { checkArgument, nodeOf } from "@quorate/contracts/internal";
+import { checkArgument } from "@quorate/contracts/adapter-kit";
+import { nodeOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { Condition, IncomingSnapshot, NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";

@@ -1,7 +1,8 @@
 // The metrics of a node for Prometheus: their names, their help texts, and the functions that read
 // them. Nothing is computed until a registry collects them.
 
-import { checkArgument, nodeOf, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { nodeOf } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf } from "./health.ts";
 import type { Histogram } from "./histogram.ts";

@@ -14,7 +14,7 @@
 //   elections.ts                         the summary of an election
 
 import { type Clock, type LoadedCertificate, type Logger, systemClock } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
 import { optionRules } from "@quorate/core/internal";
 import type { NodeEvent } from "../api.ts";

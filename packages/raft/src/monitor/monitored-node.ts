@@ -1,6 +1,6 @@
 // The parts of a node from which its health and its metrics are computed.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";

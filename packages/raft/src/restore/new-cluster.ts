@@ -19,8 +19,8 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
-import { alreadyInitialised } from "@quorate/contracts/adapter-kit";
-import { checkArgument, idSchema, schema } from "@quorate/contracts/internal";
+import { alreadyInitialised, checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { idSchema } from "@quorate/contracts/internal";
 import {
   type Configuration,
   decodeConfiguration,

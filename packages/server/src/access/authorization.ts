@@ -2,7 +2,8 @@
 
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { inEmptyContext, schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { inEmptyContext } from "@quorate/contracts/internal";
 import { type Call, changesPath, emptyQuery, rowsPath } from "@quorate/state/internal";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";

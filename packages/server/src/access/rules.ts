@@ -2,7 +2,7 @@
 
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, isLoopback, schema } from "@quorate/contracts/internal";
+import { checkArgument, isLoopback, schema } from "@quorate/contracts/adapter-kit";
 
 /** All roles, the weakest first. */
 export const roles = ["read", "write", "admin"] as const;

@@ -1,7 +1,7 @@
 // The limits of the client port.
 
 import { maxContentBytes, maxFrameBytes } from "@quorate/client/internal";
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 
 /** Limits of a client port. */
 export type ClientLimits = {

@@ -6,7 +6,7 @@ import { createServer as createTlsServer } from "node:tls";
 import { channelOf } from "@quorate/client/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { systemClock } from "@quorate/contracts";
-import type { HostPort } from "@quorate/contracts/internal";
+import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { AccessControl } from "../access/access-control.ts";
 import { addressOf as remoteAddressOf, PortTls } from "../sockets/port-tls.ts";
 import type { DisconnectedClient } from "./connection.ts";

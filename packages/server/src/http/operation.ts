@@ -1,7 +1,7 @@
 // The middleware that describes a route for the OpenAPI document, and that applies the rules which
 // all routes of its kind share.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { MiddlewareHandler } from "hono";
 import { conditionalRead, conditionHeaders } from "./requests/conditions.ts";
 import { sharedParameters } from "./requests/parameters.ts";

@@ -2,13 +2,8 @@
 // take the idempotency key, the consistency level and the user from the context of the request.
 
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
-import {
-  checkArgument,
-  copyError,
-  needsLeader,
-  rethrowAtCaller,
-  schema,
-} from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { copyError, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import {
   type AnswerOf,

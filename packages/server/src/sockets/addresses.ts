@@ -1,6 +1,6 @@
 // Parses, checks and formats addresses, without network access.
 
-import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/internal";
+import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
 
 /** The address of an HTTP interface. */
 export type HttpAddress = HostPort & {

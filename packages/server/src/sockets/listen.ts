@@ -2,7 +2,7 @@
 
 import type { AddressInfo, Server } from "node:net";
 import { listenError } from "@quorate/connection/internal";
-import type { HostPort } from "@quorate/contracts/internal";
+import type { HostPort } from "@quorate/contracts/adapter-kit";
 
 /** Resolves with the address at which the server listens. `option` names the setting in errors. */
 export async function listenAt(

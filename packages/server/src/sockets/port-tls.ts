@@ -8,7 +8,7 @@ import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
 import { createCredentials, PeerTrust } from "@quorate/connection/certificates/internal";
 import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import type { Remote } from "../access/access-control.ts";
 
 const { object, optional, text } = schema;

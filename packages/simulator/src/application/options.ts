@@ -1,7 +1,7 @@
 // The options of `simulateApplication`, and the values that a program receives.
 
 import type { Clock, Random } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import type { NodeLimits } from "@quorate/raft";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";

@@ -1,7 +1,7 @@
 // The classes of faults that a cluster must survive, each with the counters that prove that it was
 // injected. A set of runs has covered everything when every counter is above 0.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { ReachedCounters } from "../world/reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 

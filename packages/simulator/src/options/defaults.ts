@@ -1,6 +1,6 @@
 // Validates the options of a simulation, and lets the seed choose the missing ones.
 
-import { check } from "@quorate/contracts/internal";
+import { check } from "@quorate/contracts/adapter-kit";
 import type { TimedAction } from "../faults/action.ts";
 import { expandFaults, faultKinds, isRate } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";

@@ -1,6 +1,6 @@
 // The option `lastingDelay`. faults/lasting-delay.ts injects the delay.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 import type { SeededRandom } from "../world/random.ts";
 
 /** A delay that begins when the cluster has recovered from all other faults. */

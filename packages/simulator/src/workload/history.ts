@@ -1,6 +1,6 @@
 // The history of all clients' operations, in the format of `@quorate/linearizability`.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Json } from "./operation.ts";
 
 /**

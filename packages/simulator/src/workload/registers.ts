@@ -1,7 +1,8 @@
 // A small key-value state machine and its clients, for simulations of Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
 import type { Json, Recorded, Workload } from "./operation.ts";
 
 type RegisterCommand =

@@ -2,8 +2,7 @@
 // request releases it. See engine/requests.ts.
 
 import { codeOf, isQuorateError, messageOf, type QuorateError } from "@quorate/contracts";
-import { concatBytes, copyError } from "@quorate/contracts/internal";
-import { aborted } from "@quorate/raft/internal";
+import { aborted, concatBytes, copyError } from "@quorate/contracts/internal";
 import type { RequestType, Step, Ticket } from "../engine/requests.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { LeaderLink, SendOptions } from "./leader-link.ts";

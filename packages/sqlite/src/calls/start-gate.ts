@@ -3,8 +3,8 @@
 // import of the option `from`.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
+import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import { aborted } from "@quorate/raft/internal";
 import type { LeaderLink } from "./leader-link.ts";
 
 export class StartGate {

@@ -8,9 +8,9 @@
 // began. If one of them stands still, the write fails with `SQLITE_BUSY`, as on a plain file.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { inEmptyContext } from "@quorate/contracts/internal";
+import { aborted, inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import { aborted, stoppedBy } from "@quorate/raft/internal";
+import { stoppedBy } from "@quorate/raft/internal";
 import { IDLE_LIMIT_MS } from "../engine/write-lock.ts";
 import type { LeaderLink } from "./leader-link.ts";
 

@@ -6,7 +6,7 @@
 //   stream.ts           runs requests in a session; see also batch.ts and describe.ts
 //   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { operation, requireRole } from "@quorate/server/http";
 import type { State } from "@quorate/state";
 import { Hono } from "hono";

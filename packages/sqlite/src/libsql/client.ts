@@ -1,7 +1,7 @@
 // The client that `libsql` returns. It converts arguments, results and errors, and passes the work
 // to the driver or to a session.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Driver } from "../calls/driver.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
 import { noResult, type Statement } from "../sql/statement.ts";

@@ -1,7 +1,7 @@
 // The interface of `@libsql/client` for a database in this process. Drizzle, Kysely and other tools
 // accept it in place of that client.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { State } from "@quorate/state";
 import { type Database, databaseSchema } from "../database.ts";
 import { LibsqlClient } from "./client.ts";

@@ -1,7 +1,7 @@
 // Checks the statements of the libsql client, and converts their values to those of SQLite.
 
 import { isArrayBuffer, isDate, isUint8Array } from "node:util/types";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { bind } from "../sessions/parameters.ts";
 import type { Statement, Value } from "../sql/statement.ts";
 import type { InArgs, InStatement } from "./types.ts";

@@ -1,6 +1,6 @@
 // A transaction of the libsql client: a session that ends with its transaction.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Session } from "../sessions/session.ts";
 import { rethrow, rethrowOfBatch, transactionClosed } from "./errors.ts";
 import { LibsqlResultSet } from "./result-set.ts";

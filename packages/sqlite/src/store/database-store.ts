@@ -17,11 +17,12 @@ import {
 import {
   asStorageFailure,
   creationFailed,
-  StoreLifecycle,
+  outOfRange,
   storeClosed,
+  StoreLifecycle,
   writeRejected,
 } from "@quorate/contracts/adapter-kit";
-import { isCount, outOfRange, isInUse, serialQueue } from "@quorate/contracts/internal";
+import { isCount, isInUse, serialQueue } from "@quorate/contracts/internal";
 import { type FileSystem, nodeFileSystem, type Place } from "@quorate/storage-file/internal";
 import type { StreamHeader } from "../pages/page-stream.ts";
 import { beginCheckpoint } from "./checkpoint.ts";

@@ -1,7 +1,7 @@
 // The caller's part of the guarantee that each call takes effect once. It numbers the calls of a
 // session, and acknowledges their answers so that the members can discard them. Thesis 6.3.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { NumberedCall, Request, SessionName } from "../protocol/request.ts";
 
 /** The leader's answer to the request `openSession`. */

@@ -1,7 +1,7 @@
 // The member's side of the change feed. It answers the built-in query for the next page. `page.ts`
 // describes the protocol.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import { fingerprintOf } from "../data/hash.ts";
 import type { State } from "../definition/definition.ts";
 import { releaseOutdated, unknownTable } from "../engine/failures.ts";

@@ -1,7 +1,8 @@
 // The reader's side of the change feed. It requests each page with a new watch, and joins the pages
 // to one stream of items. `page.ts` describes the protocol.
 
-import { checkArgument, concatBytes, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
 import type { Change, Changes, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
 import type { State } from "../definition/definition.ts";

@@ -1,6 +1,6 @@
 // Writes plain data in the format of `format.ts`. Every write of a command passes through here.
 
-import { BytePool } from "@quorate/contracts/internal";
+import { BytePool } from "@quorate/contracts/adapter-kit";
 import * as format from "./format.ts";
 import type { Data } from "./plain-data.ts";
 import { writeUtf8 } from "./utf8.ts";

@@ -1,7 +1,7 @@
 // `checked`, which attaches a schema to a command. Any library that implements Standard Schema can
 // provide the schema. The leader applies it in `engine/input.ts`.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Answer, Context } from "./definition.ts";
 
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */

@@ -2,7 +2,7 @@
 // commands that change them, and the queries that read them.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
 /** The third argument of a command or query. */

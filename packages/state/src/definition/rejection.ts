@@ -3,7 +3,7 @@
 // typed.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 // The symbol is registered, because a definition may come from a library that has its own copy of
 // this package.

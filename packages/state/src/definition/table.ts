@@ -1,7 +1,7 @@
 // `table`, which declares a table, and the types through which commands and queries use a table.
 // `engine/table-handle.ts` implements those types.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Data } from "../data/plain-data.ts";
 
 declare const valueType: unique symbol;

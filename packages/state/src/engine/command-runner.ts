@@ -2,7 +2,7 @@
 // command ends, the caller gets an outcome: an error of the command becomes a rejection.
 
 import { type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyData } from "../data/plain-data.ts";
 import { Encoder } from "../data/encoder.ts";
 import type { Context } from "../definition/definition.ts";

@@ -1,7 +1,7 @@
 // The built-in query `quorate.rows`, with which the cluster page shows any table. Its time and its
 // answer are bounded, because an open page repeats it every second.
 
-import { check, schema } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import { previewOf } from "../data/preview.ts";
 import { decodeValue } from "../data/decoder.ts";
 import { unknownTable } from "./failures.ts";

@@ -2,7 +2,7 @@
 // keys and values. Each run gets new objects, which throw if they are used after that run.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyData, type Data, isWellFormed } from "../data/plain-data.ts";
 import { Decoder, decodeValue } from "../data/decoder.ts";
 import { maxKeyLength, maxPageEntries } from "../definition/table.ts";

@@ -17,16 +17,17 @@ import type {
 } from "@quorate/contracts";
 import {
   alreadyInitialised,
+  check,
   checkBase,
   checkRange,
   checkStorageKind,
   checkWrite,
   portable,
   queueFull,
+  schema,
   StoreLifecycle,
   writeTooLarge,
 } from "@quorate/contracts/adapter-kit";
-import { check, schema } from "@quorate/contracts/internal";
 import { logDatabase, storageKind } from "../database/formats.ts";
 import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";

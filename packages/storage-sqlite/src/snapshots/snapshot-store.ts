@@ -5,8 +5,13 @@
 import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
 import type { SnapshotStore } from "@quorate/contracts";
-import { createSnapshotStore, portable, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
-import { check, schema } from "@quorate/contracts/internal";
+import {
+  check,
+  createSnapshotStore,
+  portable,
+  schema,
+  type SnapshotDisk,
+} from "@quorate/contracts/adapter-kit";
 import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
 import { WorkerLink } from "../worker-link.ts";

@@ -2,8 +2,9 @@
 // member. After a failure, the client repeats the request and follows the hint to the leader.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
+import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed } from "@quorate/raft";
-import { aborted, busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
+import { busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
 import {
   type CallResult,
   decodeOutcome,

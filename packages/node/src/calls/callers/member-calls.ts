@@ -6,9 +6,9 @@
 // its deadline has passed.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
+import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import {
-  aborted,
   busy,
   DEFAULT_TIMEOUT_MS,
   failureOf,

@@ -2,8 +2,8 @@
 // member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
-import { aborted, outcomeUnknown } from "@quorate/raft/internal";
+import { aborted, copyError } from "@quorate/contracts/internal";
+import { outcomeUnknown } from "@quorate/raft/internal";
 import {
   Attempts,
   type CallerSession,

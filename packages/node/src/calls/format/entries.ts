@@ -1,7 +1,7 @@
 // The entries that the call layer appends to the log, and their bytes.
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { Decoder, Encoder } from "@quorate/state/internal";
 
 /**

@@ -7,7 +7,8 @@
 //   member of a release sends the same migration. It would otherwise block each leader in turn.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { concatBytes, schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { ConditionEvent } from "@quorate/raft";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";

@@ -4,7 +4,7 @@
 // is. A flag would stay set after the first start, and a command would end up in a script. A date
 // expires by itself, so it may stay in the configuration for ever.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 /**
  * Bootstrapping is permitted only for this long before `bootstrapUntil`, so a distant date permits

@@ -1,7 +1,8 @@
 // The content of a hello: everything that a node must check before it admits the messages of
 // another process.
 
-import { idSchema, schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { idSchema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../../driver/json.ts";
 import {

@@ -17,7 +17,7 @@
 // backups of a data directory" in docs/operate/disks.md lists these cases.
 
 import type { Random } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 
 /** One start of a node: all generations from `firstGeneration` until the next run begins. */
 type StoreRun = { readonly firstGeneration: number; readonly id: number };

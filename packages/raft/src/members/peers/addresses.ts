@@ -1,7 +1,8 @@
 // The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
 // string for each member.
 
-import { check, formatHost, isLoopback, parseHostPort, schema } from "@quorate/contracts/internal";
+import { check, isLoopback, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
+import { formatHost } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */

@@ -4,7 +4,7 @@
 // A broker takes the place of `peers`. It cannot report which nodes are missing, so all rules treat
 // it like a DNS name with partial answers.
 
-import { isRemoteAddress } from "@quorate/contracts/internal";
+import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";

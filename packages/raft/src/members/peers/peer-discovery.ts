@@ -9,7 +9,7 @@ import {
   type FoundServer,
   messageOf,
 } from "@quorate/contracts";
-import { parseHostPort } from "@quorate/contracts/internal";
+import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { RETRY_MS } from "../hellos/hello-timer.ts";
 import type { PeerRegistry } from "./peer-registry.ts";

@@ -2,7 +2,7 @@
 // forms: named `members`, `peers` with random ids, and one member alone.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { parseHostPort, schema } from "@quorate/contracts/internal";
+import { parseHostPort, schema } from "@quorate/contracts/adapter-kit";
 import { type Advertised, advertisedAt, addressSchema, labelFields } from "./addresses.ts";
 
 /** The options of a node with a random id. They cannot be combined with named members. */

@@ -1,6 +1,6 @@
 // The limits of the HTTP port.
 
-import { schema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
 
 /** The limits of requests, responses and connections. */
 export type HttpLimits = {

@@ -8,7 +8,7 @@ import type { Socket } from "node:net";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-server";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
-import { checkArgument, type HostPort, schema } from "@quorate/contracts/internal";
+import { checkArgument, type HostPort, schema } from "@quorate/contracts/adapter-kit";
 import { addressOf, PortTls } from "../../sockets/port-tls.ts";
 import { describeProblem } from "../responses/problem-catalogue.ts";
 import { listenAt } from "../../sockets/listen.ts";

@@ -1,7 +1,7 @@
 // The middleware that enforces the role of a route, and audits the routes for the role `admin`.
 
 import { codeOf } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Context, MiddlewareHandler, Next } from "hono";
 import { matchedRoutes, routePath } from "hono/route";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";

@@ -1,6 +1,6 @@
 // Reads the name of a record, such as a counter or a register, from the path of a request.
 
-import { checkArgument, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import { scopeOf } from "../context.ts";

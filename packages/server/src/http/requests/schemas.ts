@@ -1,6 +1,6 @@
 // Building blocks for the valibot schemas of query parameters, headers and body members.
 
-import { check, checkArgument, schema } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { QuorateError } from "@quorate/contracts";
 import * as v from "valibot";
 

@@ -2,7 +2,8 @@
 
 import { clientPath } from "@quorate/client/internal";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, copyError, schema } from "@quorate/contracts/internal";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { copyError } from "@quorate/contracts/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
