@@ -6,19 +6,18 @@
 // - MEMBERS: all instances as JSON, {"id": "host:port", …}.
 // - DATA: the data directory.
 // - TLS: a directory of certificates. Required unless all addresses are loopback addresses.
-// - BOOTSTRAP_UNTIL: empty instances bootstrap a cluster only in the 24 hours before this time.
+// - QUORATE_BOOTSTRAP_UNTIL: empty nodes bootstrap a cluster only in the 24 hours before this time.
 //   Required unless all addresses are loopback addresses.
 
 import { rmSync, writeFileSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { locks } from "@quorate/locks";
-import { startNode } from "@quorate/node";
-import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
+import { start } from "quorate";
 import { counters } from "./shop.ts";
 
-const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS, BOOTSTRAP_UNTIL } = process.env;
-const members = JSON.parse(MEMBERS) as Record<string, string>; // startNode checks them
+const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS } = process.env;
+const members = JSON.parse(MEMBERS) as Record<string, string>; // start checks them
 const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
 // The DNS name of a new container may not resolve yet, so the node listens on all addresses.
 const listen = { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) };
@@ -28,11 +27,10 @@ rmSync(`${DATA}/ready`, { force: true });
 const place = {
   id,
   members,
-  bootstrapUntil: BOOTSTRAP_UNTIL,
-  ...files(`${DATA}/raft`),
+  data: `${DATA}/raft`,
   transport: tcp({ codec: msgpackCodec(), ...remote }),
 };
-const node = await startNode({ cluster: "app", state: { counters, locks: locks.state }, ...place });
+const node = await start({ cluster: "app", state: { counters, locks: locks.state }, ...place });
 
 // The file `ready` lets the deploy stop the next instance. Write it only when this instance votes
 // again, or the cluster would lose its majority.

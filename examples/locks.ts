@@ -4,17 +4,17 @@
 import { connect } from "@quorate/client";
 import { locks } from "@quorate/locks";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
+import { start } from "quorate";
 import { counters } from "./shop.ts";
 
 const shop = { counters, locks: locks.state };
 const members = { a: "a", b: "b", c: "c" };
 const network = memoryNetwork();
 
-const start = async (id: string) => {
+const startOne = async (id: string) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
-  const node = await startNode({ cluster: "shop", state: shop, ...place });
+  const node = await start({ state: shop, ...place });
   // Only one member at a time runs the body of this loop. A real worker would continue until
   // `signal` aborts. Leaving the loop passes the leadership to another member.
   for await (const { token, signal } of locks(node).lead("nightly-report")) {
@@ -24,7 +24,7 @@ const start = async (id: string) => {
   }
   return serve(node, { http: 0, client: 0 });
 };
-const services = await Promise.all(Object.keys(members).map(start));
+const services = await Promise.all(Object.keys(members).map(startOne));
 
 // `await using` needs Node 24 or a compiler. Without it, call `release` and `close`.
 {

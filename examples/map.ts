@@ -1,11 +1,8 @@
 // A map that three processes replicate, with files and TCP. Start this file three times, with the
 // argument a, b or c.
 
-import { msgpackCodec } from "@quorate/codec-msgpack";
-import { startNode } from "@quorate/node";
 import { defineState, table } from "@quorate/state";
-import { files } from "@quorate/storage-file";
-import { tcp } from "@quorate/transport-tcp";
+import { start } from "quorate";
 
 const map = defineState({
   tables: { values: table<string>("values") },
@@ -18,13 +15,7 @@ const map = defineState({
 // Further arguments replace the addresses of the three members.
 const [id = "a", ...addresses] = process.argv.slice(2);
 const [a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] = addresses;
-const place = {
-  id,
-  members: { a, b, c },
-  ...files(`data/${id}`),
-  transport: tcp({ codec: msgpackCodec() }),
-};
-const node = await startNode({ cluster: "map", state: { map }, ...place });
+const node = await start({ state: { map }, id, members: { a, b, c }, data: `data/${id}` });
 await node.ready();
 await node.call.map.set({ key: id, value: "started" });
 for await (const all of node.watch.map.all()) console.log(id, "has", JSON.stringify(all));

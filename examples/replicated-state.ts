@@ -1,36 +1,29 @@
-// Replicate a state to three members over TCP, each with its own directory. Here all run in one
-// process. In production, each server starts one member, and `members` contains the addresses of
-// the servers.
+// Replicate a state to three nodes, each with its own directory. Here all run in one process. In
+// production, each machine starts one node, and the variables `QUORATE_*` replace these options.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { msgpackCodec } from "@quorate/codec-msgpack";
-import { startNode } from "@quorate/node";
-import { files } from "@quorate/storage-file";
-import { tcp } from "@quorate/transport-tcp";
+import { start } from "quorate";
 import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";
 
-const [a, b, c] = await freeAddresses(3);
-const members = { a, b, c };
+const peers = await freeAddresses(3);
 const directory = await mkdtemp(join(tmpdir(), "replicated-state-"));
 
-const start = (id: string) =>
-  startNode({
-    cluster: "shop",
-    id,
-    members,
+const startOne = (listen: string, position: number) =>
+  start({
     state: shop,
-    ...files(join(directory, id)),
-    transport: tcp({ codec: msgpackCodec() }),
+    data: join(directory, `node-${position}`),
+    listen,
+    peers,
   });
 
-const nodes = await Promise.all(Object.keys(members).map(start));
-for (const node of nodes) {
+const nodes = await Promise.all(peers.map(startOne));
+for (const [position, node] of nodes.entries()) {
   await node.ready();
   const hits = await node.call.counters.add({ name: "hits", by: 1 });
-  console.log(`${node.raft.currentStatus().id} made it ${hits}`);
+  console.log(`node ${position + 1} made it ${hits}`);
 }
 
 // Stop the leader. The other members elect a new leader, and calls continue.

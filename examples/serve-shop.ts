@@ -2,8 +2,8 @@
 // the addresses for client.ts.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
+import { start } from "quorate";
 import { shop } from "./shop.ts";
 
 // In memory for brevity: replicated-state.ts has files and TCP.
@@ -12,7 +12,7 @@ const network = memoryNetwork();
 
 const ports = Object.keys(members).map(async (id) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
-  const node = await startNode({ cluster: "shop", state: shop, ...place });
+  const node = await start({ state: shop, ...place });
   const { clientUrl } = await serve(node, { client: 0 });
   return clientUrl;
 });

@@ -4,10 +4,10 @@
 
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
 import { answer, callersOf } from "@quorate/server/http";
 import { Hono } from "hono";
+import { start } from "quorate";
 import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";
 
@@ -27,13 +27,13 @@ const routes = new Hono().post("/v1/counters/:name/increments", async (c) => {
   return answer(c, { name, value });
 });
 
-const start = async ([id, { http }]: [string, { http: string }]) => {
+const startOne = async ([id, { http }]: [string, { http: string }]) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
-  const node = await startNode({ cluster: "shop", state: shop, ...place });
+  const node = await start({ state: shop, ...place });
   await node.ready();
   return serve(node, { http: Number(new URL(http).port), client: 0, routes });
 };
-const services = await Promise.all(Object.entries(members).map(start));
+const services = await Promise.all(Object.entries(members).map(startOne));
 
 // A request can go to any member, because followers redirect it to the leader.
 const post = async (path: string, body: object) => {

@@ -3,10 +3,10 @@
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { startNode } from "@quorate/node";
 import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { tcp } from "@quorate/transport-tcp";
+import { start } from "quorate";
 import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";
 
@@ -20,10 +20,10 @@ const transports = {
 
 for (const [name, transportOf] of Object.entries(transports)) {
   const [a, b, c] = await freeAddresses(3); // only TCP uses them
-  const cluster = { cluster: "shop", members: { a, b, c }, state: shop };
-  const start = (id: string) =>
-    startNode({ ...cluster, id, storage: memoryLogStorage(), transport: transportOf(id) });
-  const nodes = await Promise.all([start("a"), start("b"), start("c")]);
+  const cluster = { members: { a, b, c }, state: shop };
+  const startOne = (id: string) =>
+    start({ ...cluster, id, storage: memoryLogStorage(), transport: transportOf(id) });
+  const nodes = await Promise.all([startOne("a"), startOne("b"), startOne("c")]);
   await nodes[0].ready();
   console.log(`${name}: ${await nodes[0].call.counters.add({ name: "hits", by: 1 })}`);
   await Promise.all(nodes.map((node) => node.close()));

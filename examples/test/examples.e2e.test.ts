@@ -30,9 +30,9 @@ async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
 
 const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   "replicated-state.ts": [
-    "a made it 1",
-    "b made it 2",
-    "c made it 3",
+    "node 1 made it 1",
+    "node 2 made it 2",
+    "node 3 made it 3",
     "without the leader: 4, and read: 4",
   ],
   "service.ts": [

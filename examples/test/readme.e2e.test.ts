@@ -77,7 +77,7 @@ test("with the README's change, the example's cluster survives its leader over N
   const file = "examples/replicated-state.ts";
   const [diff = ""] = blocksOf(readme, "diff");
   const changed = applyDiff(read(file), diff.replace("nats://127.0.0.1:4222", broker.url));
-  expect(changed).not.toContain("tcp");
+  expect(changed).toContain("transport: nats(");
   writeFileSync(join(clone, file), changed);
   expect(await run(`${pnpm} example ${file}`)).toContain("without the leader: 4, and read: 4");
 });

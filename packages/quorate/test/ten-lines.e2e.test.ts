@@ -24,9 +24,16 @@ async function moreReports(lines: readonly string[], count: number): Promise<voi
 /** Returns the variables of the three commands in the README. */
 async function threeInstances() {
   const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
-  const shared = { SECRET: randomBytes(32).toString("base64"), PEERS: addresses.join() };
+  const shared = {
+    QUORATE_SECRET: randomBytes(32).toString("base64"),
+    QUORATE_PEERS: addresses.join(),
+  };
   const folders = [undefined, "data-2", "data-3"];
-  return addresses.map((LISTEN, position) => ({ ...shared, LISTEN, DATA: folders[position] }));
+  return addresses.map((QUORATE_LISTEN, position) => ({
+    ...shared,
+    QUORATE_LISTEN,
+    QUORATE_DATA: folders[position],
+  }));
 }
 
 test("the README begins with a program of at most ten lines", () => {
@@ -75,7 +82,7 @@ test("SIGTERM ends an instance that is not ready with 0, and without a stack", a
 
 test("an instance with peers and without its secret stops, and prints the remedy", async () => {
   const { folder, lines, launch } = newProject(program);
-  expect(await launch({ PEERS: "app.internal:7100" }).exitCode).toBe(1);
-  expect(lines.join("\n")).toMatch(/secret is undefined[^]*openssl rand -base64 32/);
+  expect(await launch({ QUORATE_PEERS: "app.internal:7100" }).exitCode).toBe(1);
+  expect(lines.join("\n")).toMatch(/secret is missing[^]*openssl rand -base64 32/);
   expect(readdirSync(folder)).not.toContain("data");
 });

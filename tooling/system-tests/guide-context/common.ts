@@ -3,11 +3,10 @@
 import type { StateClient } from "@quorate/client";
 import type { StartNodeOptions } from "@quorate/node";
 import type { Database } from "@quorate/sqlite";
-import { defineState, locks, rejection, start, table } from "quorate";
+import { defineState, locks, type Logger, rejection, start, table } from "quorate";
 
 export { runCli } from "@quorate/cli";
 export { msgpackCodec } from "@quorate/codec-msgpack";
-export { startNode } from "@quorate/node";
 export { serve } from "@quorate/server";
 export { openDatabase } from "@quorate/sqlite";
 export { tcp } from "@quorate/transport-tcp";
@@ -50,3 +49,4 @@ export declare const item: string;
 export declare const banner: { hidden: boolean };
 export declare function show(value: unknown): void;
 export declare function report(): Promise<void>;
+export declare const logger: Logger;

@@ -222,12 +222,16 @@ export async function runTenLines(
   const data = mkdtempSync(join(project.cwd, "job-"));
   const shared = {
     ...project.env,
-    PEERS: addresses.join(),
-    SECRET: randomBytes(32).toString("hex"),
+    QUORATE_PEERS: addresses.join(),
+    QUORATE_SECRET: randomBytes(32).toString("hex"),
   };
   await using instances = new AsyncDisposableStack();
   const running = runtimes.map((runtime, position) => {
-    const env = { ...shared, LISTEN: addresses[position], DATA: join(data, String(position)) };
+    const env = {
+      ...shared,
+      QUORATE_LISTEN: addresses[position],
+      QUORATE_DATA: join(data, String(position)),
+    };
     return instances.use(start([...runtime, "job.mjs"], { ...project, env, deadlineMs: 120_000 }));
   });
   await Promise.all(running.map((instance) => instance.printed(" is ready")));

@@ -13,7 +13,12 @@ import { fileNameOf, readSnippets, type Snippet } from "../../src/guides/snippet
 
 const isBlock = ({ kind }: Snippet) => kind !== "inline";
 const blocks = readSnippets("docs/getting-started.md").filter(isBlock);
-const scripts = blocks.filter(({ kind }) => kind === "sh").map(({ code }) => code);
+const port = /\b[78]10\d\b/g;
+const written = [...new Set(blocks.flatMap(({ code }) => code.match(port) ?? []))];
+const free = await findFreePorts(written.length);
+const withFreePorts = ({ code }: Snippet) =>
+  code.replaceAll(port, (each) => String(free[written.indexOf(each)]));
+const scripts = blocks.filter(({ kind }) => kind === "sh").map(withFreePorts);
 
 test("the translation has the same code", () => {
   const translated = readSnippets("docs/getting-started.zh-CN.md").filter(isBlock);
@@ -54,13 +59,9 @@ async function createProject(): Promise<string> {
   mkdirSync(join(folder, "node_modules"));
   symlinkSync(join(root, "packages/quorate"), join(folder, "node_modules/quorate"));
 
-  const port = /(?<=127\.0\.0\.1:)\d+/g;
-  const written = [...new Set(blocks.flatMap(({ code }) => code.match(port) ?? []))];
-  const free = await findFreePorts(written.length);
   for (const block of blocks) {
     const name = fileNameOf(block);
-    const code = block.code.replaceAll(port, (each) => String(free[written.indexOf(each)]));
-    if (name !== undefined) writeFileSync(join(folder, name), code);
+    if (name !== undefined) writeFileSync(join(folder, name), withFreePorts(block));
   }
   return folder;
 }
@@ -70,7 +71,11 @@ function terminalIn(cwd: string) {
 }
 
 function launch(project: string, line: string) {
-  const child = spawn("sh", ["-c", `exec ${line} 2>&1`], terminalIn(project));
+  const child = spawn(
+    "sh",
+    ["-c", line.replace(/.* node app.ts/, "exec env $& 2>&1")],
+    terminalIn(project),
+  );
   const closed = once(child, "close");
   let output = "";
   child.stdout.on("data", (bytes) => (output += bytes));
