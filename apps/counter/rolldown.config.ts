@@ -37,6 +37,8 @@ const files: Plugin = {
   transform(code, id) {
     if (!code.includes("import.meta") || /node_modules|rolldown/.test(id)) return;
     if (relocatable.test(id) || unused.test(id)) return;
+    // An adapter passes `import.meta` to `portable` only for that worker.
+    if (!code.replaceAll("meta: import.meta,", "").includes("import.meta")) return;
     this.error(
       `${id} uses import.meta: add the files that it needs to the bundle, ` +
         'and the module to "relocatable"',
