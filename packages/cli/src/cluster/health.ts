@@ -224,8 +224,8 @@ export function summaryOf(health: ClusterHealth): string {
   const missing: string[] = [];
   if (down > 0) missing.push(`${down} down`);
   if (impaired > 0) missing.push(`${impaired} impaired`);
-  if (unknown > 0)
-    missing.push(`${unknown} ${health.leader ? "as the leader reports" : "without HTTP address"}`);
+  const source = health.leader ? "seen through the leader" : "without HTTP address";
+  if (unknown > 0) missing.push(`${unknown} ${source}`);
   const bound = unknown > 0 && health.leader === undefined ? "at least " : "";
   const verdict =
     tolerates === undefined

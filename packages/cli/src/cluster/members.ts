@@ -50,6 +50,17 @@ export async function askMembers(
   });
 }
 
+/**
+ * Prefers the list of the leader, which includes the progress of each member. But a single endpoint
+ * cannot redirect to a leader whose admin port listens on the loopback address of another machine.
+ */
+export async function listMembers(cli: Cli): Promise<MemberList> {
+  if (cli.endpoints().length > 1) return askMembers(cli);
+  const list = await askMembers(cli, { path: `${MEMBERS_PATH}?forward=true` });
+  const hasProgress = list.members.some(({ matchIndex }) => matchIndex !== undefined);
+  return hasProgress || list["leader"] === null ? list : askMembers(cli);
+}
+
 /** Returns the id of the member with a display name. An id or an unknown name stays as it is. */
 export function idIn({ members }: MemberList, name: string): string {
   return members.find((member) => member.name === name)?.id ?? name;

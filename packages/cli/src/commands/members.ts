@@ -15,6 +15,7 @@ import {
 import {
   askMembers,
   idIn,
+  listMembers,
   MEMBERS_PATH,
   type MemberList,
   requireMembers,
@@ -40,8 +41,8 @@ export function addMemberCommands(cli: Cli): void {
     .description("print every member, its role and its lag")
     .option("--stale", "accept possibly outdated data from any node; works without a leader")
     .action(async ({ stale }: { readonly stale?: true }) => {
-      const path = stale ? `${MEMBERS_PATH}?consistency=stale` : MEMBERS_PATH;
-      print(cli, await askMembers(cli, { path }));
+      const path = `${MEMBERS_PATH}?consistency=stale`;
+      print(cli, await (stale ? askMembers(cli, { path }) : listMembers(cli)));
     });
 
   addRoleCommands(cli, members);

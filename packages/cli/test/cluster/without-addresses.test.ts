@@ -45,6 +45,7 @@ test("one endpoint confirms the leader, and the leader reports on the others", a
     expect(status.exitCode).toBe(0);
     expect(status.stdout).toMatch(/^n\d .* LEADER/m);
     expect(status.stdout.match(/^n\d/gm)?.toSorted()).toEqual(cluster.ids);
+    expect((await ask(["members", "list"], [id])).stdout).toContain("3 voters");
     expect(doctor.stdout).not.toContain("has no known HTTP address");
     expect(doctor.stdout).toMatch(/n\d leads and answers/);
   }
