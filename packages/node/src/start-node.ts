@@ -23,7 +23,7 @@ import {
   noTransport,
   type OptionNames,
   peerAddressIn,
-  printProblem,
+  printEvent,
   secureRandom,
   sharedGroups,
   transportSchema,
@@ -103,7 +103,7 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
   const address = checkedListenAddress(options);
   const { clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
-  const { onEvent = (event: NodeEvent) => printProblem(monitor.names.inEvent(event)) } = options;
+  const { onEvent = (event: NodeEvent) => printEvent(monitor.names.inEvent(event)) } = options;
   monitor.names.own = labelOf(options);
   if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
   const onCondition = (condition: ConditionEvent): void => {

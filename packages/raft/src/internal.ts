@@ -10,7 +10,7 @@ export {
   transportSchema,
 } from "./driver/arguments.ts";
 export { checkCoreOptions } from "./driver/core-options.ts";
-export { Broadcast, printProblem } from "./driver/events.ts";
+export { Broadcast, printEvent } from "./driver/events.ts";
 export { decodeJson, encodeJson } from "./driver/json.ts";
 export type { Input } from "./driver/loop.ts";
 export {

@@ -1,4 +1,4 @@
-// Delivers events to `for await` loops, and prints problems if a program has passed no listener.
+// Delivers events to `for await` loops, and prints the serious ones if there is no listener.
 
 import { fullCodeOf } from "@quorate/contracts";
 import { remedyOf } from "@quorate/contracts/internal";
@@ -80,7 +80,7 @@ export function toDo(hint: string): string {
 }
 
 /** The default of `onEvent`. A node must not stop, or fill its disk, without any output. */
-export function printProblem(event: NodeEvent): void {
+export function printEvent(event: NodeEvent): void {
   if (event.type === "condition") printCondition(event);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
   if (event.type === "peerRejected" && fullCodeOf(event) !== "QUORATE_NODE_MISMATCH/peer") {

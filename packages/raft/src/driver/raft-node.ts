@@ -56,7 +56,7 @@ import {
   optionsOf,
 } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
-import { Broadcast, endlessLog, printProblem } from "./events.ts";
+import { Broadcast, endlessLog, printEvent } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
@@ -615,7 +615,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   #newLoop(): Loop {
     const { storage, transport, monitor } = this.#options;
-    const { onEvent = printProblem, clock = systemClock } = this.#options;
+    const { onEvent = printEvent, clock = systemClock } = this.#options;
     return {
       raft: this.#raft,
       clock,

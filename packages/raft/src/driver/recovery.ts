@@ -17,7 +17,7 @@ import { copyOfMember, storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInMetadata, type Metadata, parseMetadata } from "../members/identity/metadata.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
-import { printProblem } from "./events.ts";
+import { printEvent } from "./events.ts";
 import type { AnyNodeOptions } from "./options.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
@@ -56,7 +56,7 @@ export async function recover(options: AnyNodeOptions, machine: Machine): Promis
 
 function loadWhenFree<Content>(
   store: { load(): Promise<Content> },
-  { clock, monitor, onEvent = printProblem }: AnyNodeOptions,
+  { clock, monitor, onEvent = printEvent }: AnyNodeOptions,
 ): Promise<Content> {
   return afterPredecessor(() => store.load(), {
     clock,
