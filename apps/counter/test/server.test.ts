@@ -198,7 +198,7 @@ describe("the client port's certificate", () => {
     expect(told).toMatchObject({
       level: "warn",
       code: "QUORATE_TLS_FAILED",
-      details: { reason: "certificateRejected" },
+      reason: "certificateRejected",
       client: expect.any(String),
     });
     await expect(client.call.counters.add(hit)).rejects.toMatchObject({

@@ -169,7 +169,7 @@ test.each([["\ud800"], ["x".repeat(257)]])("does not write the name %j", (from) 
   expect(attempt).toThrow(
     expect.objectContaining({
       code: "QUORATE_ARGUMENT_INVALID",
-      details: { reason: "notEncodable" },
+      details: expect.objectContaining({ reason: "notEncodable" }),
     }),
   );
 });

@@ -1,6 +1,7 @@
 // The variables `QUORATE_*` are the defaults of six options, as `PG*` are for `pg`.
 
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { isQuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { IN_MEMORY } from "./adapters.ts";
 import { adminOptionsOf } from "./admin.ts";
 import { isExcluded } from "./check-options.ts";
@@ -63,14 +64,12 @@ function isGiven(option: keyof OwnOptions, options: OwnOptions): boolean {
 
 function withVariable(error: unknown, defaults: Readonly<Record<string, string>>): unknown {
   if (!isQuorateError(error)) return error;
-  const { code, message, hint, details } = error;
+  const { message, details } = error;
   const [rejected] = String(details["option"]).split("[");
   const variable = variables.find(({ option }) => option === rejected && option in defaults)?.name;
   if (variable === undefined) return error;
-  return new QuorateError({
-    code,
+  return copyError(error, {
     message: `the variable ${variable} is invalid: ${message}`,
-    hint,
     details: { ...details, variable },
   });
 }

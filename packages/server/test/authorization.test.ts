@@ -127,7 +127,7 @@ test("an exception rejects the request, and only the service learns its text", a
   const text = await (await ask("ann", "POST /v1/call/counters/add", addTo("ann"))).text();
   const problem = {
     code: "QUORATE_INTERNAL",
-    details: { reason: "authorize" },
+    reason: "authorize",
     status: 503,
     outcome: "none",
   };

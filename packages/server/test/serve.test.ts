@@ -247,7 +247,7 @@ test("over HTTP, a call that is too large and a host that is not allowed are rep
   await using proxied = connect<Shop>({ endpoints: ["http://proxy.example"], fetch });
   const rejected = {
     code: "QUORATE_FORBIDDEN",
-    reason: "host",
+    details: { reason: "host" },
     hint: expect.stringContaining("http.hosts"),
   };
   await expect(proxied.read.counters.all()).rejects.toMatchObject(rejected);

@@ -111,7 +111,7 @@ test.each([
 ])("%s is not plain data", (_kind, value, reason) => {
   const expected = expect.objectContaining({
     code: "QUORATE_INPUT_INVALID",
-    details: { reason: "notPlainData" },
+    details: expect.objectContaining({ reason: "notPlainData" }),
     message: expect.stringContaining(reason),
   });
   expect(() => copyData(value)).toThrow(expected);
@@ -167,7 +167,7 @@ test("a call is read from its bytes, and no other request is", () => {
   expect(decodeCall(encodeCall(call, { key: "payment-1" }))).toEqual(call);
   const malformed = expect.objectContaining({
     code: "QUORATE_INPUT_INVALID",
-    details: { reason: "malformedBytes" },
+    details: expect.objectContaining({ reason: "malformedBytes" }),
   });
   expect(() => decodeCall(encodeRequest({ type: "openSession" }))).toThrow(malformed);
   expect(() => decodeCall(Uint8Array.of(...encodeCall(call), 0))).toThrow(malformed);

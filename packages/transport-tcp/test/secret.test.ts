@@ -65,8 +65,9 @@ describe("servers", () => {
     for (let count = 0; count < 5; count += 1) {
       await expect(identify(n1, n2)).rejects.toMatchObject(mismatch);
     }
-    expect(n1.events).toMatchObject([{ type: "peerUnreachable", ...mismatch, isRejection: true }]);
-    expect(n2.events).toMatchObject([{ type: "peerRejected", ...mismatch }]);
+    const failure = { code: mismatch.code, ...mismatch.details };
+    expect(n1.events).toMatchObject([{ type: "peerUnreachable", ...failure, isRejection: true }]);
+    expect(n2.events).toMatchObject([{ type: "peerRejected", ...failure }]);
     expect(n2.messages).toEqual([]);
   });
 
@@ -88,7 +89,7 @@ describe("without the secret", () => {
     const withCopy = { key: foreign.key, cert: `${foreign.cert}\n${certificate?.toString()}` };
     for (const credentials of [{}, foreign, withCopy]) {
       const { response } = await intrude(n1, credentials);
-      expect(response).toContain(mismatch.code);
+      expect(response).toContain(mismatch.details.reason);
       expect(response).not.toMatch(/c-1|n1/);
     }
     expect(certificate?.subject).toBe("CN=quorate");
@@ -122,7 +123,7 @@ describe("without the secret", () => {
     n2.transport.send(beat("n2", "n1"));
     await eventually(() =>
       expect([eventOf(n1, "peerUnreachable"), eventOf(n2, "peerUnreachable")]).toMatchObject([
-        { code: "QUORATE_TLS_FAILED", details: { reason: "required" }, isRejection: true },
+        { code: "QUORATE_TLS_FAILED", reason: "required", isRejection: true },
         { code: "QUORATE_PEER_UNREACHABLE", isRejection: true },
       ]),
     );

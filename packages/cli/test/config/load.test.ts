@@ -169,7 +169,10 @@ test("lease reads can be switched on by a flag, and their condition covers file 
 test("a mistake in a flag is reported like a mistake in the file", () => {
   const file = fileWith("flag.json", JSON.stringify(minimal));
   expect(() => loadConfig(file, flags("--raft-heartbeat-ms", "99"))).toThrow(
-    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", details: { reason: "timeouts" } }),
+    expect.objectContaining({
+      code: "QUORATE_OPTIONS_INVALID",
+      details: expect.objectContaining({ reason: "timeouts" }),
+    }),
   );
 });
 

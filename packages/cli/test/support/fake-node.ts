@@ -256,7 +256,7 @@ export async function replyOf(response: Response): Promise<Reply> {
 function indexNotReached(minIndex: number | undefined, lastApplied: number): QuorateError {
   const fields = {
     code: "QUORATE_MEMBER_BEHIND",
-    details: { reason: "minIndex" },
+    reason: "minIndex",
     message: "not reached",
     hint: "ask another node",
   } as const;

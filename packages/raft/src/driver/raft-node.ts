@@ -345,8 +345,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * shows their progress.
    *
    * Nothing has changed after `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
-   * `QUORATE_CHANGE_REJECTED/changeInProgress`, `QUORATE_CHANGE_REJECTED/wouldLoseQuorum`,
-   * `QUORATE_MEMBERS_OUTDATED` and `QUORATE_CHANGE_REJECTED`. After an error with
+   * and `QUORATE_CHANGE_REJECTED` with its cause in `details.reason`. After an error with
    * `outcome: "unknown"`, the change may still commit.
    */
   async changeMembership(

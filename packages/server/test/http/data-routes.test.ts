@@ -69,7 +69,10 @@ test.each(["nope", "lockClaims", "lockCounters", "lockJobs"])(
 
     const client = connect({ endpoints: [service.clientUrl ?? ""], token: "admin" });
     onTestFinished(() => client.close());
-    await expect(Object(client.read).quorate.rows(input)).rejects.toMatchObject(unknown);
+    await expect(Object(client.read).quorate.rows(input)).rejects.toMatchObject({
+      code: unknown.code,
+      details: { reason: "query" },
+    });
   },
 );
 

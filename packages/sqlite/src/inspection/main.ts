@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { json } from "node:stream/consumers";
 import { Worker } from "node:worker_threads";
+import { fieldsOf } from "@quorate/contracts/internal";
 import { sqlErrorOf } from "../sql/errors.ts";
 import { openPrivateView } from "./private-view.ts";
 import type { Report, Task } from "./protocol.ts";
@@ -27,6 +28,5 @@ async function run(): Promise<Report> {
 }
 
 function describeFailure(cause: unknown): Report {
-  const { code, message, hint } = sqlErrorOf(cause);
-  return { type: "failed", error: { code, message, hint } };
+  return { type: "failed", error: fieldsOf(sqlErrorOf(cause)) };
 }

@@ -2,6 +2,7 @@
 // input, and the report is one line of JSON on the standard output.
 
 import type { Inspection } from "@quorate/contracts";
+import type { ErrorData } from "@quorate/contracts/internal";
 import type { FilesName } from "../pages/file-names.ts";
 import type { FrameVersion } from "../replication/versions.ts";
 
@@ -19,10 +20,8 @@ export type Task = {
   readonly pages: readonly FrameVersion[];
 };
 
-type Failure = { readonly code: string; readonly message: string; readonly hint: string };
-
 export type Report =
   | { readonly type: "rows"; readonly inspection: Inspection }
-  | { readonly type: "failed"; readonly error: Failure }
+  | { readonly type: "failed"; readonly error: ErrorData }
   /** A checkpoint has moved the pages of the task. */
   | { readonly type: "outdated" };

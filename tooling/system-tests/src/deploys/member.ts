@@ -1,7 +1,7 @@
 // The program of one member, with files and TCP. Its parent calls `operations` by messages.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
-import { codeOf, isQuorateError } from "@quorate/contracts";
+import { fullCodeOf, isQuorateError } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
 import type { Data } from "@quorate/state";
 import { files } from "@quorate/storage-file";
@@ -75,7 +75,7 @@ async function answer(request: Request): Promise<Reply> {
     return { id: request.id, value: await operation(...request.args) };
   } catch (error) {
     const outcome = isQuorateError(error) ? error.outcome : undefined;
-    return { id: request.id, error: { message: String(error), code: codeOf(error), outcome } };
+    return { id: request.id, error: { message: String(error), code: fullCodeOf(error), outcome } };
   }
 }
 

@@ -7,7 +7,7 @@ import type { Payment } from "../../src/deploys/releases.ts";
 
 type Shop = { readonly payments: Record<string, Payment>; readonly calls: number };
 
-const unknown = { code: "QUORATE_NOT_DEFINED", details: { reason: "command" }, outcome: "none" };
+const unknown = { code: "QUORATE_NOT_DEFINED/command", outcome: "none" };
 const outdated = { code: "QUORATE_RELEASE_OUTDATED" };
 const shopAt = async (cluster: Cluster, id: Id) =>
   (await cluster.member(id).ask("read", "all")) as Shop;
