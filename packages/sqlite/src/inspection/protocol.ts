@@ -2,7 +2,7 @@
 // input, and the report is one line of JSON on the standard output.
 
 import type { Inspection } from "@quorate/contracts";
-import type { ErrorData } from "@quorate/contracts/internal";
+import type { ErrorFields } from "@quorate/contracts";
 import type { FilesName } from "../pages/file-names.ts";
 import type { FrameVersion } from "../replication/versions.ts";
 
@@ -22,6 +22,6 @@ export type Task = {
 
 export type Report =
   | { readonly type: "rows"; readonly inspection: Inspection }
-  | { readonly type: "failed"; readonly error: ErrorData }
+  | { readonly type: "failed"; readonly error: ErrorFields }
   /** A checkpoint has moved the pages of the task. */
   | { readonly type: "outdated" };
