@@ -529,9 +529,6 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../packages/memory
-      '@quorate/node':
-        specifier: workspace:^
-        version: link:../packages/node
       '@quorate/raft':
         specifier: workspace:^
         version: link:../packages/raft
@@ -640,6 +637,9 @@ importers:
       pino:
         specifier: 'catalog:'
         version: 10.4.0
+      quorate:
+        specifier: workspace:^
+        version: link:../quorate
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)

@@ -5,16 +5,15 @@ import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { RaftNode } from "@quorate/raft";
 import { add, Counter } from "./counter.ts";
 
-const voters = ["n1", "n2", "n3"];
+const members = { n1: {}, n2: {}, n3: {} }; // a network in memory needs no addresses
 const network = memoryNetwork();
 const nodes = await Promise.all(
-  voters.map((nodeId) =>
+  Object.keys(members).map((id) =>
     RaftNode.start({
-      clusterName: "embedded",
-      nodeId,
-      configuration: { voters, learners: [] },
+      id,
+      members,
       storage: memoryLogStorage(),
-      transport: network.transport(nodeId),
+      transport: network.transport(id),
       stateMachine: new Counter(),
     }),
   ),

@@ -29,8 +29,8 @@ const licences = (fileName: string): Plugin => ({
 /** These modules may use `import.meta`: the files that they need are also beside the bundle. */
 const relocatable = /(counter.src.(bin|definition)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
-/** The service runs Raft in its main thread, so it never starts the worker of these modules. */
-const unused = /node.dist.worker.(thread|options)\.js$/;
+/** The service runs Raft in its main thread, and passes its own version. */
+const unused = /(node.dist.worker.(thread|options)|quorate.dist.label)\.js$/;
 
 const files: Plugin = {
   name: "files",

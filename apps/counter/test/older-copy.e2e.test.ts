@@ -64,7 +64,7 @@ test.each(["file", "sqlite"] as const)(
   "a new cluster can be recovered from a rejected copy (%s)",
   async (type) => {
     const data = await rejectedDirectory(type);
-    await recoverInto(`${data}-new`, data, { clusterName: "second", nodeId: "n1" });
+    await recoverInto(`${data}-new`, data, { cluster: "second", id: "n1" });
     await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
   },
 );

@@ -33,9 +33,9 @@ class Nodes implements AsyncDisposable {
       setPeers(peers);
     };
     const node = await RaftNode.start({
-      clusterName: "embedded",
-      nodeId: id,
-      configuration: { voters: ids, learners: [] },
+      cluster: "embedded",
+      id,
+      members: Object.fromEntries(ids.map((member) => [member, {}])),
       storage: memoryLogStorage(this.#disks.get(id)),
       transport,
       stateMachine: {

@@ -31,7 +31,7 @@ async function startAt(now: number, beginning?: ClusterData) {
     await settle(
       writeNewCluster(
         beginning,
-        { clusterName: "test", nodeId: "a", commands: [restoreCommand()] },
+        { cluster: "test", id: "a", commands: [restoreCommand()] },
         stores(),
       ),
     );

@@ -1,19 +1,9 @@
 // The options of `startNode`, and their check. The variants for a worker thread and for a node
 // without a disk are in worker/options.ts and ephemeral.ts.
 
-import type { Transport } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
-import { idSchema } from "@quorate/contracts/internal";
-import type { NodeId } from "@quorate/core";
-import type { MemberAddress, NodeMonitor, PeersOptions } from "@quorate/raft";
-import {
-  type AnyNodeOptions,
-  exactAddressSchema,
-  labelFields,
-  listenSchema,
-  sharedFields,
-  transportSchema,
-} from "@quorate/raft/internal";
+import type { MembersOptions, NodeMonitor, PeersOptions, RaftStartOptions } from "@quorate/raft";
+import { labelFields, sharedFields } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import type { TimeLimit } from "./calls/poison-guard/time-limit.ts";
 import type { ReplicatedStateParts } from "./state/replicated-state.ts";
@@ -22,6 +12,10 @@ import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 /** The options that `startNode` takes over from `RaftNode.start`. */
 type SharedOption =
   | keyof PeersOptions
+  | keyof MembersOptions
+  | "cluster"
+  | "listen"
+  | "transport"
   | "bootstrapUntil"
   | "voters"
   | "storage"
@@ -34,32 +28,10 @@ type SharedOption =
   | "random";
 
 /** The options of `startNode`. */
-export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOption> & {
-  /** The name of the cluster. Peers with another name or another cluster id are rejected. */
-  readonly cluster: string;
-  /**
-   * The name of this member. Pass it together with `members`, or omit both.
-   *
-   * Without a name, the node draws a random id and stores it with its data. It then finds its
-   * cluster through `peers`. Without `peers`, it is a cluster of its own.
-   */
-  readonly id?: NodeId | undefined;
-  /**
-   * This member and the others, with their addresses. A string is the address for other members.
-   *
-   * The listed members bootstrap a cluster if all of them are empty and have the same list. From
-   * then on the log decides who is a member, and the list may change at any start. A node that
-   * waits for `raft.changeMembership` to add it lists itself and the members of the running
-   * cluster.
-   */
-  readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
-  /**
-   * Where the transport listens: `host:port`, or a port on all interfaces. Default: this member's
-   * entry in `members`, or the port of `peers` on all interfaces (`[::]`).
-   *
-   * Required if `peers` is an SRV name or has several ports, unless `address` has the port.
-   */
-  readonly listen?: string | number | undefined;
+export type StartNodeOptions<S extends State> = Pick<
+  RaftStartOptions<never, unknown, unknown>,
+  SharedOption
+> & {
   /**
    * The name of this node on the page, in logs and in commands: up to 64 letters, digits, `.`, `_`
    * and `-`. Default of `start`: the host name. One of named `members` is always called by its id.
@@ -72,11 +44,6 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   readonly version?: string | undefined;
   /** The definitions of the state, by name. The leader's definitions decide what a command does. */
   readonly state: S;
-  /**
-   * A transport, or a function that creates a transport from the address to listen on. A node
-   * without `members` and `peers` needs no transport, and starts only one that uses a broker.
-   */
-  readonly transport?: Transport | ((address: string) => Transport) | undefined;
   /** The limits of the state. The leader's limits apply. */
   readonly stateLimits?: Partial<StateLimits>;
   /**
@@ -123,31 +90,12 @@ export type NodeHost = {
   readonly timeLimit?: TimeLimit;
 };
 
-const { callback, duration, object, optional, recordOf, text } = schema;
-
-const memberAddress: schema.Schema = (value, path) =>
-  typeof value === "object" ? exactAddressSchema(value, path) : text(value, path);
-
-const membersSchema: schema.Schema = (value, path) => {
-  for (const id of Object.keys(Object(value))) {
-    const mismatch = idSchema(id, path);
-    if (mismatch !== undefined) return { ...mismatch, isName: true };
-  }
-  return recordOf(memberAddress)(value, path);
-};
-
-const transportOrFactory: schema.Schema = (value, path) =>
-  typeof value === "function" ? undefined : transportSchema(value, path);
+const { callback, duration, object, optional } = schema;
 
 /** The schemas of the options of `startNode` without a worker. The state checks itself. */
-export const startFields: typeof sharedFields = {
-  cluster: idSchema,
-  id: optional(idSchema),
-  members: optional(membersSchema),
-  listen: listenSchema,
+export const startFields: typeof sharedFields & Readonly<Record<string, schema.Schema>> = {
   ...labelFields,
   ...sharedFields,
-  transport: optional(transportOrFactory),
   stateLimits: optional(object({})),
   closeTimeoutMs: optional(duration),
   onCommandFailed: optional(callback),

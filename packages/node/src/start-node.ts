@@ -1,34 +1,26 @@
 // `startNode` assembles the layers of a member. It creates the replicated state, starts a Raft node
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
-import { type Logger, QuorateError, systemClock } from "@quorate/contracts";
-import { check } from "@quorate/contracts/adapter-kit";
+import { type Logger, type LogStorage, QuorateError, systemClock } from "@quorate/contracts";
 import { inEmptyContext, remedyOf } from "@quorate/contracts/internal";
-import type { Configuration, NodeId } from "@quorate/core";
-import {
-  encodeAddress,
-  type MemberAddress,
-  type NodeEvent,
-  NodeMonitor,
-  type ConditionEvent,
-  RaftNode,
-} from "@quorate/raft";
+import { type NodeEvent, NodeMonitor, type ConditionEvent, RaftNode } from "@quorate/raft";
 import {
   AddressBook,
   checkCoreOptions,
   checkOptionNames,
-  checkPeerOptions,
+  DEFAULT_CLUSTER,
   dispatchCall,
   listenAddress,
-  noTransport,
   type OptionNames,
-  peerAddressIn,
+  type Placement,
+  placementOf,
   printEvent,
   secureRandom,
   sharedGroups,
-  transportSchema,
-  usesBroker,
+  transportFor,
+  transportMissing,
   withLogging,
+  withSeparateStores,
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
@@ -63,7 +55,7 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
  * const transport = tcp({ codec: msgpackCodec() });
  * const bootstrapUntil = "2027-01-15T12:00Z";
- * const place = { id: "a", members, bootstrapUntil, transport, ...files("./data") };
+ * const place = { id: "a", members, bootstrapUntil, transport, storage: files("./data") };
  * await using node = await startNode({ cluster: "shop", state: { counters }, ...place });
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
@@ -75,7 +67,7 @@ export async function startNode<S extends State>(
   checkOptionNames("startNode", options, optionNames());
   // A node that is started during a request must not keep the context of that request.
   return inEmptyContext(() =>
-    startMember(isEphemeral<S>(options) ? withMemoryStores(options) : options),
+    startMember(isEphemeral<S>(options) ? withMemoryStores(options) : withSeparateStores(options)),
   );
 }
 
@@ -99,8 +91,8 @@ function checkRuntime(): void {
 async function startMember<S extends State>(given: AnyOptions<S>): Promise<StateNode<S>> {
   checkOptions(given);
   const options = withLogging(given);
-  const { cluster, state, members = {} } = options;
-  const address = checkedListenAddress(options);
+  const { cluster = DEFAULT_CLUSTER, state } = options;
+  const placement = placementOf(options);
   const { clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
   const { onEvent = (event: NodeEvent) => printEvent(monitor.names.inEvent(event)) } = options;
@@ -111,9 +103,6 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     onEvent(condition);
   };
   const machine = newMachine(options, onCondition);
-  const listed = new Map(
-    Object.entries(members).map(([member, entry]) => [member, recordOf(entry)]),
-  );
   // Other members may call this member before its `StateNode` exists. Their calls wait.
   const started = Promise.withResolvers<StateNode<S>>();
   const ending = new AbortController();
@@ -127,7 +116,8 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     onEvent(event);
   };
   const setup = {
-    ...raftOptionsOf(options, listed),
+    ...raftOptionsOf(options),
+    cluster,
     machine,
     monitor,
     measuresProposals: false,
@@ -141,8 +131,8 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     onEvent: onRaftEvent,
   };
   const { raft, store } = usesWorker(options)
-    ? await startInWorker(setup, options, address)
-    : await startHere(setup, options, address);
+    ? await startInWorker(setup, options, placement)
+    : await startHere(setup, options, placement);
   const { id, configuration } = raft.currentStatus();
   monitor.setNodeId(id);
   monitor.names.follow(configuration);
@@ -151,7 +141,7 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     cluster,
     machine,
     raft,
-    addresses: addressBookOf(raft, listed),
+    addresses: addressBookOf(raft, placement),
     monitor,
     peers: raft.peerCalls,
     clock,
@@ -174,28 +164,10 @@ function checkOptions<S extends State>(options: AnyOptions<S>): void {
   checkCoreOptions(options);
 }
 
-/**
- * Returns the address to listen on, or undefined for a member that runs alone. Throws if the
- * options contradict each other.
- */
-function checkedListenAddress<S extends State>(options: AnyOptions<S>): string | undefined {
-  const { id, members, peers, listen, transport } = options;
-  checkPeerOptions(options, { id, members });
-  // A client of a broker listens nowhere.
-  if (usesBroker(options)) return "";
-  if (members === undefined && peers === undefined) return undefined;
-  const hint = "a node with members or peers needs one, such as tcp({ codec, secret })";
-  if (transport === undefined) {
-    check(transportSchema, { name: "transport", value: transport, hint });
-  }
-  if (id === undefined || listen !== undefined) return listenAddress(options);
-  return recordOf(members?.[id] ?? {}).peer ?? "";
-}
-
-function addressBookOf(raft: StateRaft, members: ReadonlyMap<NodeId, MemberAddress>): AddressBook {
+function addressBookOf(raft: StateRaft, placement: Placement): AddressBook {
   return new AddressBook({
     id: raft.currentStatus().id,
-    members,
+    members: placement.type === "members" ? placement.members : new Map(),
     configuration: () => raft.currentStatus().configuration,
     ownAddress: () => raft.currentStatus().address,
   });
@@ -232,29 +204,29 @@ function logCommandFailure({ path, error }: CommandFailure, logger: Logger | und
 
 async function startHere<S extends State>(
   setup: CommonSetup,
-  { storage, snapshots, transport, host }: StartNodeOptions<S>,
-  address: string | undefined,
+  options: StartNodeOptions<S>,
+  placement: Placement,
 ) {
+  const { storage, snapshots, host } = options;
   const start = host?.startRaft ?? startRaft;
   const raft = await start({
     ...setup,
-    storage,
-    transport: transportAt(address, transport),
+    // `withSeparateStores` has moved any snapshot store.
+    storage: storage as LogStorage,
+    transport: transportFor(placement, options),
     ...(snapshots !== undefined && { snapshots }),
   });
   return { raft, store: snapshots?.store };
 }
 
-function transportAt(address: string | undefined, given: StartNodeOptions<State>["transport"]) {
-  if (typeof given === "function") return address === undefined ? noTransport() : given(address);
-  return address === undefined || given === undefined ? noTransport(given) : given;
-}
-
 async function startInWorker<S extends State>(
   setup: CommonSetup,
-  { worker, storage, snapshots = {}, transport, host }: WorkerNodeOptions<S>,
-  address: string | undefined,
+  options: WorkerNodeOptions<S>,
+  placement: Placement,
 ) {
+  const { worker, storage, snapshots = {}, transport, host } = options;
+  const address = placement.type === "alone" ? undefined : listenAddress(placement, options);
+  if (address !== undefined && transport === undefined) throw transportMissing();
   const { hangMs = DEFAULT_HANG_MS, maxHeapBytes } = worker === true ? {} : worker;
   const { store, ...tuning } = snapshots;
   const thread = startThread({ storage, store, transport, address }, maxHeapBytes);
@@ -272,22 +244,17 @@ function startRaft({ machine, snapshots, ...options }: RaftSetup) {
 }
 
 /** Returns the options of `RaftNode.start` that follow directly from those of `startNode`. */
-function raftOptionsOf<S extends State>(
-  options: AnyOptions<S>,
-  listed: ReadonlyMap<NodeId, MemberAddress>,
-) {
+function raftOptionsOf<S extends State>(options: AnyOptions<S>) {
   const { id, bootstrapUntil, voters, limits, raft, random } = options;
   return {
-    clusterName: options.cluster,
-    nodeId: id,
-    configuration: id === undefined ? undefined : configurationOf([...listed]),
+    id,
+    members: options.members,
     ephemeral: isEphemeral(options),
     peers: options.peers,
     address: options.address,
     advertise: id === undefined ? { ...options.advertise, ...labelOf(options) } : undefined,
     bootstrapUntil,
     voters,
-    peerAddress: peerAddressIn,
     limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),
@@ -297,16 +264,4 @@ function raftOptionsOf<S extends State>(
 function labelOf<S extends State>(options: AnyOptions<S>) {
   const { id, advertise, name = advertise?.name, version = advertise?.version } = options;
   return { name: id ?? name, version };
-}
-
-function recordOf(address: string | MemberAddress): MemberAddress {
-  return typeof address === "string" ? { peer: address } : address;
-}
-
-function configurationOf(members: readonly (readonly [NodeId, MemberAddress])[]): Configuration {
-  return {
-    voters: members.map(([id]) => id),
-    learners: [],
-    records: members.map(([id, address]) => ({ id, address: encodeAddress(address) })),
-  };
 }

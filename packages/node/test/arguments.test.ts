@@ -134,24 +134,21 @@ test("a command reaches every state machine as the bytes that it had at the call
 
 describe("a start with a wrong option", () => {
   const correct = () => ({
-    clusterName: "words",
-    nodeId: "n1",
-    configuration: { voters: ["n1"], learners: [] },
+    id: "n1",
+    members: { n1: {} },
     storage: memoryLogStorage(),
     transport: memoryNetwork().transport("n1"),
     stateMachine: new WordList(),
   });
 
   test.each<[object, string]>([
-    [{ clusterName: undefined }, "clusterName must be a string that is not empty, not undefined."],
-    [{ clusterName: "\uFEFForders" }, "clusterName must be text of 1 to 256 characters without"],
-    [{ nodeId: "n\uFFFD" }, "nodeId must be text of 1 to 256 characters without"],
-    [{ configuration: { voters: ["n1", "n\uFFFD"], learners: [] } }, "voters[1] must be text"],
-    [{ configuration: ["n1"] }, "configuration must be an object, not an array of 1."],
-    [
-      { configuration: { voters: "n1", learners: [] } },
-      'configuration.voters must be an array, not "n1".',
-    ],
+    [{ cluster: "" }, "cluster must be a string that is not empty"],
+    [{ cluster: "\uFEFForders" }, "cluster must be text of 1 to 256 characters without"],
+    [{ id: "n\uFFFD" }, "id must be text of 1 to 256 characters without"],
+    [{ members: { n1: {}, "n\uFFFD": {} } }, "a property of members must be text"],
+    [{ members: ["n1"] }, "members must be an object, not an array of 1."],
+    [{ members: { n1: 7100 } }, "members.n1 must be a string"],
+    [{ raft: { heartbeat: 5 } }, "RaftNode.start has no option raft.heartbeat"],
     [{ raft: { electionTimeoutMs: 5 } }, "raft.electionTimeoutMs is 5, which is invalid"],
     [{ raft: { readmission: "never" } }, 'raft.readmission is "never", which is invalid'],
     [{ limits: { maxPendingReads: 0 } }, "limits.maxPendingReads is 0, which is invalid"],
@@ -161,7 +158,7 @@ describe("a start with a wrong option", () => {
       "stateMachine must be a state machine with the methods",
     ],
     [
-      { snapshots: memoryLogStorage() },
+      { snapshots: { store: memoryLogStorage() } },
       "snapshots.store must be a snapshot store with the methods",
     ],
     [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],

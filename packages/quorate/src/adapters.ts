@@ -2,41 +2,48 @@
 // otherwise uses files, and TCP with msgpack.
 
 import { resolve } from "node:path";
-import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec, Transport } from "@quorate/contracts";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
+import type { NodeStores } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
 import { checkNoDatabaseIn } from "@quorate/storage-file/internal";
-import { tcp } from "@quorate/transport-tcp";
-import type { OwnOptions, Stores } from "./options.ts";
+import type { OwnOptions } from "./options.ts";
 
 /** The value of `data` for a private node without files. */
 export const IN_MEMORY = ":memory:";
 export const DEFAULT_DATA = "./data";
 
-/** Returns the options `storage` and `snapshots` for `startNode`. */
-export function storesOf(options: OwnOptions): Pick<OwnOptions, "storage" | "snapshots"> {
-  const { data = DEFAULT_DATA, snapshots, ephemeral } = options;
-  if (ephemeral) return { snapshots };
-  if (options.storage === undefined && data !== IN_MEMORY) checkNoDatabaseIn(data);
-  const stores = options.storage ?? defaultStores(data);
-  if (!("storage" in stores)) return { storage: stores, snapshots };
-  return { storage: stores.storage, snapshots: { ...stores.snapshots, ...snapshots } };
+/** Returns the option `storage` for `startNode`. */
+export function storageOf({
+  storage,
+  data = DEFAULT_DATA,
+  ephemeral,
+}: OwnOptions): OwnOptions["storage"] {
+  if (storage !== undefined || ephemeral) return storage;
+  if (data !== IN_MEMORY) checkNoDatabaseIn(data);
+  return defaultStores(data);
 }
 
 /** Returns the stores for a value of the option `data`. */
-export function defaultStores(data: string): Stores {
+export function defaultStores(data: string): NodeStores {
   if (data !== IN_MEMORY) return files(resolve(data));
   return { storage: memoryLogStorage(), snapshots: { store: memorySnapshotStore() } };
 }
 
-/** Returns the option `transport` for `startNode`. */
-export function transportOf(options: OwnOptions): OwnOptions["transport"] {
+/** Returns the option `transport` for `startNode`. Loads a default adapter only if it is used. */
+export async function transportOf(options: OwnOptions): Promise<OwnOptions["transport"]> {
   const { transport, secret } = options;
+  if (needsCodec(transport)) return transport.withCodec(await codecFor(options));
+  if (transport !== undefined) return transport;
+  const { tcp } = await import("@quorate/transport-tcp");
+  return tcp({ ...(secret !== undefined && { secret }), codec: await codecFor(options) });
+}
+
+async function codecFor({ codec }: OwnOptions): Promise<Codec> {
   // The cast is safe, because a transport rejects any value that is not a codec.
-  const codec = (options.codec as Codec | undefined) ?? msgpackCodec();
-  if (transport === undefined) return tcp({ ...(secret !== undefined && { secret }), codec });
-  return needsCodec(transport) ? transport.withCodec(codec) : transport;
+  if (codec !== undefined) return codec as Codec;
+  const { msgpackCodec } = await import("@quorate/codec-msgpack");
+  return msgpackCodec();
 }
 
 /** True for a transport that was created without a codec, such as `nats({ servers })`. */

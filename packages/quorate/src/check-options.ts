@@ -3,32 +3,38 @@
 import { QuorateError } from "@quorate/contracts";
 import { check, isLoopback, schema } from "@quorate/contracts/adapter-kit";
 import { optionNames } from "@quorate/node/internal";
-import { type OptionNames, usesBroker } from "@quorate/raft/internal";
+import {
+  checkOptionNames,
+  type OptionNames,
+  placementOf,
+  sharedFields,
+  usesBroker,
+} from "@quorate/raft/internal";
 import { IN_MEMORY, needsCodec } from "./adapters.ts";
 import type { OwnOptions } from "./options.ts";
 import { addressesOf } from "./addresses.ts";
 
-const { anyObject, flag, is, listOf, optional, text, wholeNumber } = schema;
+const { anyObject, is, listOf, optional, text } = schema;
 
 const textOrList: schema.Schema = (value, path) =>
   (Array.isArray(value) ? listOf(text) : text)(value, path);
 
 /** The types of the options that `start` reads. `startNode` checks the contents of the objects. */
 const ownSchemas: Readonly<Record<keyof OwnOptions, schema.Schema>> = {
-  cluster: text,
+  cluster: sharedFields.cluster,
   data: text,
   peers: textOrList,
-  voters: wholeNumber({ from: 1 }),
+  voters: sharedFields.voters,
   // `checkSecret` checks the secret, because the usual error would quote its value.
   secret: () => undefined,
   listen: (value, path) => (typeof value === "number" ? undefined : text(value, path)),
-  address: text,
-  bootstrapUntil: text,
-  ephemeral: flag,
+  address: sharedFields.address,
+  bootstrapUntil: sharedFields.bootstrapUntil,
+  ephemeral: sharedFields.ephemeral,
   // `adminOptionsOf` checks this option while it parses it.
   admin: () => undefined,
-  id: text,
-  members: anyObject,
+  id: sharedFields.id,
+  members: sharedFields.members,
   worker: is("true, false or an object", (value) => ["boolean", "object"].includes(typeof value)),
   storage: anyObject,
   snapshots: anyObject,
@@ -77,16 +83,6 @@ const conflicts: readonly Conflict[] = [
     ...withAdapter("secret", { adapter: "transport" }),
     hint: "remove secret. Pass it to tcp({ secret })",
   },
-  {
-    options: ["peers", "members"],
-    cause: "instances either find each other, or have fixed names",
-    hint: "remove members and id, or remove peers",
-  },
-  {
-    options: ["peers", "id"],
-    cause: "with peers, the id is random and stored with the data",
-    hint: "remove id, or replace peers with members",
-  },
 ];
 
 const NEW_SECRET =
@@ -96,6 +92,11 @@ const NEW_SECRET =
 export function startOptionNames(): OptionNames {
   const { names, groups } = optionNames();
   return { names: [...Object.keys(ownSchemas), ...names], groups };
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID` unless `options` is an object with only known names. */
+export function checkStartNames(options: object): void {
+  checkOptionNames("start", options, startOptionNames());
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` with the first mistake and its remedy. */
@@ -109,20 +110,18 @@ export function checkOptions(options: OwnOptions): void {
     if (!pair.every(isSet) || applies?.(options) === false) continue;
     throw invalid(pair[0], `${pair.join(" and ")} exclude each other: ${cause}`, hint);
   }
-  if (isSet("id") !== isSet("members")) {
-    const hint = "set both, or remove them and set peers";
-    throw invalid("id", "id and members need each other: id names one of the members", hint);
-  }
-  const ofCluster = (["peers", "members", "transport"] as const).find(isSet);
-  if (options.data === IN_MEMORY && ofCluster !== undefined) {
-    const message = `data "${IN_MEMORY}" is one private node, so it cannot have ${ofCluster}`;
-    throw invalid("data", message, `remove ${ofCluster}, or set data to a directory`);
+  const placement = placementOf(options);
+  if (options.data === IN_MEMORY && placement.type !== "alone") {
+    const other = placement.type === "broker" ? "transport" : placement.type;
+    const message = `data "${IN_MEMORY}" is one private node, so it cannot have ${other}`;
+    throw invalid("data", message, `remove ${other}, or set data to a directory`);
   }
   checkSecret(options);
 }
 
 /** Returns true if one of `options` excludes the option `name`. */
 export function isExcluded(name: Name, options: OwnOptions): boolean {
+  if (name === "peers") return options.members !== undefined;
   return conflicts.some(
     ({ options: [first, second] }) => first === name && isSetIn(options, second),
   );
@@ -142,8 +141,9 @@ function hintFor(name: string, value: unknown): string {
   if (name === "voters") return "convert the string: voters: Number(process.env.VOTERS ?? 3)";
   if (name === "members") return "parse the string, or pass addresses without names as peers";
   if (name === "storage") return "pass a directory as the option data";
+  if (name === "transport" || name === "codec") return "pass an adapter, not its name";
   const isFlag = name === "ephemeral" || name === "worker";
-  return isFlag ? `compare the string: ${name}: value === "true"` : "pass an adapter, not its name";
+  return isFlag ? `compare the string: ${name}: value === "true"` : "correct this option";
 }
 
 /** Requires a secret if the default transport uses an address beyond loopback. */

@@ -7,6 +7,8 @@ import { adminOptionsOf } from "./admin.ts";
 import { isExcluded } from "./check-options.ts";
 import type { OwnOptions } from "./options.ts";
 
+type Environment = Readonly<Record<string, string | undefined>>;
+
 /**
  * An empty variable usually means that a deploy has failed to fill it. It is rejected where the
  * default would do harm: without peers, for example, each node would be a cluster of its own.
@@ -26,10 +28,11 @@ const variables = [
  */
 export async function withEnvironment<Options extends OwnOptions, Result>(
   options: Options,
+  environment: Environment,
   run: (options: Options) => Promise<Result>,
 ): Promise<Result> {
   if (options.data === IN_MEMORY) return run(options);
-  const defaults = defaultsFor(options);
+  const defaults = defaultsFor(options, environment);
   try {
     const admin = adminOptionsOf(options.admin, defaults["admin"]);
     return await run({ ...options, ...defaults, admin });
@@ -44,11 +47,11 @@ export function hasSecretVariable(): boolean {
 }
 
 /** An option wins over its own variable, and over a variable that would contradict it. */
-function defaultsFor(options: OwnOptions): Record<string, string> {
+function defaultsFor(options: OwnOptions, environment: Environment): Record<string, string> {
   const defaults: Record<string, string> = {};
   for (const { option, name, mayBeEmpty } of variables) {
     if (isGiven(option, options) || isExcluded(option, options)) continue;
-    const value = process.env[name];
+    const value = environment[name];
     if (value === undefined || (value === "" && mayBeEmpty)) continue;
     defaults[option] = value;
   }

@@ -2,15 +2,9 @@
 
 import type { Codec, LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
 import type { AdapterModule, StartNodeOptions, WorkerOptions } from "@quorate/node";
-import type { MemberAddress, SnapshotTuning } from "@quorate/raft";
+import type { MemberAddress, NodeStores, SnapshotTuning } from "@quorate/raft";
 import type { HttpPort, ServeOptions } from "@quorate/server";
 import type { State } from "@quorate/state";
-
-/** A log storage and a snapshot store, as `files` and `sqlite` return them. */
-export type Stores = {
-  readonly storage: LogStorage;
-  readonly snapshots: { readonly store: SnapshotStore };
-};
 
 /**
  * The HTTP port of a node, and the options of `serve` for it. `host` and `port` default to
@@ -83,7 +77,7 @@ export type OwnOptions = {
    * Replaces the files in `data`. If you pass only a log storage, the log grows without limit
    * unless you set `snapshots.store`.
    */
-  readonly storage?: Stores | LogStorage | AdapterModule | undefined;
+  readonly storage?: NodeStores | LogStorage | AdapterModule | undefined;
   /** Sets when snapshots are taken. Its `store` replaces the snapshot store of `storage`. */
   readonly snapshots?:
     | (SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule })

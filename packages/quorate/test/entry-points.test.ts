@@ -15,10 +15,19 @@ function modulesOf(specifier: string): readonly string[] {
   return execFileSync(process.execPath, flags, { cwd, encoding: "utf8" }).trim().split("\n");
 }
 
-test("the main entry point loads no HTTP server and no scheduler", () => {
+test("the main entry point loads no node, no HTTP server and no scheduler", () => {
   const modules = modulesOf("quorate");
-  expect(modules).toContainEqual(expect.stringContaining("/packages/node/"));
+  expect(modules).toContainEqual(expect.stringContaining("/quorate/src/start.ts"));
+  expect(modules.filter((url) => /\/packages\/(node|raft\/src\/driver)\//.test(url))).toEqual([]);
   expect(modules.filter((url) => /\/packages\/server\/|hono|cron|nestjs/.test(url))).toEqual([]);
+});
+
+test("the steps of a start load no server and no transport in advance", () => {
+  const modules = modulesOf("quorate/internal");
+  expect(modules).toContainEqual(expect.stringContaining("/packages/node/"));
+  expect(modules.filter((url) => /\/packages\/(server|transport-tcp)\/|hono/.test(url))).toEqual(
+    [],
+  );
 });
 
 test("Raft with a storage and a transport loads nothing of tables, server or SQLite", () => {

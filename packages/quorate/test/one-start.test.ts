@@ -2,6 +2,8 @@
 
 import { readdirSync } from "node:fs";
 import { jsonCodec } from "@quorate/codec-json";
+import { RaftNode } from "@quorate/raft";
+import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
 import { tcp } from "@quorate/transport-tcp";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -144,4 +146,19 @@ test("a worker takes the same adapters as a node without one", async () => {
   await startWith({ ...shared, id: "b", storage: sqlite("b") });
   await first.ready();
   expect(readdirSync("a")).toContain("raft-log.sqlite");
+});
+
+test("RaftNode.start takes the same names and the same adapters", async () => {
+  const [a = "", b = ""] = await freeAddresses(2);
+  const stateMachine = {
+    apply: () => [],
+    query: () => undefined,
+    snapshot: () => new Uint8Array(0),
+    restore: async () => {},
+  };
+  const shared = { stateMachine, members: { a, b }, transport: tcp({ codec: jsonCodec() }) };
+  await using first = await RaftNode.start({ ...shared, id: "a", storage: files("a") });
+  await using _second = await RaftNode.start({ ...shared, id: "b", storage: files("b") });
+  await expect.poll(() => first.currentStatus().lastApplied).toBeGreaterThan(0);
+  expect(await first.takeSnapshot()).toBeDefined();
 });

@@ -72,8 +72,8 @@ test.each<[object, RegExp, RegExp]>([
     /codec and transport/,
     /remove codec/,
   ],
-  [{ ...named, peers, secret }, /peers and members/, /remove/],
-  [{ id: "a", peers, secret }, /peers and id/, /remove id/],
+  [{ ...named, peers, secret }, /peers cannot be combined/, /remove/],
+  [{ id: "a", peers, secret }, /peers cannot be combined/, /remove id/],
   [{ cluster: "\uFEFForders" }, /cluster must be .* without U\+FEFF/, /correct/],
   [{ cluster: "x".repeat(257), worker: true }, /cluster must be text of 1 to 256/, /./],
   [{ cluster: "\uFFFD", ephemeral: true }, /cluster must be .*U\+FFFD/, /correct/],
@@ -83,7 +83,7 @@ test.each<[object, RegExp, RegExp]>([
     /a property of members must be .*U\+FEFF/,
     /correct/,
   ],
-  [{ id: "a" }, /id and members need each other/, /set both/],
+  [{ id: "a" }, /members is missing/, /pass both/],
   [{ worker: true, storage: { ...memoryLogStorage() } }, /storage must be a portable/, /worker/],
 ])("the options %o are rejected, and no file is written", async (options, message, hint) => {
   const starting = startWith(options);
@@ -118,6 +118,7 @@ test("a version of Node without Promise.withResolvers gets the required version"
   const original = Object.getOwnPropertyDescriptors(Promise).withResolvers;
   Reflect.deleteProperty(Promise, "withResolvers");
   const starting = startWith({});
+  await starting.catch(() => {});
   Object.defineProperty(Promise, "withResolvers", original);
   await expect(starting).rejects.toMatchObject({
     code: "QUORATE_RUNTIME_UNSUPPORTED",

@@ -2,7 +2,7 @@
 
 // The node, and its state machine
 export { RaftNode } from "./driver/raft-node.ts";
-export type { RaftNodeOptions } from "./driver/options.ts";
+export type { NodeStores, RaftNodeOptions, RaftStartOptions } from "./driver/options.ts";
 export type { NodeLimits, RaftTuning } from "./driver/core-options.ts";
 export type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
 
@@ -18,7 +18,7 @@ export {
   type MemberAddress,
 } from "./members/peers/addresses.ts";
 export type { Leaving } from "./members/hellos/hello.ts";
-export type { PeersOptions } from "./members/peers/peer-options.ts";
+export type { MembersOptions, PeersOptions } from "./members/peers/peer-options.ts";
 
 // Tools for the stores of stopped servers
 export {

@@ -20,6 +20,7 @@ export {
   sharedFields,
   sharedGroups,
   tuningFields,
+  withSeparateStores,
 } from "./driver/options.ts";
 export {
   ask,
@@ -52,17 +53,19 @@ export {
   decodeAddress,
   labelFields,
   nameForHost,
-  exactAddressSchema,
-  peerAddressIn,
 } from "./members/peers/addresses.ts";
+export { peersFields } from "./members/peers/peer-options.ts";
 export {
-  checkPeerOptions,
+  DEFAULT_CLUSTER,
+  DEFAULT_VOTERS,
   listenAddress,
-  listenSchema,
   noTransport,
-  peersFields,
+  type Placement,
+  placementOf,
+  transportFor,
+  transportMissing,
   usesBroker,
-} from "./members/peers/peer-options.ts";
+} from "./members/peers/placement.ts";
 export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";
 export { measure, Measurements, Operation } from "./monitor/measurements.ts";

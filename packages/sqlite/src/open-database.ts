@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
 import type { AdapterModule } from "@quorate/node";
-import { secureRandom } from "@quorate/raft/internal";
+import { placementOf, secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { DATABASE_FOLDER, markDatabaseIn, restoredFileIn } from "@quorate/storage-file/internal";
 import {
@@ -15,7 +15,6 @@ import {
   defaultStores,
   IN_MEMORY,
   launch,
-  runsAlone,
   withEnvironment,
 } from "quorate/internal";
 import type { Database } from "./database.ts";
@@ -51,7 +50,7 @@ export async function openDatabase<S extends State = Record<string, never>>(
   checkDatabaseOptions(options);
   // For `start`, `storage` excludes `data`. A database needs its directory with any storage.
   const { storage, ...others } = options;
-  return withEnvironment(others, (complete) => {
+  return withEnvironment(others, process.env, (complete) => {
     const { data = DEFAULT_DATA } = complete;
     checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
     if (data === IN_MEMORY) return openInMemory(complete);
@@ -123,7 +122,7 @@ async function openIn<S extends State>(
   });
   const { node } = database;
   if (options.storage === undefined) node.monitor.dataDirectory = data;
-  if (runsAlone(options) && peersOf(node).length === 0) {
+  if (placementOf(options).type === "alone" && peersOf(node).length === 0) {
     // No step depends on another node, so a wrong file or a corrupted page fails the start itself.
     await opened;
   } else {

@@ -66,8 +66,8 @@ function addInitialVoterOptions(command: Command): Command {
 async function restore(cli: Cli, file: string, flags: RestoreFlags): Promise<void> {
   const node = await firstNodeOf(flags);
   const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
-  const clusterName = flags.cluster ?? (await clusterNameIn(file));
-  const initialVoter = { ...node, clusterName, type: flags.storageType };
+  const cluster = flags.cluster ?? (await clusterNameIn(file));
+  const initialVoter = { ...node, cluster, type: flags.storageType };
   const created = await restoreInto(directoryOf(flags), file, initialVoter);
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
@@ -76,7 +76,7 @@ async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
   const node = await firstNodeOf(flags);
   const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
   const origin = await readOrigin(directoryOf(flags));
-  const initialVoter = { ...node, clusterName: flags.cluster ?? origin.cluster };
+  const initialVoter = { ...node, cluster: flags.cluster ?? origin.cluster };
   cli.io.stderr(describeRisks(origin, initialVoter));
   if (flags.yes !== true) {
     cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
@@ -88,12 +88,12 @@ async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
 }
 
 /** Checks the flags, and returns the id and the addresses of the new cluster's first node. */
-async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "nodeId" | "address">> {
+async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "id" | "address">> {
   const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
   requireName(id);
   if (cluster !== undefined) requireName(cluster);
   if (http === undefined) {
-    if (peer === undefined && client === undefined) return { nodeId: id };
+    if (peer === undefined && client === undefined) return { id };
     const hint =
       "Add all addresses of the node, or none: then it uses those in its configuration file.";
     throw new UsageError("--http is missing", hint);
@@ -113,12 +113,12 @@ async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "nodeId" | 
     otherAddresses[purpose] = address;
   }
   const { encodeAddress } = await import("@quorate/raft");
-  return { nodeId: id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
+  return { id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
-function describeRisks(from: Origin, { clusterName, nodeId }: InitialVoter): string {
+function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
   const lines = [
-    `DANGER: this creates a new cluster ${clusterName} with ${nodeId} as its only member, ` +
+    `DANGER: this creates a new cluster ${cluster} with ${id} as its only member, ` +
       `from the data of ${from.node} of cluster ${from.cluster}.`,
     `The data ends at index ${from.index}, term ${from.term}.`,
     `It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
@@ -147,7 +147,7 @@ function report(
   created: NewCluster,
   initialVoter: InitialVoter & { isNamed: boolean },
 ): void {
-  const { clusterName: cluster, nodeId: id, isNamed } = initialVoter;
+  const { cluster, id, isNamed } = initialVoter;
   const { directory, from } = created;
   const renaming = [
     `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,

@@ -1,6 +1,7 @@
 // Turns an unchecked configuration into a `Config`. The schema checks each value alone. This file
 // and the files that it calls apply the rules that involve several keys.
 
+import { DEFAULT_VOTERS } from "@quorate/raft/internal";
 import { checkAccess } from "./access.ts";
 import { checkCombinations } from "./combinations.ts";
 import { checkBootstrapUntil } from "./bootstrap.ts";
@@ -73,8 +74,8 @@ function setsTiming(unchecked: unknown): boolean {
   return keys.some((key) => valueAt(unchecked, ["raft", key]) !== undefined);
 }
 
-function warnOfEvenSize({ members = {}, voters }: Settings, problems: Problems): void {
-  const size = voters ?? Object.keys(members).length;
+function warnOfEvenSize({ members, voters }: Settings, problems: Problems): void {
+  const size = voters ?? (members === undefined ? DEFAULT_VOTERS : Object.keys(members).length);
   if (size % 2 !== 0) return;
   const tolerated = size / 2 - 1;
   const failures = `${tolerated} failure${tolerated === 1 ? "" : "s"}`;

@@ -29,10 +29,6 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
       hint: "A node advertises its own entry in members.",
     });
   } else {
-    need("voters", {
-      type: "a number",
-      hint: "Set it to the number of instances that vote, usually 3.",
-    });
     reject(["id", "members"], {
       beside: "peers",
       hint: "With peers, each node has a random id. Remove id and members.",

@@ -20,6 +20,13 @@ const specialParsers: Readonly<Record<string, Parser>> = {
   access: parseAccess,
 };
 
+/** The options of `start` whose keys belong to a section, by those keys. */
+const namesOfStart: Readonly<Record<string, string>> = {
+  "listen.peer": "listen",
+  "listen.http": "admin",
+  "advertise.peer": "address",
+};
+
 /** Returns the flags of a command that takes a configuration, in the order of the help text. */
 export function configOptions(): readonly Option[] {
   return [
@@ -38,7 +45,7 @@ export function configOptions(): readonly Option[] {
  */
 export function override(file: Unchecked, env: Environment, flags: Unchecked): Unchecked {
   const problems = new Problems("environment");
-  let merged = file;
+  let merged = withSections(file);
   for (const key of configKeys) {
     const value = flags[flagOf(key).attributeName()] ?? readVariable(key, env, problems);
     if (value === undefined) continue;
@@ -55,6 +62,18 @@ export function override(file: Unchecked, env: Environment, flags: Unchecked): U
     return withValue(merged, ["storage", "onCorruption"], "rebuild");
   }
   return merged;
+}
+
+/** Moves a key such as `"admin": 8101` into its section. A duplicate stays, and is rejected. */
+function withSections(file: Unchecked): Unchecked {
+  let moved = file;
+  for (const [key, nameOfStart] of Object.entries(namesOfStart)) {
+    const path = key.split(".");
+    const { [nameOfStart]: value, ...others } = moved;
+    if (typeof value !== "string" && typeof value !== "number") continue;
+    if (valueAt(others, path) === undefined) moved = withValue(others, path, String(value));
+  }
+  return moved;
 }
 
 /**
@@ -93,6 +112,8 @@ export function variablesOf(key: ConfigKey): readonly string[] {
 /** Returns the names without dashes in front. `storage` is short for `storage-type`. */
 function flagNamesOf({ path }: ConfigKey): readonly string[] {
   const name = path.join("-").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  const nameOfStart = namesOfStart[path.join(".")];
+  if (nameOfStart !== undefined) return [nameOfStart, name];
   return path.at(-1) === "type" ? [name.replace(/-type$/, ""), name] : [name];
 }
 

@@ -2,8 +2,9 @@
 
 import { networkInterfaces } from "node:os";
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
+import { formatHost } from "@quorate/contracts/internal";
 import { type HttpAddress, isWildcard, parseHttpAddress } from "@quorate/server/internal";
-import { defaultPeerListen } from "./peers.ts";
+import { defaultPeerHost, defaultPeerListen } from "./peers.ts";
 import { didYouMean, type Problem, type Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Config, Member } from "./types.ts";
@@ -95,7 +96,8 @@ export function checkListen(
       const isDerived = purpose === "peer" && settings.peers !== undefined;
       return isDerived ? defaultPeerListen(settings, problems) : ownMember?.[purpose];
     }
-    const address = parseHostPort(text, 0);
+    const host = purpose === "peer" ? defaultPeerHost(settings) : "127.0.0.1";
+    const address = parseHostPort(/^\d+$/.test(text) ? `${formatHost(host)}:${text}` : text, 0);
     if (address === undefined) {
       const message = `"${text}" is not an address`;
       problems.add({ path: `listen.${purpose}`, message, hint: addressHint });

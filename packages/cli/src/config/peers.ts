@@ -2,6 +2,7 @@
 // names, which get random ids and find each other through DNS, a list of addresses or a broker.
 
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
+import { DEFAULT_VOTERS } from "@quorate/raft/internal";
 import { isWildcard, normalAddress } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
@@ -20,7 +21,7 @@ export function checkPeers(
   listen: Config["listen"],
   problems: Problems,
 ): Config["peers"] {
-  const { voters = 1, advertise, id, transport } = settings;
+  const { voters = DEFAULT_VOTERS, advertise, id, transport } = settings;
   const usesBroker = transport.type === "nats" && id === undefined;
   const names = usesBroker ? undefined : settings.peers;
   if (names === undefined && !usesBroker) return undefined;
@@ -62,7 +63,7 @@ export function checkPeers(
  * `transport.insecure`, the node listens only on the loopback address.
  */
 export function defaultPeerListen(settings: Settings, problems: Problems): HostPort | undefined {
-  const { advertise, peers = [], secret, secretFile, transport } = settings;
+  const { advertise, peers = [], transport } = settings;
   if (transport.type === "nats") return undefined;
   const names = [advertise.peer ?? peers].flat();
   const [port, ...otherPorts] = names.map((name) => parseHostPort(name)?.port);
@@ -74,8 +75,14 @@ export function defaultPeerListen(settings: Settings, problems: Problems): HostP
     });
     return undefined;
   }
-  const mayLeaveMachine = (secret ?? secretFile) !== undefined || transport.insecure === true;
-  return { host: mayLeaveMachine ? "::" : "127.0.0.1", port };
+  return { host: defaultPeerHost(settings), port };
+}
+
+/** Returns the host for a port of `listen.peer`. Unprotected TCP stays on loopback. */
+export function defaultPeerHost({ secret, secretFile, transport }: Settings): string {
+  const mayLeaveMachine =
+    (secret ?? secretFile ?? transport.tls) !== undefined || transport.insecure === true;
+  return mayLeaveMachine ? "::" : "127.0.0.1";
 }
 
 function checkNames(names: readonly string[], problems: Problems): void {

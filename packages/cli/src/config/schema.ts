@@ -13,6 +13,7 @@
 
 import { optionRules } from "@quorate/node/internal";
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/raft";
+import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import type { ClientLimits } from "@quorate/server";
 import {
   defaultClientLimits,
@@ -341,7 +342,7 @@ const log = section({
 });
 
 export const configSchema = section({
-  cluster: described(name, "name of the cluster"),
+  cluster: v.optional(described(name, "name of the cluster"), DEFAULT_CLUSTER),
   id: v.optional(described(text("id"), "this node's id among the members")),
   data: v.optional(data),
   members: v.optional(members),

@@ -2,15 +2,11 @@
 // handles no signals, so an application can also embed it. `server.ts` calls it for `start`.
 
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import {
-  type EphemeralNodeOptions,
-  type StartNodeOptions,
-  startNode,
-  type StateNode,
-} from "@quorate/node";
-import { optionNames } from "@quorate/node/internal";
+import type { StateNode } from "@quorate/node";
 import { type RunningService as ServedNode, serve, type ServeOptions } from "@quorate/server";
 import type { CommandFailure, State } from "@quorate/state";
+import type { StartOptions } from "quorate";
+import { checkOptions, launch, startOptionNames } from "quorate/internal";
 
 /** The parts of a service that are the same on all of its nodes. */
 export type ServiceDefinition<S extends State> = {
@@ -26,11 +22,8 @@ export type ServiceDefinition<S extends State> = {
   readonly routes?: ServeOptions["routes"] | (() => Promise<ServeOptions["routes"]>);
 } & Pick<ServeOptions, "beforeAuthentication" | "describeRejection">;
 
-/** The options of `startNode` and of `serve`, without those in `ServiceDefinition`. */
-export type ServiceOptions<S extends State> = (
-  | Omit<StartNodeOptions<S>, "state">
-  | Omit<EphemeralNodeOptions<S>, "state">
-) &
+/** The options of `start` and of `serve`, without those in `ServiceDefinition`. */
+export type ServiceOptions<S extends State> = Omit<StartOptions<S>, "state" | "admin"> &
   Omit<ServeOptions, keyof ServiceDefinition<S> | "onEvent">;
 
 /** A running node of a service. */
@@ -42,7 +35,7 @@ export type RunningService<S extends State> = ServedNode & { readonly node: Stat
  */
 const MAX_COMMAND_BYTES = 2.5 * 1024 * 1024;
 
-/** Starts a node of a service. Rejects with the errors of `startNode` and `serve`. */
+/** Starts a node of a service. Rejects with the errors of `start` and `serve`. */
 export async function startService<S extends State>(
   definition: ServiceDefinition<S>,
   options: ServiceOptions<S>,
@@ -55,7 +48,10 @@ export async function startService<S extends State>(
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
     onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
-  const node = await startNode({ onCommandFailed, ...optionsOfNode(options), limits, state });
+  const ofNode = { onCommandFailed, version, ...optionsOfNode(options), limits, state };
+  // The configuration has already applied the variables, which `start` would read again.
+  checkOptions(ofNode);
+  const node = await launch(ofNode);
   try {
     const served = await serve(node, {
       http: options.http,
@@ -94,10 +90,10 @@ async function loadRoutes(
   return app;
 }
 
-/** Drops the options that are only for `serve`, because `startNode` rejects unknown options. */
+/** Drops the options that are only for `serve`, because `start` rejects unknown options. */
 function optionsOfNode<Options extends object>(options: Options): Options {
-  const { names } = optionNames();
+  const { names } = startOptionNames();
   const known = Object.entries(options).filter(([name]) => names.includes(name));
-  // The caller uses only the options of `startNode`, and all of them are kept.
+  // The caller uses only the options of `start`, and all of them are kept.
   return Object.fromEntries(known) as Options;
 }

@@ -149,7 +149,7 @@ const bad: readonly {
     value: "ignore",
     text: 'n1.json: storage.onCorruption: "ignore" is unknown',
   },
-  { path: ["cluster"], value: undefined, text: "n1.json: cluster: is missing, must be a string" },
+  { path: ["data"], value: undefined, text: "n1.json: data: is missing, must be a string" },
   { path: ["members"], value: undefined, text: "n1.json: members: is missing, must be an object" },
   { path: ["cluster"], value: 7, text: "n1.json: cluster: must be a string, found 7" },
   { path: ["data"], value: null, text: "n1.json: data: must be a string, found null" },
@@ -298,13 +298,13 @@ const bad: readonly {
   },
   {
     path: ["listen"],
-    value: { client: "8201" },
-    text: 'n1.json: listen.client: "8201" is not an address',
+    value: { client: ":8201" },
+    text: 'n1.json: listen.client: ":8201" is not an address',
   },
   {
     path: ["listen"],
-    value: { http: "8101" },
-    text: 'n1.json: listen.http: "8101" is not an address',
+    value: { http: ":8101" },
+    text: 'n1.json: listen.http: ":8101" is not an address',
   },
   {
     path: ["members", "n3", "peer"],

@@ -84,7 +84,7 @@ test("a list without bootstrapUntil bootstraps a cluster only on loopback", asyn
 
 test.each([
   [{ id: "n1" }, "id: cannot be combined with peers"],
-  [{ voters: undefined }, "voters: is missing"],
+  [{ voters: 0 }, "voters: "],
   [{ voters: 0 }, "voters: must be a whole number from 1"],
   [{ peers: "app.internal" }, "is not the address of an instance"],
   [{ peers: [] }, "peers: must list 1 to 64 addresses"],

@@ -1,7 +1,7 @@
 // The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
 // each adapter is replaced by the name of its module, and the worker creates it again.
 
-import { type LogStorage, type SnapshotStore, QuorateError } from "@quorate/contracts";
+import { type SnapshotStore, QuorateError } from "@quorate/contracts";
 import { type AdapterOrigin, check, schema } from "@quorate/contracts/adapter-kit";
 import { originOf } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
@@ -49,7 +49,7 @@ export type WorkerNodeOptions<S extends State> = Omit<
    * its event loop causes no election. Commands and queries stay in the application's thread.
    */
   readonly worker: true | WorkerOptions;
-  readonly storage: LogStorage | AdapterModule;
+  readonly storage: StartNodeOptions<S>["storage"] | AdapterModule;
   readonly transport?: StartNodeOptions<S>["transport"] | AdapterModule;
   readonly snapshots?: SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule };
   readonly clock?: undefined;

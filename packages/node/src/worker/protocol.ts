@@ -27,9 +27,9 @@ import type { StoreMethods } from "./remote-store.ts";
 /** The options of `RaftNode.start` that are plain data, and those of the worker. */
 export type HostSettings = Pick<
   AnyNodeOptions,
-  | "clusterName"
-  | "nodeId"
-  | "configuration"
+  | "cluster"
+  | "id"
+  | "members"
   | "bootstrapUntil"
   | "voters"
   | "raft"

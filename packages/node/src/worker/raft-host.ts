@@ -16,7 +16,7 @@ import {
   type Port,
 } from "@quorate/contracts/internal";
 import { type QueryOptions, RaftNode } from "@quorate/raft";
-import { failureOf, peerAddressIn } from "@quorate/raft/internal";
+import { failureOf } from "@quorate/raft/internal";
 import type * as protocol from "./protocol.ts";
 import { withOwnBuffer } from "./port-values.ts";
 import { RemoteMachine } from "./remote-machine.ts";
@@ -121,7 +121,6 @@ export class RaftHost {
       forwardsChanges: true,
       clock,
       wallClock,
-      peerAddress: peerAddressIn,
       onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)),
       onEvent: ({ type }) => {
         if (type === "failed") this.#stopTimers();

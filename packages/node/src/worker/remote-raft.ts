@@ -219,7 +219,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   get #id(): NodeId {
-    return this.#mirror.id ?? this.#setup.nodeId ?? "this node";
+    return this.#mirror.id ?? this.#setup.id ?? "this node";
   }
 
   get #operations() {
@@ -253,9 +253,9 @@ export class RemoteRaft implements StateRaft {
     const setup = this.#setup;
     const { monitor, clock, wallClock } = setup;
     const settings = {
-      clusterName: setup.clusterName,
-      nodeId: setup.nodeId,
-      configuration: setup.configuration,
+      cluster: setup.cluster,
+      id: setup.id,
+      members: setup.members,
       bootstrapUntil: setup.bootstrapUntil,
       voters: setup.voters,
       peers: setup.peers,

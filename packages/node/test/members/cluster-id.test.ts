@@ -35,7 +35,7 @@ async function recovered({ id: nodeId, disk: from }: Process) {
   const stores = storesOn(disk);
   await writeNewCluster(
     beginning,
-    { clusterName: "app", nodeId, commands: [restoreCommand()] },
+    { cluster: "app", id: nodeId, commands: [restoreCommand()] },
     stores,
   );
   await Promise.all([stores.storage.close(), stores.snapshots.close()]);

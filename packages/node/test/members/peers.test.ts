@@ -248,7 +248,7 @@ describe("options", () => {
     [{ peers: "app.internal" }, "peers"],
     [{ peers: "a:1,b:1" }, "peers"],
     [{ peers: [] }, "peers"],
-    [{ voters: undefined }, "peers requires the option voters"],
+    [{ voters: 0 }, "voters must be"],
     [{ id: "a", members: { a: "a:1" } }, "peers cannot be combined with id and members"],
     [{ ...ALONE, id: "a" }, "members is missing"],
     [{ transport: undefined }, "transport"],

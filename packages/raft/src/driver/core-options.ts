@@ -11,6 +11,8 @@ import {
   type TimingOptions,
 } from "@quorate/core";
 import { defaultLimits, type OptionRules, optionRules } from "@quorate/core/internal";
+import type { MembersOptions } from "../members/peers/peer-options.ts";
+import { initialConfiguration, placementOf } from "../members/peers/placement.ts";
 
 /** The core's options in one flat object. Each option but `adaptive` has the core's default. */
 export type RaftTuning = Partial<
@@ -29,11 +31,11 @@ export type NodeLimits = Partial<Omit<LimitOptions, (typeof hiddenLimits)[number
 type Groups = { readonly raft?: RaftTuning; readonly limits?: NodeLimits };
 
 /** The options of a node from which the options of its core follow. */
-type Source = Groups & {
-  readonly configuration?: RaftOptions["configuration"] | undefined;
-  readonly random?: RaftOptions["random"];
-  readonly transport: Pick<Transport, "maxMessageBytes">;
-};
+type Source = Groups &
+  MembersOptions & {
+    readonly random?: RaftOptions["random"];
+    readonly transport: Pick<Transport, "maxMessageBytes">;
+  };
 
 /**
  * The limits of the core that neither a node nor the configuration file offers. They only set the
@@ -57,8 +59,7 @@ export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdent
   return {
     id: nodeId,
     incarnation,
-    // With `peers`, the initial voters replace this before the first election.
-    configuration: options.configuration ?? { voters: [nodeId], learners: [] },
+    configuration: initialConfiguration(placementOf(options), nodeId),
     random: options.random ?? Math.random,
     timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
     protection: tuning,

@@ -7,19 +7,26 @@ import {
   type LogStorage,
   QuorateError,
   type Random,
+  type SnapshotStore,
   type StateMachine,
   type Transport,
 } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { idSchema } from "@quorate/contracts/internal";
-import type { Configuration, NodeId } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { bootstrapUntilSchema } from "../members/bootstrap/bootstrap-until.ts";
-import { checkPeerOptions, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
+import {
+  listenSchema,
+  membersFields,
+  type MembersOptions,
+  peersFields,
+  type PeersOptions,
+} from "../members/peers/peer-options.ts";
+import { DEFAULT_CLUSTER, placementOf, transportFor } from "../members/peers/placement.ts";
+import { withLogging } from "../monitor/logging.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
   clockSchema,
-  configurationSchema,
   isDurable,
   snapshotStoreSchema,
   stateMachineSchema,
@@ -28,101 +35,112 @@ import {
 } from "./arguments.ts";
 import { checkCoreOptions, coreRules, type NodeLimits, type RaftTuning } from "./core-options.ts";
 
-/** The options of `RaftNode.start`. */
-export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
-  /** The name of the cluster. Peers with another name or another cluster id are rejected. */
-  readonly clusterName: string;
-  /**
-   * The name of this node. Pass it together with `configuration`, or omit both.
-   *
-   * Without a name, the node draws a random id and stores it with its data. It then finds its
-   * cluster through `peers`. Without `peers`, it is a cluster of its own.
-   */
-  readonly nodeId?: NodeId | undefined;
-  /**
-   * The servers that this node contacts at its start, with their addresses in `records`.
-   *
-   * The listed voters bootstrap a cluster if all of them are empty and list the same voters. From
-   * then on the log decides who is a member, and the list may change at any start.
-   */
-  readonly configuration?: Configuration | undefined;
-  /**
-   * Lets empty nodes bootstrap a cluster only in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. Without it, they bootstrap a cluster only on loopback.
-   *
-   * A start after the loss of all volumes looks like a first start, so only you can permit it.
-   * The option may stay after the time has passed.
-   */
-  readonly bootstrapUntil?: string | undefined;
-  /**
-   * True if the stores are in memory on purpose. A first start then needs no `bootstrapUntil`.
-   *
-   * An ephemeral node shares a cluster only with other ephemeral nodes. It stops with
-   * `QUORATE_CLUSTER_CHANGED` after 20 s without a leader, or if most of its peers belong to
-   * another cluster. Start an empty node then.
-   */
-  readonly ephemeral?: boolean | undefined;
-  /**
-   * The number of voters that the leader maintains, at least 1. The leader adds every node of this
-   * cluster as a learner, and replaces voters that leave or do not respond. Default: the members
-   * change only through `changeMembership`.
-   */
-  readonly voters?: number | undefined;
+/** A log storage and a snapshot store, as `files` and `sqlite` return them. */
+export type NodeStores = {
   readonly storage: LogStorage;
-  readonly transport: Transport;
-  /**
-   * The state that the cluster replicates. A machine with `persist` and `install` is durable: it
-   * has its own snapshot store, which the node loads and closes.
-   */
-  readonly stateMachine:
-    | StateMachine<Query, Answer, Result>
-    | DurableStateMachine<Query, Answer, Result>;
-  /**
-   * When snapshots are taken, and where they are stored. Without a store, the log is never
-   * compacted. Omit `store` for a `DurableStateMachine`.
-   */
-  readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
-  /**
-   * Extracts the transport's address from a member's address in the log. Default: all of it.
-   *
-   * @internal
-   */
-  readonly peerAddress?: (address: string) => string | undefined;
-  /**
-   * Receives every event, including the events of the start, for which `events()` comes too late.
-   * It must not throw, and the node waits while it runs. Default: prints failures and conditions.
-   */
-  readonly onEvent?: (event: NodeEvent) => void;
-  /** Receives the events and errors, such as `pino()`. The node then prints nothing itself. */
-  readonly logger?: Logger | undefined;
-  /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
-  readonly monitor?: NodeMonitor;
-  /**
-   * False if the monitor must not count each proposal as one write. Default true.
-   *
-   * @internal
-   */
-  readonly measuresProposals?: boolean;
-  /**
-   * True if a follower sends `changeMembership` and `transferLeadership` to its leader. Calls of
-   * `peerCalls` must then not begin with the byte 4. Default false; `startNode` sets it.
-   */
-  readonly forwardsChanges?: boolean;
-  readonly raft?: RaftTuning;
-  readonly limits?: NodeLimits;
-  /** Default: the system's monotonic clock. */
-  readonly clock?: Clock;
-  /** Returns milliseconds since 1970, for `bootstrapUntil`. Default: the wall time of `clock`. */
-  readonly wallClock?: () => number;
-  /**
-   * Answers the calls that other members make with `peerCalls`.
-   *
-   * @internal
-   */
-  readonly onCall?: (data: Uint8Array) => Promise<Uint8Array>;
-  /** The source of timeouts and ids. Default: `Math.random` for timeouts, and `crypto` for ids. */
-  readonly random?: Random;
+  readonly snapshots: { readonly store: SnapshotStore };
 };
+
+/** The options of `RaftNode.start`. */
+export type RaftStartOptions<Query, Answer, Result> = Omit<
+  RaftNodeOptions<Query, Answer, Result>,
+  "cluster" | "storage" | "transport"
+> & {
+  /** Nodes with another name or another cluster id are rejected. Default `"quorate"`. */
+  readonly cluster?: string | undefined;
+  /** Both stores, such as `files("./data")`, or a log storage beside `snapshots.store`. */
+  readonly storage: NodeStores | LogStorage;
+  /**
+   * A transport, or a function of the address to listen on, such as `tcp({ codec })`. A node that
+   * runs alone needs no transport, and does not start a given one.
+   */
+  readonly transport?: Transport | ((address: string) => Transport) | undefined;
+  /**
+   * The address for that function: `host:port`, or a port on all interfaces. Default: this node's
+   * entry in `members`, or the port of `peers` on all interfaces (`[::]`).
+   *
+   * Required if `peers` is an SRV name or has several ports, unless `address` has the port.
+   */
+  readonly listen?: string | number | undefined;
+};
+
+/** The options of a node, with its adapters as plain ports. */
+export type RaftNodeOptions<Query, Answer, Result> = PeersOptions &
+  MembersOptions & {
+    readonly cluster: string;
+    /**
+     * Lets empty nodes bootstrap a cluster only in the 24 hours before this time, such as
+     * `"2027-01-15T12:00Z"`. Without it, they bootstrap a cluster only on loopback.
+     *
+     * A start after the loss of all volumes looks like a first start, so only you can permit it.
+     * The option may stay after the time has passed.
+     */
+    readonly bootstrapUntil?: string | undefined;
+    /**
+     * True if the stores are in memory on purpose. A first start then needs no `bootstrapUntil`.
+     *
+     * An ephemeral node shares a cluster only with other ephemeral nodes. It stops with
+     * `QUORATE_CLUSTER_CHANGED` after 20 s without a leader, or if most of its peers belong to
+     * another cluster. Start an empty node then.
+     */
+    readonly ephemeral?: boolean | undefined;
+    /**
+     * The number of voters that the leader maintains, at least 1. The leader adds every node of
+     * this cluster as a learner, and replaces voters that leave or do not respond. Default: 3, but
+     * named members change only through `changeMembership`.
+     */
+    readonly voters?: number | undefined;
+    readonly storage: LogStorage;
+    readonly transport: Transport;
+    /**
+     * The state that the cluster replicates. A machine with `persist` and `install` is durable: it
+     * has its own snapshot store, which the node loads and closes.
+     */
+    readonly stateMachine:
+      | StateMachine<Query, Answer, Result>
+      | DurableStateMachine<Query, Answer, Result>;
+    /**
+     * When snapshots are taken, and where they are stored. Without a store, the log is never
+     * compacted. Omit `store` for a `DurableStateMachine`.
+     */
+    readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
+    /**
+     * Receives every event, including the events of the start, for which `events()` comes too late.
+     * It must not throw, and the node waits while it runs. Default: prints failures and conditions.
+     */
+    readonly onEvent?: (event: NodeEvent) => void;
+    /** Receives the events and errors, such as `pino()`. The node then prints nothing itself. */
+    readonly logger?: Logger | undefined;
+    /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
+    readonly monitor?: NodeMonitor;
+    /**
+     * False if the monitor must not count each proposal as one write. Default true.
+     *
+     * @internal
+     */
+    readonly measuresProposals?: boolean;
+    /**
+     * True if a follower sends `changeMembership` and `transferLeadership` to its leader. Calls of
+     * `peerCalls` must then not begin with the byte 4. Default false; `startNode` sets it.
+     */
+    readonly forwardsChanges?: boolean;
+    readonly raft?: RaftTuning;
+    readonly limits?: NodeLimits;
+    /** Default: the system's monotonic clock. */
+    readonly clock?: Clock;
+    /** Returns milliseconds since 1970, for `bootstrapUntil`. Default: the wall time of `clock`. */
+    readonly wallClock?: () => number;
+    /**
+     * Answers the calls that other members make with `peerCalls`.
+     *
+     * @internal
+     */
+    readonly onCall?: (data: Uint8Array) => Promise<Uint8Array>;
+    /**
+     * The source of timeouts and ids. Default: `Math.random` for timeouts, and `crypto` for ids.
+     */
+    readonly random?: Random;
+  };
 
 /** The options of a node with any state machine. */
 export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
@@ -141,9 +159,19 @@ export const tuningFields: Fields<keyof SnapshotTuning> = {
   pinnedBytes: fromZero,
 };
 
-/** The options that `RaftNode.start` and `startNode` have in common. */
-export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
+type OwnField = "stateMachine" | "onCall" | "measuresProposals" | "forwardsChanges";
+
+/** The schemas of the options that every way to start a node has. */
+export const sharedFields: Fields<
+  Exclude<keyof RaftStartOptions<never, unknown, unknown>, OwnField>
+> = {
+  cluster: optional(idSchema),
+  ...membersFields,
   ...peersFields,
+  listen: listenSchema,
+  transport: optional((value, path) =>
+    typeof value === "function" ? undefined : transportSchema(value, path),
+  ),
   ephemeral: optional(flag),
   bootstrapUntil: optional(bootstrapUntilSchema),
   voters: fromOne,
@@ -160,13 +188,8 @@ export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
 };
 
 const nodeFields = {
-  clusterName: idSchema,
-  nodeId: optional(idSchema),
-  configuration: optional(configurationSchema),
   ...sharedFields,
-  transport: transportSchema,
   stateMachine: stateMachineSchema,
-  peerAddress: optional(callback),
   onCall: optional(callback),
   measuresProposals: optional(flag),
   forwardsChanges: optional(flag),
@@ -181,16 +204,39 @@ const durableNodeFields = {
   snapshots: optional(object<SnapshotOptions>({ store: noStore, ...tuningFields })),
 };
 
-/** Throws `QUORATE_OPTIONS_INVALID` for the first option of `RaftNode.start` that is wrong. */
-export function checkNodeOptions(options: AnyNodeOptions): void {
-  const checked = { name: "", value: options, hint: "correct this option" };
-  checkOptionNames("RaftNode.start", options, {
-    names: Object.keys(nodeFields),
-    groups: sharedGroups(),
-  });
-  check(object(isDurable(options.stateMachine) ? durableNodeFields : nodeFields), checked);
+/**
+ * Checks the options of `RaftNode.start`, and fills in their defaults. Throws
+ * `QUORATE_OPTIONS_INVALID` for the first option that is wrong.
+ */
+export function resolveOptions<Query, Answer, Result>(
+  given: RaftStartOptions<Query, Answer, Result>,
+): RaftNodeOptions<Query, Answer, Result> {
+  const names = Object.keys(nodeFields);
+  checkOptionNames("RaftNode.start", given, { names, groups: sharedGroups() });
+  // The options may be inherited, such as the getters of a class. A spread would drop those.
+  const values = Object.fromEntries(names.map((name) => [name, Reflect.get(given, name)]));
+  const options = withSeparateStores({ ...given, ...values });
+  const fields = isDurable(options.stateMachine) ? durableNodeFields : nodeFields;
+  check(object(fields), { name: "", value: options, hint: "correct this option" });
   checkCoreOptions(options);
-  checkPeerOptions(options, { nodeId: options.nodeId, configuration: options.configuration });
+  const placement = placementOf(options);
+  return withLogging({
+    ...options,
+    cluster: options.cluster ?? DEFAULT_CLUSTER,
+    voters: "voters" in placement ? placement.voters : options.voters,
+    // The check has confirmed the type.
+    storage: options.storage as LogStorage,
+    transport: transportFor(placement, options),
+  });
+}
+
+/** Splits `storage: files(…)` into `storage` and `snapshots.store`. The options need no check. */
+export function withSeparateStores<Options extends object>(options: Options): Options {
+  const { storage: stores, snapshots = {} } = Object(options);
+  if (!("storage" in Object(stores))) return options;
+  // A value of the wrong type must reach the check.
+  const merged = typeof snapshots === "object" ? { ...stores.snapshots, ...snapshots } : snapshots;
+  return { ...options, storage: stores.storage, snapshots: merged };
 }
 
 /** The names of the options of a function, and of the options within each of its groups. */

@@ -44,8 +44,7 @@ import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
 import { Members } from "../members/members.ts";
-import { checkDiscovery } from "../members/peers/peer-options.ts";
-import { withLogging } from "../monitor/logging.ts";
+import { checkDiscovery } from "../members/peers/placement.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessEvents } from "../monitor/slowness-events.ts";
 import {
@@ -60,7 +59,7 @@ import { Broadcast, endlessLog, printEvent } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
-import { checkNodeOptions, type RaftNodeOptions } from "./options.ts";
+import { type RaftNodeOptions, type RaftStartOptions, resolveOptions } from "./options.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
@@ -509,10 +508,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * with an error of the storage or the transport.
    */
   static async start<Query, Answer, Result>(
-    given: RaftNodeOptions<Query, Answer, Result>,
+    given: RaftStartOptions<Query, Answer, Result>,
   ): Promise<RaftNode<Query, Answer, Result>> {
-    checkNodeOptions(given);
-    const options = withLogging(given);
+    const options = resolveOptions(given);
     const machine = durableMachineOf(options);
     try {
       checkDiscovery(options, options.transport);
@@ -661,7 +659,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#members.start(this.#loop.clock.now());
     await transport.start({
       identity: { clusterName, nodeId, incarnation },
-      hasNamedMembers: this.#options.nodeId !== undefined,
+      hasNamedMembers: this.#options.id !== undefined,
       onMessage: (message, sender) => this.#members.receive(message, sender),
       onEvent: (event) => this.#handle({ type: "transportEvent", event }),
     });

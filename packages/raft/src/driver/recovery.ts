@@ -216,10 +216,10 @@ async function claimIdentity(
   snapshot: StoredSnapshot | undefined,
   options: AnyNodeOptions,
 ): Promise<StoreIdentity> {
-  const { clusterName, storage, random = secureRandom } = options;
+  const { cluster: clusterName, storage, random = secureRandom } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
-    const { nodeId = randomId(random) } = options;
+    const { id: nodeId = randomId(random) } = options;
     const identity = { clusterName, nodeId, incarnation: randomId(random) };
     await storage.initialise(identity);
     return identity;
@@ -229,24 +229,24 @@ async function claimIdentity(
 }
 
 function checkIdentity(stored: StoreIdentity, claimed: AnyNodeOptions): void {
-  if (stored.clusterName !== claimed.clusterName) {
+  if (stored.clusterName !== claimed.cluster) {
     throw new QuorateError({
       code: "QUORATE_CLUSTER_MISMATCH",
       message:
         `the store belongs to cluster "${stored.clusterName}", ` +
-        `but this node is configured for cluster "${claimed.clusterName}"`,
+        `but this node is configured for cluster "${claimed.cluster}"`,
       hint: "use another data directory, or the cluster name that the directory was made with",
-      details: { stored: stored.clusterName, configured: claimed.clusterName },
+      details: { stored: stored.clusterName, configured: claimed.cluster },
     });
   }
-  if (claimed.nodeId !== undefined && stored.nodeId !== claimed.nodeId) {
+  if (claimed.id !== undefined && stored.nodeId !== claimed.id) {
     throw new QuorateError({
       code: "QUORATE_NODE_MISMATCH",
       message:
         `the store belongs to node "${stored.nodeId}", ` +
-        `but this node is configured as "${claimed.nodeId}"`,
+        `but this node is configured as "${claimed.id}"`,
       hint: "give each node its own data directory; two directories may have been swapped",
-      details: { stored: stored.nodeId, configured: claimed.nodeId },
+      details: { stored: stored.nodeId, configured: claimed.id },
     });
   }
 }

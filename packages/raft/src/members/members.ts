@@ -102,8 +102,7 @@ export class Members {
     const { raft } = loop;
     const { metadata, voters } = options;
     const notebook = new Notebook(loop, metadata);
-    const { nodeId, peerAddress } = options.deployment;
-    const peers = new PeerRegistry(loop, nodeId === undefined ? peerAddressIn : peerAddress);
+    const peers = new PeerRegistry(loop, peerAddressIn);
     const onChange = () => this.#reviewSoon();
     const deployment = new Deployment({ loop, options: options.deployment, peers, onChange });
     const contacts = new Contacts((id) => peers.isMember(id));

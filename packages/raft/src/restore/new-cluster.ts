@@ -65,8 +65,8 @@ export type ClusterData = {
 /** The only member of a new cluster. */
 export type InitialVoter = {
   /** May be the name of the old cluster. The new cluster has a new id in any case. */
-  readonly clusterName: string;
-  readonly nodeId: NodeId;
+  readonly cluster: string;
+  readonly id: NodeId;
   /** The member's address in the form that the log stores: see `encodeAddress`. */
   readonly address?: string;
   /** The source of the new cluster id. Default: `crypto`. */
@@ -167,7 +167,7 @@ export async function writeNewCluster(
   checkArgument(newClusterSchema(), "cluster", cluster);
   checkArgument(storesSchema, "stores", stores);
   const { storage } = stores;
-  const { clusterName, nodeId, address, commands, random = secureRandom } = cluster;
+  const { cluster: clusterName, id: nodeId, address, commands, random = secureRandom } = cluster;
   const incarnation = randomId(random);
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
@@ -310,5 +310,5 @@ function newClusterSchema(): schema.Schema {
     commands: listOf(bytes),
     random: optional(callback),
   };
-  return object<NewCluster>({ clusterName: idSchema, nodeId: idSchema, ...rest });
+  return object<NewCluster>({ cluster: idSchema, id: idSchema, ...rest });
 }

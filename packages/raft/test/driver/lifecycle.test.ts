@@ -2,7 +2,14 @@
 // leaves no timer behind.
 import type { LogStorage } from "@quorate/contracts";
 import { afterEach, describe, expect, test } from "vitest";
-import { type TestNode, rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
+import {
+  membersOf,
+  rejectionOf,
+  TestCluster,
+  type TestNode,
+  word,
+  WordList,
+} from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -70,7 +77,7 @@ describe("a store belongs to one node of one cluster", () => {
   test("P56 another cluster name is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
-    await expect(cluster.start("n1", { clusterName: "other" })).rejects.toMatchObject({
+    await expect(cluster.start("n1", { cluster: "other" })).rejects.toMatchObject({
       code: "QUORATE_CLUSTER_MISMATCH",
       message:
         'the store belongs to cluster "words", but this node is configured for cluster "other"',
@@ -81,8 +88,8 @@ describe("a store belongs to one node of one cluster", () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const swapped = cluster.start("n1", {
-      nodeId: "n2",
-      configuration: { voters: ["n2"], learners: [] },
+      id: "n2",
+      members: membersOf(["n2"]),
     });
     await expect(swapped).rejects.toMatchObject({ code: "QUORATE_NODE_MISMATCH" });
   });

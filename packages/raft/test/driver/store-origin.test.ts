@@ -8,11 +8,11 @@ import {
 } from "@quorate/memory";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyStores, readClusterData, type Stores, writeNewCluster } from "../../src/index.ts";
-import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+import { membersOf, rejectionOf, TestCluster, word } from "../support/cluster.ts";
 
 type Disk = MemoryDisk | undefined;
 
-const initialVoter = { clusterName: "words", nodeId: "n1", commands: [] };
+const initialVoter = { cluster: "words", id: "n1", commands: [] };
 
 function storesOn(log: Disk, snapshots = log): Stores {
   return { storage: memoryLogStorage(log), snapshots: memorySnapshotStore(snapshots) };
@@ -104,8 +104,8 @@ describe("the snapshot of another cluster with the same name", () => {
     const cluster = newCluster(1);
     const other = await stoppedNode(cluster, 12);
     const disk = memoryDisk();
-    const configuration = { voters: ["n1", "n2"], learners: [] };
-    await (await cluster.start("n1", { storage: memoryLogStorage(disk), configuration })).close();
+    const members = membersOf(["n1", "n2"]);
+    await (await cluster.start("n1", { storage: memoryLogStorage(disk), members })).close();
     const rejection = await rejectionOf(use(cluster, storesOn(disk, other.disk)));
     expect(rejection).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   });

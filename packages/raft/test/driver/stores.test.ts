@@ -1,7 +1,7 @@
 // Nodes that return with an empty disk, with a disk that has lost entries, or after a long absence.
 import { memoryDisk } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
+import { membersOf, rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -71,7 +71,7 @@ test.each([
   const { clusterId } = cluster.node("n1");
   await cluster.node("n1").close();
   const machine = new WordList();
-  await cluster.start("n1", { configuration: { voters, learners: [] }, stateMachine: machine });
+  await cluster.start("n1", { members: membersOf(voters), stateMachine: machine });
   await cluster.clock.run(2_000);
   expect(machine.words).toEqual(["a"]);
   expect(cluster.node("n1").currentStatus()).toMatchObject({
@@ -83,7 +83,8 @@ test.each([
 test("an added node that is promised a vote gets it without being asked for", async () => {
   cluster = new TestCluster(4);
   const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
-  for (const id of cluster.ids) await cluster.start(id, { configuration: initialVoters });
+  for (const id of cluster.ids)
+    await cluster.start(id, { members: membersOf(initialVoters.voters) });
   const leader = cluster.node(await cluster.elect());
   const added = leader.changeMembership([
     { type: "addLearner", id: "n4", address: "host:1", promotes: true },

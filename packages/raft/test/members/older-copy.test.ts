@@ -3,7 +3,7 @@
 // entries.
 import { memoryDisk } from "@quorate/memory";
 import { afterEach, describe, expect, test } from "vitest";
-import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
+import { membersOf, rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -277,8 +277,8 @@ describe("an older copy is not recognised, and an acknowledged write is lost,", 
 
   test("if two older copies of five were a majority when they were taken", async () => {
     cluster = new TestCluster(5);
-    const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
-    for (const id of cluster.ids) await cluster.start(id, { configuration });
+    const members = membersOf(["n1", "n2", "n3"]);
+    for (const id of cluster.ids) await cluster.start(id, { members });
     await write("first");
     const copies = ["n1", "n2"].map((id) => [id, copyOf(id)] as const);
     const leader = cluster.node(await cluster.elect());
@@ -290,7 +290,7 @@ describe("an older copy is not recognised, and an acknowledged write is lost,", 
     await write("acknowledged");
     await stop(...cluster.ids);
     for (const [id, copy] of copies) await replaceDisk(id, copy);
-    for (const [id] of copies) await cluster.start(id, { configuration });
+    for (const [id] of copies) await cluster.start(id, { members });
     expect(await wordsOfLeader()).toEqual(["first"]);
   });
 });

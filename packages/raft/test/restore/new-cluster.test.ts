@@ -14,7 +14,14 @@ import {
   type Stores,
   writeNewCluster,
 } from "../../src/index.ts";
-import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
+import {
+  membersOf,
+  rejectionOf,
+  TestCluster,
+  type TestNode,
+  word,
+  WordList,
+} from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -23,7 +30,7 @@ function storesOn(disk: MemoryDisk | undefined): Stores {
   return { storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) };
 }
 
-const initialVoterOf = (nodeId: string) => ({ clusterName: "words-2", nodeId, commands: [] });
+const initialVoterOf = (nodeId: string) => ({ cluster: "words-2", id: nodeId, commands: [] });
 
 async function write(node: TestNode, count: number): Promise<void> {
   for (let at = 0; at < count; at += 1) {
@@ -51,8 +58,8 @@ async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
 async function restart(id: string, disk: MemoryDisk): Promise<WordList> {
   const stateMachine = new WordList();
   const founded = {
-    clusterName: "words-2",
-    configuration: { voters: [id], learners: [] },
+    cluster: "words-2",
+    members: membersOf([id]),
     storage: memoryLogStorage(disk),
     snapshots: { store: memorySnapshotStore(disk) },
     stateMachine,

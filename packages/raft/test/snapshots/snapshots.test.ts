@@ -3,7 +3,14 @@ import type { SnapshotStore, Transport } from "@quorate/contracts";
 import { faultyNetwork, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
-import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
+import {
+  membersOf,
+  rejectionOf,
+  TestCluster,
+  type TestNode,
+  word,
+  WordList,
+} from "../support/cluster.ts";
 
 let cluster: TestCluster;
 const machines = new Map<string, WordList>();
@@ -28,7 +35,7 @@ async function start(id: string, settings: Settings = {}): Promise<TestNode> {
   machines.set(id, machine);
   return cluster.start(id, {
     stateMachine: machine,
-    configuration: { voters: initialVoters, learners: [] },
+    members: membersOf(initialVoters),
     snapshots: { store, everyEntries, retainEntries, pinnedBytes },
     ...(settings.transport && { transport: settings.transport(id) }),
   });

@@ -63,9 +63,9 @@ export class TestCluster {
 
   async start(id: string, options: TestOptions = {}): Promise<TestNode> {
     const node = await RaftNode.start({
-      clusterName: "words",
-      nodeId: id,
-      configuration: { voters: this.ids, learners: [] },
+      cluster: "words",
+      id,
+      members: membersOf(this.ids),
       storage: this.storage(id),
       transport: this.network.transport(id),
       stateMachine: new WordList(),
@@ -132,4 +132,9 @@ export function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
     () => Promise.reject(new Error("resolved, but a rejection was expected")),
     (error: unknown) => error,
   );
+}
+
+/** Returns the option `members` for a network that needs no addresses. */
+export function membersOf(ids: readonly string[]) {
+  return Object.fromEntries(ids.map((id) => [id, {}]));
 }

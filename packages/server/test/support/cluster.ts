@@ -186,7 +186,7 @@ export class Cluster {
     const beginning = await readClusterData(storesOf(structuredClone(backup)));
     await writeNewCluster(
       beginning,
-      { clusterName: "counting", nodeId: "a", commands: [restoreCommand()] },
+      { cluster: "counting", id: "a", commands: [restoreCommand()] },
       storesOf(disk),
     );
     this.#network = memoryNetwork();

@@ -60,8 +60,8 @@ export class Application {
   ): Promise<Instance<State>["node"]["raft"]> {
     const { options, faults } = this;
     const { world, process, clock, report } = host;
-    const machine = this.cluster.machines.find(({ id }) => id === ports.nodeId);
-    if (machine === undefined) throw new RangeError(`the cluster has no machine ${ports.nodeId}`);
+    const machine = this.cluster.machines.find(({ id }) => id === ports.id);
+    if (machine === undefined) throw new RangeError(`the cluster has no machine ${ports.id}`);
     const random = this.#random.fork();
     this.#setWallClock(machine, host);
     const parts = { options, machine, ports, host, random, faults, batches: this.#batches };

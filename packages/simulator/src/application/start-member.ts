@@ -35,8 +35,8 @@ export function startMember(state: State, parts: MemberParts): Promise<StateNode
   const store = ports.snapshots?.store;
   const wallClock = () => clock.wallTime();
   return startNode({
-    cluster: ports.clusterName,
-    id: ports.nodeId,
+    cluster: ports.cluster,
+    id: ports.id,
     members: {},
     state,
     storage: ports.storage,
@@ -109,7 +109,7 @@ function slowDownCommands({ tables }: RaftSetup["machine"], parts: MemberParts):
 
 function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {
   if (event.type === "condition" && event.code === "QUORATE_STATE_DIVERGED") {
-    host.report("equal replicas", `${ports.nodeId} reports ${event.code}: ${event.detail}`);
+    host.report("equal replicas", `${ports.id} reports ${event.code}: ${event.detail}`);
   }
   ports.onEvent?.(event);
 }

@@ -364,9 +364,9 @@ export class Machine implements ObservedNode {
     const handle = { process, disk: this.disk, onSubmit };
     const isOlderCopy = this.disk.isOutdated;
     return {
-      clusterName,
-      nodeId: this.id,
-      configuration: this.list,
+      cluster: clusterName,
+      id: this.id,
+      members: Object.fromEntries(this.list.voters.map((id) => [id, {}])),
       bootstrapUntil: lists.bootstrapUntil,
       wallClock: lists.wallClock,
       storage: simulatedStorage(handle),

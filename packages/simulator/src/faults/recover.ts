@@ -30,7 +30,7 @@ export async function recoverStore({ old, from, world, random }: Recovery): Prom
   const beginning = isBackup ? clusterDataFromSnapshot(whole.source) : whole;
   const { clusterName = "", nodeId = "" } = whole.identity ?? {};
   const target = new Disk(world, random);
-  const initialVoter = { clusterName, nodeId, commands: [], random: random.next };
+  const initialVoter = { cluster: clusterName, id: nodeId, commands: [], random: random.next };
   await writeNewCluster(beginning, initialVoter, storesOn(target));
   return target.durable;
 }

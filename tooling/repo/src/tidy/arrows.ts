@@ -63,6 +63,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "contracts",
       "locks",
       "node",
+      "quorate",
       "raft",
       "server",
       "state",

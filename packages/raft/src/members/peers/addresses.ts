@@ -114,8 +114,9 @@ function hostOf(peer: string): string | undefined {
   return parseHostPort(peer)?.host ?? peer.split("@")[1];
 }
 
+/** Returns the address for the transport. `changeMembership` also takes a plain `host:port`. */
 export function peerAddressIn(text: string): string | undefined {
-  return decodeAddress(text)?.peer;
+  return text.startsWith("{") ? decodeAddress(text)?.peer : text;
 }
 
 type AddressSources = {

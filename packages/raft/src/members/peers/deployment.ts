@@ -10,14 +10,15 @@ import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
 import type { RaftNodeOptions } from "../../driver/options.ts";
 import type { Instances } from "../bootstrap/initial-voters.ts";
-import { decodeAddress, encodeOwnAddress, type MemberAddress } from "./addresses.ts";
+import { decodeAddress, encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
+import { placementOf } from "./placement.ts";
 
 export type DeploymentOptions = Pick<
   RaftNodeOptions<never, unknown, unknown>,
-  keyof PeersOptions | "nodeId" | "voters" | "peerAddress" | "ephemeral"
+  keyof PeersOptions | "id" | "members" | "transport" | "voters" | "ephemeral"
 >;
 
 type Dependencies = {
@@ -49,7 +50,8 @@ export class Deployment {
     const { id, configuration } = loop.raft.options;
     const { discovery } = loop.transport;
     const { advertise } = options;
-    const usesBroker = options.nodeId === undefined && discovery?.usesBroker === true;
+    const placement = placementOf(options);
+    const usesBroker = placement.type === "broker";
     // A broker needs no addresses. They may stay in the options, for a return to TCP.
     const names = usesBroker ? BROKER : options.peers;
     const address = usesBroker ? undefined : options.address;
@@ -59,14 +61,16 @@ export class Deployment {
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
     };
-    const named = (configuration.records ?? []).map((record) => addressesIn(record.address));
+    const named = (configuration.records ?? []).map(
+      (record) => decodeAddress(record.address ?? "") ?? {},
+    );
     this.#listsRemotePeer = [names, ...named.map(({ peer }) => peer)].flat().some(isRemoteAddress);
     this.#listsRemoteHttp = named.some(({ peer, http }) => !peer && isRemoteAddress(http));
     this.#usesBroker = usesBroker;
     this.#loop = loop;
     this.#options = options;
     this.isEphemeral = options.ephemeral === true;
-    this.isAlone = options.nodeId === undefined && names === undefined;
+    this.isAlone = placement.type === "alone";
     this.#ownAddress = this.isAlone
       ? encodeOwnAddress(undefined, advertise)
       : addressOf(configuration, id);
@@ -122,9 +126,4 @@ export class Deployment {
     const { peers = [] } = this.#options;
     return peers.length >= instances.voters ? instances.ids : undefined;
   }
-}
-
-/** With `RaftNode.start`, the address of a member may be a plain `host:port`. */
-function addressesIn(text = ""): MemberAddress {
-  return decodeAddress(text) ?? { peer: text };
 }

@@ -1,9 +1,17 @@
-// The options that say who a node is and where its peers are, and their checks. There are three
-// forms: named `members`, `peers` with random ids, and one member alone.
+// The options that say who a node is and where its peers are, and the schema of each. placement.ts
+// decides what they mean together.
 
-import { QuorateError, type Transport } from "@quorate/contracts";
 import { parseHostPort, schema } from "@quorate/contracts/adapter-kit";
-import { type Advertised, advertisedAt, addressSchema, labelFields } from "./addresses.ts";
+import { idSchema } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import {
+  addressSchema,
+  type Advertised,
+  advertisedAt,
+  exactAddressSchema,
+  labelFields,
+  type MemberAddress,
+} from "./addresses.ts";
 
 /** The options of a node with a random id. They cannot be combined with named members. */
 export type PeersOptions = {
@@ -14,7 +22,7 @@ export type PeersOptions = {
    * - the name of an SRV record, `"_quorate._tcp.app.internal"`;
    * - a list with one `host:port` for each instance.
    *
-   * Requires `voters`, and a transport with `discovery`. With DNS, empty nodes bootstrap a cluster
+   * Requires a transport with `discovery`. With DNS, empty nodes bootstrap a cluster
    * only with `bootstrapUntil`. Without `peers` and named members, the node is a cluster of its
    * own. A transport with a broker finds the nodes itself, and ignores this option.
    */
@@ -32,14 +40,21 @@ export type PeersOptions = {
   readonly advertise?: Advertised | undefined;
 };
 
-type LocationOptions = PeersOptions & {
-  readonly voters?: number | undefined;
-  readonly listen?: string | number | undefined;
-  readonly transport?: unknown;
+/** The options of a node with a fixed name. Pass both, or neither. */
+export type MembersOptions = {
+  /** The name of this node in `members`. Default: a random id, which is stored with the data. */
+  readonly id?: NodeId | undefined;
+  /**
+   * This node and the others, with their addresses. A string is the address for other nodes. `{}`
+   * is sufficient if the transport needs no addresses.
+   *
+   * The listed nodes bootstrap a cluster if all of them are empty and list the same names. From
+   * then on the log decides who is a member, and the list may change at any start. A node that
+   * waits for `changeMembership` to add it lists itself and the members of the running cluster.
+   */
+  readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
 };
 
-/** Limits the entries of a member that runs alone, so that a later transport can send them. */
-const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 const MAX_PEERS = 64;
 
 const { is, listOf, optional } = schema;
@@ -82,81 +97,16 @@ export const listenSchema: schema.Schema = optional(
   ),
 );
 
-/**
- * Throws `QUORATE_OPTIONS_INVALID` if the options mix the three forms. `naming` contains the two
- * options that name the node and its members.
- */
-export function checkPeerOptions(
-  options: LocationOptions,
-  naming: Readonly<Record<string, unknown>>,
-): void {
-  const names = Object.keys(naming);
-  const missing = names.filter((name) => naming[name] === undefined);
-  const isNamed = missing.length < names.length;
-  const both = names.join(" and ");
-  for (const option of ["peers", "address", "advertise"] as const) {
-    if (!isNamed || options[option] === undefined) continue;
-    const hint =
-      option === "advertise" && names.includes("members")
-        ? "remove advertise, and list the addresses in members: { n1: { peer, http } }"
-        : `remove ${both}, so that the node draws its id; or remove ${option}`;
-    throw invalid(option, { message: `${option} cannot be combined with ${both}`, hint });
-  }
-  if (isNamed && missing[0] !== undefined) {
-    const hint = `pass both ${both}; or neither, so that the node draws its id`;
-    throw invalid(missing[0], { message: `${missing[0]} is missing`, hint });
-  }
-  const findsPeers = options.peers !== undefined || (!isNamed && usesBroker(options));
-  if (findsPeers && options.voters === undefined) {
-    const source = options.peers === undefined ? "discovery through a broker" : "peers";
-    const hint = "set it to the number of instances that vote, usually 3";
-    throw invalid("voters", { message: `${source} requires the option voters`, hint });
-  }
-}
+const memberAddress: schema.Schema = (value, path) =>
+  (typeof value === "object" ? exactAddressSchema : schema.text)(value, path);
 
-/** True if the option `transport` finds the other nodes itself, so that `peers` is not needed. */
-export function usesBroker({ transport }: { readonly transport?: unknown }): boolean {
-  const given: Partial<Transport> & { readonly usesBroker?: boolean } = Object(transport);
-  // A module for a worker has the flag itself, because only the worker creates its transport.
-  return (given.discovery ?? given).usesBroker === true;
-}
-
-/** Returns the `host:port` for the transport. `[::]` stands for all interfaces. */
-export function listenAddress({ listen, peers = [], address }: LocationOptions): string {
-  if (typeof listen === "string") return listen;
-  const portOf = (name: string) => parseHostPort(name)?.port;
-  const [first, ...others] = [peers].flat().map(portOf);
-  const shared = others.every((port) => port === first) ? first : undefined;
-  const port = listen ?? shared ?? portOf(address ?? "");
-  if (port !== undefined) return `[::]:${port}`;
-  throw invalid("listen", {
-    message: "peers has no single port, so the port of this instance is unknown",
-    hint: 'set listen to the port of this instance, such as 7101 or "127.0.0.1:7101"',
-  });
-}
-
-/** Throws `QUORATE_OPTIONS_INVALID` if `peers` is set, but the transport cannot discover nodes. */
-export function checkDiscovery({ peers }: LocationOptions, transport: Transport): void {
-  if (peers === undefined || transport.discovery !== undefined) return;
-  throw invalid("peers", {
-    message:
-      "peers draws random node ids, but this transport cannot find nodes whose ids are unknown. " +
-      "TCP with a certificate for each node cannot",
-    hint: "use tcp({ codec, secret }), or name the members instead of peers",
-  });
-}
-
-/** Returns a transport that sends nothing, for a member that runs alone. It closes `unused`. */
-export function noTransport(unused?: Transport): Transport {
-  return {
-    maxMessageBytes: unused?.maxMessageBytes ?? ALONE_MESSAGE_BYTES,
-    start: async () => {},
-    setPeers: () => {},
-    send: () => {},
-    close: async () => unused?.close(),
-  };
-}
-
-function invalid(option: string, fields: { readonly message: string; readonly hint: string }) {
-  return new QuorateError({ ...fields, code: "QUORATE_OPTIONS_INVALID", details: { option } });
-}
+export const membersFields: Readonly<Record<keyof MembersOptions, schema.Schema>> = {
+  id: optional(idSchema),
+  members: optional((value, path) => {
+    for (const id of Object.keys(Object(value))) {
+      const mismatch = idSchema(id, path);
+      if (mismatch !== undefined) return { ...mismatch, isName: true };
+    }
+    return schema.recordOf(memberAddress)(value, path);
+  }),
+};

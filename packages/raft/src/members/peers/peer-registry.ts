@@ -45,7 +45,7 @@ export class PeerRegistry {
   /** The directory that was last passed to the transport. */
   #directory: PeerDirectory | undefined;
 
-  constructor(loop: Loop, peerAddress: PeerAddress = (address) => address) {
+  constructor(loop: Loop, peerAddress: PeerAddress) {
     this.#loop = loop;
     this.peerAddressOf = (address) => (address === undefined ? undefined : peerAddress(address));
   }

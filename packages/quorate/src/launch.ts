@@ -1,0 +1,76 @@
+// Calls `startNode` with the default adapters, and opens the admin port.
+
+import type { Condition } from "@quorate/contracts";
+import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
+import { type Placement, placementOf, usesBroker } from "@quorate/raft/internal";
+import type { State } from "@quorate/state";
+import { IN_MEMORY, storageOf, transportOf } from "./adapters.ts";
+import { adminOptionsOf, advertiseAdmin, checkAdmin, serveAdmin } from "./admin.ts";
+import { hasSecretVariable } from "./environment.ts";
+import { defaultName, defaultVersion } from "./label.ts";
+import type { OwnOptions, StartOptions } from "./options.ts";
+import { listenOf, splitList } from "./addresses.ts";
+
+/** Starts a node from complete and checked options. `openDatabase` and the service call it too. */
+export async function launch<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
+  const { data, admin: _admin, secret: _secret, codec: _codec, ...others } = options;
+  const admin = adminOptionsOf(options.admin);
+  if (admin !== undefined) await checkAdmin(admin);
+  const placement = placementOf(options);
+  const composed = {
+    ...others,
+    name: options.name ?? options.advertise?.name ?? defaultName(),
+    version: options.version ?? options.advertise?.version ?? defaultVersion(),
+    ...(await networkOptionsOf(placement, options)),
+    ...(admin && advertiseAdmin(admin, options)),
+    storage: storageOf(options),
+  };
+  // The type of these options depends on `worker` and `ephemeral`, which the compiler cannot follow
+  // here. `startNode` checks them.
+  const node = await startNode(composed as StartNodeOptions<S>);
+  try {
+    if (admin !== undefined) await serveAdmin(node, admin);
+    if (data === IN_MEMORY) {
+      // A virtual clock does not move while its test awaits the start.
+      if (options.clock === undefined) await node.ready();
+    } else if (placement.type === "alone" && options.secret !== undefined) {
+      node.warn(meantForCluster());
+    }
+    if (usesBroker(options) && hasSecretVariable()) node.warn(unusedSecret());
+    return node;
+  } catch (error) {
+    await node.close({ timeoutMs: 0 });
+    throw error;
+  }
+}
+
+/** Options without a meaning are ignored, so that one file serves a laptop, TCP and a broker. */
+async function networkOptionsOf(placement: Placement, options: OwnOptions): Promise<OwnOptions> {
+  if (placement.type === "alone") {
+    return { voters: undefined, listen: undefined, address: undefined, bootstrapUntil: undefined };
+  }
+  const transport = await transportOf(options);
+  switch (placement.type) {
+    case "members":
+      return { transport, listen: listenOf(options) };
+    case "peers":
+      return { transport, listen: listenOf(options), peers: splitList(placement.peers) };
+    case "broker":
+      return { transport, listen: undefined, peers: undefined };
+  }
+}
+
+/** The deploy has probably forgotten `QUORATE_PEERS`, and each node would then run every job. */
+function meantForCluster(): Condition {
+  const detail = "this instance has a secret but no peers, so it shares no state and no locks";
+  return { code: "QUORATE_RUNS_ALONE", detail };
+}
+
+/** The option `transport` wins over the variable, but the operator may rely on its encryption. */
+function unusedSecret(): Condition {
+  return {
+    code: "QUORATE_OPTIONS_INVALID",
+    detail: "QUORATE_SECRET has no effect: only the broker's accounts and TLS protect the traffic",
+    hint: "connect to the broker with tls:// and a login, and unset QUORATE_SECRET",
+  };
+}
