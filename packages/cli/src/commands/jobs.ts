@@ -21,7 +21,13 @@ export function addJobCommands(cli: Cli): void {
         after = page.next;
       } while (after !== undefined);
       const head = ["JOB", "STATE", "LAST RUN", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
-      cli.report({ jobs }, tableText(head, jobs.map(rowOf)));
+      cli.report(
+        { jobs },
+        tableText(
+          head,
+          jobs.map((job) => rowOf(cli, job)),
+        ),
+      );
     });
 
   addClusterOptions(group.command("show <name>"))
@@ -41,8 +47,8 @@ export function addJobCommands(cli: Cli): void {
     });
 }
 
-function rowOf({ name, state, lastRun, latestDueAt, running, incomplete }: ListedJob) {
-  const owners = running.map(({ owner }) => owner).join(", ");
+function rowOf(cli: Cli, { name, state, lastRun, latestDueAt, running, incomplete }: ListedJob) {
+  const owners = running.map(({ owner }) => cli.nameOf(owner)).join(", ");
   return [
     name,
     state,

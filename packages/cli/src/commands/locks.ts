@@ -22,7 +22,13 @@ export function addLockCommands(cli: Cli): void {
         after = page.next;
       } while (after !== undefined);
       const head = ["LOCK", "OWNER", "TOKEN", "REMAINING", "WAITING"];
-      cli.report({ locks }, tableText(head, locks.map(rowOf)));
+      cli.report(
+        { locks },
+        tableText(
+          head,
+          locks.map((lock) => rowOf(cli, lock)),
+        ),
+      );
     });
 
   addClusterOptions(group.command("show <name>"))
@@ -45,9 +51,9 @@ export function addLockCommands(cli: Cli): void {
     });
 }
 
-function rowOf({ name, owner, token, remainingMs, isRevoked, waiting }: LockInfo) {
+function rowOf(cli: Cli, { name, owner, token, remainingMs, isRevoked, waiting }: LockInfo) {
   const remaining = `${durationText(remainingMs)}${isRevoked ? ", revoked" : ""}`;
-  return [name, owner, token, remaining, waiting.length];
+  return [name, cli.nameOf(owner), token, remaining, waiting.length];
 }
 
 function describeLock(lock: LockInfo | undefined): string {

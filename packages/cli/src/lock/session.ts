@@ -21,7 +21,8 @@ export async function openLocks(
   { owner = `${hostname()}:${process.pid}` }: { readonly owner?: string } = {},
 ): Promise<Session> {
   // This request reports wrong endpoints and certificates in the same way as other commands do.
-  await askCluster(cli, { path: "/v1/status" });
+  const { members } = await askCluster(cli, { path: "/v1/status" });
+  if (Array.isArray(members)) cli.learnNames(members);
   const client = connectClient<{ locks: typeof locks.state }>(cli);
   const api = locks(client, { owner, maxClockDrift: STOP_SHARE + CLOCK_DRIFT });
   return {

@@ -70,6 +70,11 @@ export async function readNode(): Promise<Picture> {
   return pictureOf(status, history, leader.view);
 }
 
+/** Returns the display name of a node. The default owner of a lock or a job is the id of a node. */
+export function nameOf(id: string): string {
+  return history.names.get(id) ?? id;
+}
+
 async function readPast(status: NodeStatus): Promise<void> {
   // The view is as old as the gap.
   leader.view = undefined;

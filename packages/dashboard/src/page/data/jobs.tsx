@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { translated } from "../../language.ts";
+import { nameOf } from "../requests.ts";
 import { type Freshness, Listing } from "./listing.tsx";
 import { formatDate } from "./parts.tsx";
 import { tabTexts } from "./tabs.tsx";
@@ -81,13 +82,13 @@ function cellsOf({ name, state, latestDueAt, running, lastRun, incomplete }: Job
   return [
     <code key="name">{name}</code>,
     <>
-      <Word of={state} /> <small>{running.map(({ owner }) => owner).join(", ")}</small>
+      <Word of={state} /> <small>{running.map(({ owner }) => nameOf(owner)).join(", ")}</small>
     </>,
     formatDate(latestDueAt),
     lastRun && (
       <>
         <Word of={lastRun.outcome} /> {formatDate(lastRun.finishedAt)}
-        <small>{lastRun.owner}</small>
+        <small>{nameOf(lastRun.owner)}</small>
       </>
     ),
     incomplete.slice(-SHOWN_INCOMPLETE_RUNS).map(({ reason, dueAt }, position) => (

@@ -3,6 +3,7 @@
 import type { JSX } from "preact";
 import { formatDuration, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
+import { nameOf } from "../requests.ts";
 import { type Freshness, Listing } from "./listing.tsx";
 import { tabTexts } from "./tabs.tsx";
 
@@ -57,7 +58,7 @@ function cellsOf({ name, owner, token, remainingMs, isRevoked, waiting }: Lock) 
   return [
     <code key="name">{name}</code>,
     <>
-      {owner} {isRevoked && <b class="bad">{texts().revoked}</b>}
+      {nameOf(owner)} {isRevoked && <b class="bad">{texts().revoked}</b>}
     </>,
     token ?? texts().noToken,
     formatDuration(remainingMs),
@@ -71,7 +72,7 @@ function Queue({ owners }: { readonly owners: readonly string[] }): JSX.Element 
     <>
       <ol>
         {owners.slice(0, MAX_SHOWN_WAITERS).map((owner, position) => (
-          <li key={position}>{owner}</li>
+          <li key={position}>{nameOf(owner)}</li>
         ))}
       </ol>
       {omitted > 0 && <small>{texts().more(omitted)}</small>}
