@@ -13,6 +13,10 @@ const SEEDS = byDepth({ normal: 20, deep: 40 });
 test("deploys keep one cluster and all writes, and end with the wanted voters", async () => {
   const runs: DeployResult[] = [];
   for (let seed = 1; seed <= SEEDS; seed += 1) runs.push(await simulateDeploys({ seed }));
+  // Only every third seed has a broker, so these few seeds may not draw its steps.
+  for (const step of ["splitBroker", "brokerOutage"] as const) {
+    runs.push(await simulateDeploys({ seed: 2, broker: true, steps: [step] }));
+  }
   expect(new Set(runs.flatMap((run) => run.steps))).toEqual(new Set(Object.keys(steps)));
   expect(runs.filter(({ clusters }) => clusters > 1)).not.toEqual([]);
 });

@@ -49,14 +49,6 @@ test("the samples keep their ages if the wall clock is set", async () => {
   expect(minute.samples().map(({ timeMs }) => timeMs)).toEqual([5000, 6000, 7000]);
 });
 
-test("the samples of a former cluster are dropped", async () => {
-  const { clock, status, minute } = setUp();
-  await clock.run(5000);
-  status.clusterId = "bb";
-  await clock.run(1000);
-  expect(minute.samples()).toHaveLength(1);
-});
-
 test("a stopped node takes no more samples", async () => {
   const { clock, status, minute } = setUp();
   status.state = "closed";

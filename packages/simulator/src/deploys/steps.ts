@@ -64,7 +64,9 @@ export async function firstStart(site: Site): Promise<void> {
     site.start();
     await site.sleep(random.between(0, maxGapMs));
   }
-  if (hasBroker(site) && random.chance(0.5)) {
+  if (hasBroker(site) && spares > 0 && maxGapMs === 0) {
+    await splitBriefly(site);
+  } else if (hasBroker(site) && random.chance(0.5)) {
     await splitFirstStart(site);
   } else if (hasSpareVoter(site) && random.chance(0.5)) {
     await (random.chance(0.5) ? site.sleep(random.between(0, 10_000)) : untilElection(site));
@@ -83,6 +85,13 @@ async function splitFirstStart(site: Site): Promise<void> {
   const maxMs = site.isEphemeral ? 15_000 : 35_000;
   site.network.cutOff(cutOff.map(({ options }) => options.address));
   await site.sleep(random.between(1000, maxMs));
+  site.network.cutOff([]);
+}
+
+/** Splits the broker for less time than a first start waits. Both halves have enough instances. */
+async function splitBriefly(site: Site): Promise<void> {
+  site.network.cutOff(site.pick(site.voters).map(({ options }) => options.address));
+  await site.sleep(site.random.between(1000, 3000));
   site.network.cutOff([]);
 }
 
