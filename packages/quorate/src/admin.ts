@@ -90,7 +90,7 @@ export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising):
   if (members === undefined) return { advertise: { http, ...advertise } };
   const own = typeof members[id] === "string" ? { peer: members[id] } : members[id];
   if (typeof own?.peer !== "string") return {};
-  const ownHost = own.peer.replace(/:\d+$/, "");
+  const ownHost = formatHost(parseHostPort(own.peer)?.host ?? own.peer);
   return { members: { ...members, [id]: { http: http.replace("{host}", ownHost), ...own } } };
 }
 

@@ -46,8 +46,9 @@ test("noise is reported, and a node on another machine makes a local broker remo
   expect(n1.transport.isRemote).toBe(false);
   const other = await connect({ servers: stage.broker.url });
   const request = { nodeId: "n2", incarnation: "i", address: "1@10.0.0.2", machine: "elsewhere" };
-  for (const data of ["{", "null", JSON.stringify(request)])
+  for (const data of ["{", "null", JSON.stringify(request)]) {
     other.publish("raft.c-1.=nodes.all", data);
+  }
   await other.drain();
   await eventually(() => expect(n1.transport.isRemote).toBe(true));
   await eventually(() => expect(eventsOf(n1, "garbageReceived")).not.toEqual([]));
