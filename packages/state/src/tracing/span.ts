@@ -24,6 +24,8 @@ type SpanOptions = {
 
 type HttpHeaders = { get(name: string): string | null; keys(): Iterable<string> };
 
+// oxlint-disable typescript/no-unsafe-enum-assignment -- importing the enums would load the API
+
 /** The values of `SpanKind` and `SpanStatusCode`. */
 const kinds = { internal: 0, server: 1, client: 2 } as const;
 const STATUS_ERROR = 2;
