@@ -13,14 +13,14 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * An empty variable usually means that a deploy has failed to fill it. It is rejected where the
  * default would do harm: without peers, for example, each node would be a cluster of its own.
  */
-const variables = [
-  { option: "peers", name: "QUORATE_PEERS", mayBeEmpty: false },
-  { option: "secret", name: "QUORATE_SECRET", mayBeEmpty: false },
-  { option: "data", name: "QUORATE_DATA", mayBeEmpty: false },
-  { option: "listen", name: "QUORATE_LISTEN", mayBeEmpty: true },
-  { option: "admin", name: "QUORATE_ADMIN", mayBeEmpty: true },
-  { option: "bootstrapUntil", name: "QUORATE_BOOTSTRAP_UNTIL", mayBeEmpty: true },
-] as const;
+const variables = {
+  QUORATE_PEERS: { option: "peers", mayBeEmpty: false },
+  QUORATE_SECRET: { option: "secret", mayBeEmpty: false },
+  QUORATE_DATA: { option: "data", mayBeEmpty: false },
+  QUORATE_LISTEN: { option: "listen", mayBeEmpty: true },
+  QUORATE_ADMIN: { option: "admin", mayBeEmpty: true },
+  QUORATE_BOOTSTRAP_UNTIL: { option: "bootstrapUntil", mayBeEmpty: true },
+} as const;
 
 /**
  * Calls `run` with the options and their defaults from the environment. If `run` rejects the value
@@ -49,7 +49,7 @@ export function hasSecretVariable(): boolean {
 /** An option wins over its own variable, and over a variable that would contradict it. */
 function defaultsFor(options: OwnOptions, environment: Environment): Record<string, string> {
   const defaults: Record<string, string> = {};
-  for (const { option, name, mayBeEmpty } of variables) {
+  for (const [name, { option, mayBeEmpty }] of Object.entries(variables)) {
     if (isGiven(option, options) || isExcluded(option, options)) continue;
     const value = environment[name];
     if (value === undefined || (value === "" && mayBeEmpty)) continue;
@@ -69,7 +69,8 @@ function withVariable(error: unknown, defaults: Readonly<Record<string, string>>
   if (!isQuorateError(error)) return error;
   const { message, details } = error;
   const [rejected] = String(details["option"]).split("[");
-  const variable = variables.find(({ option }) => option === rejected && option in defaults)?.name;
+  const used = Object.entries(variables).filter(([, { option }]) => option in defaults);
+  const [variable] = used.find(([, { option }]) => option === rejected) ?? [];
   if (variable === undefined) return error;
   return copyError(error, {
     message: `the variable ${variable} is invalid: ${message}`,

@@ -158,7 +158,7 @@ test("RaftNode.start takes the same names and the same adapters", async () => {
   };
   const shared = { stateMachine, members: { a, b }, transport: tcp({ codec: jsonCodec() }) };
   await using first = await RaftNode.start({ ...shared, id: "a", storage: files("a") });
-  await using _second = await RaftNode.start({ ...shared, id: "b", storage: files("b") });
+  await using _ = await RaftNode.start({ ...shared, id: "b", storage: files("b") });
   await expect.poll(() => first.currentStatus().lastApplied).toBeGreaterThan(0);
   expect(await first.takeSnapshot()).toBeDefined();
 });

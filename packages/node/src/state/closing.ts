@@ -177,11 +177,15 @@ export class Closing {
       cancel();
     }
     this.#parts.ending.abort();
-    this.#closed.resolve(this.#parts.raft.close().finally(() => this.#releaseResources()));
+    this.#closed.resolve(this.#release());
   }
 
-  async #releaseResources(): Promise<void> {
-    await Promise.all(this.#resources.map((release) => release()));
+  async #release(): Promise<void> {
+    try {
+      await this.#parts.raft.close();
+    } finally {
+      await Promise.all(this.#resources.map((release) => release()));
+    }
   }
 }
 

@@ -3,12 +3,12 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { findFreePorts } from "../../../quorate/test/ports.ts";
 import { SqlEngine } from "../../src/engine/sql-engine.ts";
 import { openDatabase } from "../../src/index.ts";
 import { nodeSqlite } from "../../src/sql/node-sqlite.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
+import { loneTransport } from "../support/lone-transport.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const FILE_BYTES = 6_000_000;
@@ -88,8 +88,11 @@ it.each([
   const options = { data: temporaryDirectory(), from: largeFile(), signal: aborter.signal };
 
   // With named members, the import continues after the start has resolved.
-  const [port] = await findFreePorts(1);
-  const db = await openDatabase({ ...options, id: "a", members: { a: `127.0.0.1:${port}` } });
+  const transport = {
+    module: new URL("../support/lone-transport.ts", import.meta.url),
+    export: loneTransport.name,
+  };
+  const db = await openDatabase({ ...options, id: "a", members: { a: {} }, transport });
   started.resolve(db);
 
   await expect(db.ready()).rejects.toMatchObject({ code });

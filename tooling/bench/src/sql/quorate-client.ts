@@ -7,6 +7,7 @@ export async function openQuorate(
   members: Readonly<Record<string, string>>,
 ): Promise<SqlClient> {
   const db = await openDatabase({ id, members, data: id, timeoutMs: 240_000 });
+  await db.ready();
 
   async function transaction(statements: readonly Statement[]): Promise<void> {
     try {

@@ -62,7 +62,9 @@ function namedPlacement(options: PlacementOptions): Placement {
 
 /** True if the option `transport` finds the other nodes itself, so that `peers` is not needed. */
 export function usesBroker({ transport }: { readonly transport?: unknown }): boolean {
-  return Object(transport).usesBroker === true;
+  const given: Partial<Transport> & { readonly usesBroker?: boolean } = Object(transport);
+  // A module for a worker has the flag itself, because only the worker creates its transport.
+  return (given.discovery ?? given).usesBroker === true;
 }
 
 /** Returns the configuration with which the core starts while its log is empty. */
