@@ -16,13 +16,17 @@ export const allowList: readonly Allowance[] = [
   {
     rule: "importArrows",
     path: "packages/quorate/test/ports.ts",
-    reason:
-      "The demo depends on this package, so a dependency on the demo would bootstrap a cycle.",
+    reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
   },
   {
     rule: "lintExceptions",
     path: "packages/sqlite/src/calls/pending-statements.ts",
     reason: "Its class is a promise, and only its own `then` can notice a missing `await`.",
+  },
+  {
+    rule: "lintExceptions",
+    path: "packages/state/src/tracing/span.ts",
+    reason: "An import of the enums of OpenTelemetry would load its API into every program.",
   },
   {
     rule: "manifests",

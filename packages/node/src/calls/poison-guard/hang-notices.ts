@@ -52,15 +52,15 @@ export class HangNotices {
     this.#expire();
     const isNew = this.#latest.get(peer)?.detail !== detail;
     this.#latest.set(peer, { ...notice, untilMs: this.#clock.now() + VALID_MS });
-    if (isNew)
-      onCondition({
-        type: "condition",
-        code: "QUORATE_SLOW",
-        reason: "eventLoop",
-        detail,
-        hint,
-        peer,
-      });
+    if (!isNew) return;
+    onCondition({
+      type: "condition",
+      code: "QUORATE_SLOW",
+      reason: "eventLoop",
+      detail,
+      hint,
+      peer,
+    });
   }
 
   /**
