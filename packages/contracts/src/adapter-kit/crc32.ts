@@ -25,7 +25,7 @@ const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
   schema.checkArgument(schema.bytes, "bytes", bytes);
-  // For some empty arrays, zlib returns 0 instead of `previous`.
+  // For an empty array, Node 22 returns 0 instead of `previous`.
   if (bytes.length === 0) return previous >>> 0;
   return fastestCrc32(bytes, previous >>> 0);
 }

@@ -81,7 +81,7 @@ async function keepWriting(leader: TestNode, isEnough: () => boolean): Promise<v
   while (!isEnough()) await leader.propose(word("x"));
 }
 
-test("writes continue while a snapshot of a large state is taken, and no turn makes more than a slice of it", async () => {
+test("writes continue while a snapshot of a large state is taken, and no turn makes more than a chunk of it", async () => {
   const chunks = 50;
   const machine = new LargeState(chunks);
   const turns = new Macrotasks();

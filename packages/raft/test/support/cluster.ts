@@ -37,8 +37,8 @@ export type TestNode = RaftNode<"all", readonly string[], number>;
 export type TestOptions = Partial<RaftNodeOptions<"all", readonly string[], number>>;
 
 /** Encodes a command. */
-export function word(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
+export function word(letters: string): Uint8Array {
+  return new TextEncoder().encode(letters);
 }
 
 /** Nodes n1, n2, … with disks that outlive them. */

@@ -361,6 +361,7 @@ export class Machine implements ObservedNode {
       const { stored, content } = operation.snapshot;
       inspector.notify("onSnapshot", this, { stored, ...stateMachine.unwrap(content) });
     };
+    const { ballastBytes: _, ...tuning } = snapshots === false ? {} : snapshots;
     const handle = { process, disk: this.disk, onSubmit };
     const isOlderCopy = this.disk.isOutdated;
     return {
@@ -388,7 +389,7 @@ export class Machine implements ObservedNode {
       clock,
       stateMachine,
       ...(snapshots !== false && {
-        snapshots: { ...snapshots, store: simulatedSnapshots(handle) },
+        snapshots: { ...tuning, store: simulatedSnapshots(handle) },
       }),
       random: this.#random.next,
       ...this.settings,
