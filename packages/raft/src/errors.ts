@@ -93,8 +93,6 @@ export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number })
   return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 
-export { aborted } from "@quorate/contracts/internal";
-
 /** Returns the error for calls to a node that was closed, or that has failed because of `cause`. */
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError): QuorateError {
   if (cause === undefined) {

@@ -32,7 +32,6 @@ export {
 export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {
-  aborted,
   busy,
   failedEvent,
   failureOf,

@@ -1,22 +1,13 @@
 // Code that only Quorate's own packages share. It trusts its types and follows semantic versioning.
 
 // Validation of options and arguments
-export { check, checkArgument } from "../adapter-kit/schema.ts";
-export * as schema from "../adapter-kit/schema.ts";
 export { idSchema } from "./id-schema.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { findMalformed } from "../adapter-kit/message-fields.ts";
-export {
-  formatHost,
-  formatHostPort,
-  type HostPort,
-  isLoopback,
-  isRemoteAddress,
-  parseHostPort,
-} from "../adapter-kit/host-port.ts";
+export { formatHost } from "../adapter-kit/host-port.ts";
 export { originOf } from "../adapter-kit/portable.ts";
 export { nodeOf } from "./node-of.ts";
-export { isCount, wholeNumbersOf } from "../adapter-kit/whole-number.ts";
+export { isCount } from "../adapter-kit/whole-number.ts";
 
 // Driving a state machine
 export { applyBatch } from "./apply-batch.ts";
@@ -24,7 +15,6 @@ export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 
 // Bytes, and containers that reduce garbage collection under load
-export { BytePool } from "../adapter-kit/byte-pool.ts";
 export { concatBytes, hex } from "./bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
@@ -34,11 +24,10 @@ export { Channel, type ChannelMessage, type Port } from "./channel.ts";
 export { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 
 // Stores that wrap other stores
-export { outOfRange } from "../adapter-kit/store-errors.ts";
 export { serialQueue } from "./serial-queue.ts";
 
 // Starting beside a process that is about to stop
-export { afterPredecessor, isInUse, type PredecessorOptions } from "../adapter-kit/predecessor.ts";
+export { isInUse } from "../adapter-kit/predecessor.ts";
 
 // Errors and conditions
 export { conditionOf, remedyOf } from "../conditions.ts";

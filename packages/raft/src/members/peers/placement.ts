@@ -2,7 +2,7 @@
 // file, so they all accept the same combinations and have the same defaults.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { parseHostPort } from "@quorate/contracts/internal";
+import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId } from "@quorate/core";
 import { encodeAddress, type MemberAddress } from "./addresses.ts";
 import type { MembersOptions, PeersOptions } from "./peer-options.ts";
