@@ -21,7 +21,8 @@ export async function start<S extends State>(options: StartOptions<S>): Promise<
   // A program that starts several nodes may change the variables right after this call.
   const environment = { ...process.env };
   // A program that only defines a state or connects to a cluster does not load Raft.
-  const { checkOptions, checkStartNames, launch, withEnvironment } = await import("./internal.ts");
+  const { launch, withEnvironment } = await import("./internal.ts");
+  const { checkOptions, checkStartNames } = await import("./check-options.ts");
   checkStartNames(options);
   return withEnvironment(options, environment, (complete) => {
     checkOptions(complete);
