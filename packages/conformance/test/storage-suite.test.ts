@@ -130,8 +130,9 @@ class ArrayStorage implements LogStorage {
     if (this.#mistake === "takes a hard state although it rejects the entries") {
       this.#takeHardState(write.hardState);
     }
-    if (kept < 0 || kept > disk.entries.length)
+    if (kept < 0 || kept > disk.entries.length) {
       throw reject("QUORATE_STORAGE_REJECTED", "invalidWrite");
+    }
     const isGap = log.some(
       (entry, position) =>
         entry.index !== disk.base.index + position + 1 ||

@@ -386,8 +386,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
       await reader.close();
       // The operator must learn of the corruption, and the condition makes a database repair its
       // pages.
-      if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT")
+      if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") {
         this.warn(conditionOf(error));
+      }
       throw error;
     }
   }

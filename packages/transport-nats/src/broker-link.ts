@@ -76,8 +76,9 @@ export class BrokerLink {
     if (
       obstacle === undefined ||
       fullCodeOf(obstacle.failure) === "QUORATE_BROKER_FAILED/unavailable"
-    )
+    ) {
       return;
+    }
     throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
   }
 

@@ -91,8 +91,9 @@ export class Certificates {
       return { code: codes.tls, reason: "certificateRejected", detail: "it is not encrypted" };
     }
     const reason = this.#trust.rejectionOf(socket);
-    if (reason !== undefined)
+    if (reason !== undefined) {
       return { code: codes.tls, reason: "certificateRejected", detail: printable(reason) };
+    }
     const { clusterName } = this.#owner.identity;
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);

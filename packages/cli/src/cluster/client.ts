@@ -37,8 +37,9 @@ export function fetchFromAnyNode(cli: Cli): FetchFunction {
     const response = await cli.fetch(url, init).catch((error: unknown) => {
       const isUntrusted = fullCodeOf(error) === "QUORATE_TLS_FAILED/certificateRejected";
       if (isUntrusted) skipOnce(url, "its certificate is not accepted");
-      if (fullCodeOf(error) === "QUORATE_TLS_FAILED/required")
+      if (fullCodeOf(error) === "QUORATE_TLS_FAILED/required") {
         skipOnce(url, "the token requires TLS");
+      }
       throw error;
     });
     if (response.status === 401) skipOnce(url, "it does not accept the token");

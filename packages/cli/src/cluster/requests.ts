@@ -140,7 +140,7 @@ async function repeatWhileLimited<Result>(request: () => Promise<Result>): Promi
 
 /** Replaces the hints of the client library, which are for programmers, by hints for operators. */
 function withRemedy(error: QuorateError, request: ClusterRequest & { name: string }): QuorateError {
-  const { code, message, outcome, details, cause } = error;
+  const { code, message, details, cause } = error;
   const isSummaryOfAttempts = "attempts" in details;
   if (!isSummaryOfAttempts && code !== "QUORATE_UNREACHABLE") return error;
   if (error.outcome === "unknown") {

@@ -39,8 +39,9 @@ export function diagnosticsOf(machine: Observed): StateDiagnostics {
 
 function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
   const { rejection, outdated, divergence } = machine;
-  if (rejection !== undefined)
+  if (rejection !== undefined) {
     yield { ...rejecting(rejection.code, rejection.message), reason: reasonOf(rejection) };
+  }
   if (outdated !== undefined) {
     yield rejecting(outdated.code, `${id} rejects commands and queries: ${outdated.message}`);
   }

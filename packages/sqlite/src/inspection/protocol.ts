@@ -1,8 +1,7 @@
 // The messages between a member and the process of one query. The task is JSON on the standard
 // input, and the report is one line of JSON on the standard output.
 
-import type { Inspection } from "@quorate/contracts";
-import type { ErrorFields } from "@quorate/contracts";
+import type { ErrorFields, Inspection } from "@quorate/contracts";
 import type { FilesName } from "../pages/file-names.ts";
 import type { FrameVersion } from "../replication/versions.ts";
 

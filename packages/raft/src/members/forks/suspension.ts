@@ -61,8 +61,9 @@ export class Suspension {
     const { id } = this.#dependencies.loop.raft.options;
     const { addresses } = this.#copies;
     const conditions = this.#rivals.length > 0 ? [forked(id, this.#rivals)] : [];
-    if (addresses.length > 0)
+    if (addresses.length > 0) {
       conditions.push(copies({ id, isSuspended: this.#isMuted }, addresses));
+    }
     return conditions;
   }
 
