@@ -9,7 +9,7 @@ const entryOf = (code: string) => entries.find((entry) => entry.code === code);
 
 test("every code that a source names has a page", () => {
   // Variables of the environment have the same prefix.
-  const code = /(?<!(?:env|variables)\[")(?<=")QUORATE_[A-Z]+(?:_[A-Z]+)*(?=")/g;
+  const code = /(?<!(?:env|variables)\["|name: ")(?<=")QUORATE_[A-Z]+(?:_[A-Z]+)*(?=")/g;
   const named = sourcesWith(/"QUORATE_/).flatMap(({ text }) => text.match(code) ?? []);
   expect(new Set(entries.map((entry) => entry.code))).toEqual(new Set(named));
 });

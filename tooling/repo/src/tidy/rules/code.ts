@@ -178,7 +178,10 @@ export function* errorCodes({ sources }: Repository): Findings {
     inCatalogues,
     /^ {2}(QUORATE_[A-Z_]+): (?:\{|(?:permanent|retryable|rejection|rejectionForNow|entry)\()/gm,
   );
-  const named = find(others, /(?<!(?:env|variables)\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
+  const named = find(
+    others,
+    /(?<!(?:env|variables)\[|name: )["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g,
+  );
   // The state of an application describes its own rejections.
   const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
   const known = [...declared, ...find(states, /case "(QUORATE_[A-Z_]+)":/g)];
