@@ -5,6 +5,7 @@ import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/
 import { learnSidebar } from "./src/learn/sidebar.ts";
 import { referenceSidebar } from "./src/reference/sidebar.ts";
 import { omitErrorTexts } from "./src/replay/omit-error-texts.ts";
+import { omitUnusedOptions } from "./src/replay/omit-unused-options.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
@@ -64,7 +65,7 @@ export default defineConfig({
     // Astro builds a worker like a library, and would keep the comments for further bundlers.
     worker: {
       format: "es",
-      plugins: () => [omitErrorTexts],
+      plugins: () => [omitErrorTexts, omitUnusedOptions],
       rolldownOptions: {
         optimization: { inlineConst: { mode: "all" } },
         output: { minify: true, comments: false },
