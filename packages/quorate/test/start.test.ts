@@ -6,6 +6,7 @@ import { jsonCodec } from "@quorate/codec-json";
 import { findFreePorts } from "./ports.ts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { sqlite } from "@quorate/storage-sqlite";
+import { nats } from "@quorate/transport-nats";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { defineState, type NodeEvent, start, type StartOptions, table } from "../src/index.ts";
 import { newFolder } from "./processes.ts";
@@ -64,6 +65,11 @@ test.each<[string, (directory: string) => Options]>([
 test("a node alone accepts a log storage without a snapshot store", async () => {
   const node = await member({ storage: memoryLogStorage(), onEvent: () => {} });
   expect(await node.call.hits.add(1)).toBe(1);
+});
+
+test("a broker inside a function does not let each node run alone", async () => {
+  const starting = member({ data: newFolder(), transport: () => nats({ servers: ["nats://a"] }) });
+  await expect(starting).rejects.toMatchObject({ hint: expect.stringContaining("itself") });
 });
 
 test("without peers, the options of a cluster are ignored, and a secret is reported", async () => {

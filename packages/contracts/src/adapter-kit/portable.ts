@@ -35,10 +35,11 @@ export function portable<Adapter extends object>(adapter: Adapter, origin: Adapt
   checkArgument(adapterSchema, "adapter", adapter);
   checkArgument(originSchema, "origin", origin);
   // Not enumerable: the worker would silently drop the changes of `{ ...adapter, write }`.
-  return Object.defineProperty(adapter, ORIGIN, { value: origin, configurable: true });
+  // A function: an inspection of the adapter would otherwise print the secrets in its options.
+  return Object.defineProperty(adapter, ORIGIN, { value: () => origin, configurable: true });
 }
 
 /** Returns the call that has created a portable adapter, and undefined for any other value. */
 export function originOf(value: unknown): AdapterOrigin | undefined {
-  return Object.getOwnPropertyDescriptor(Object(value), ORIGIN)?.value;
+  return Object.getOwnPropertyDescriptor(Object(value), ORIGIN)?.value();
 }

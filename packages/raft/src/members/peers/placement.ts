@@ -36,7 +36,16 @@ export function placementOf(options: PlacementOptions): Placement {
   if (id !== undefined || members !== undefined) return namedPlacement(options);
   // `peers` may stay beside a broker, so that a swap of the transport changes one option.
   if (usesBroker(options)) return { type: "broker", voters };
-  return peers === undefined ? { type: "alone" } : { type: "peers", peers, voters };
+  if (peers !== undefined) return { type: "peers", peers, voters };
+  checkNoHiddenBroker(options);
+  return { type: "alone" };
+}
+
+/** With `() => nats(…)`, each node would silently be a cluster of its own. */
+function checkNoHiddenBroker({ transport }: PlacementOptions): void {
+  if (typeof transport !== "function" || transport.length > 0) return;
+  const message = "transport is a function that takes no address, and the node has no peers";
+  throw invalid("transport", { message, hint: "pass the transport itself: nats({ servers })" });
 }
 
 function namedPlacement(options: PlacementOptions): Placement {
