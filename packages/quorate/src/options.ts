@@ -80,7 +80,7 @@ export type OwnOptions = {
   readonly storage?: NodeStores | LogStorage | AdapterModule | undefined;
   /** Sets when snapshots are taken. Its `store` replaces the snapshot store of `storage`. */
   readonly snapshots?:
-    | (SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule })
+    | (SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule | undefined })
     | undefined;
   /**
    * Replaces TCP. Pass a transport, or a function that receives the address to listen at and

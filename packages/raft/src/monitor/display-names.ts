@@ -16,6 +16,11 @@ export class DisplayNames {
   ownId: NodeId | undefined;
   readonly #labels = new Map<NodeId, Label>();
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "DisplayNames";
+  }
+
   /** Returns a name that no other member has. A node without a name is called by its id. */
   of(id: NodeId): string {
     const ownName = id === this.ownId ? this.own.name : undefined;
