@@ -23,7 +23,7 @@ export const contextFolder = join(import.meta.dirname, "../../guide-context");
 /** A block may show a single option. It is checked inside the call that accepts this option. */
 const callsByOption: Readonly<Record<string, string>> = {
   authorize: "serve(node, {",
-  members: "startNode({ ...options,",
+  members: "start({ ...options,",
   migrations: "defineState({ tables, commands: {},",
   queries: "defineState({ tables, commands: {},",
 };
