@@ -57,7 +57,9 @@ export class DisplayNames {
   follow({ records = [] }: Configuration): void {
     const allNames = records.flatMap(({ id, address }) => possibleNames(id, address));
     const isUnique = (name: string) => allNames.indexOf(name) === allNames.lastIndexOf(name);
-    for (const { id, address = "" } of records) {
+    for (const { id, address } of records) {
+      // The first configuration of a node that runs alone has no address, and would hide its name.
+      if (address === undefined) continue;
       const name = possibleNames(id, address).find(isUnique) ?? id;
       // A map keeps the order of insertion, so the current members come last.
       this.#labels.delete(id);
