@@ -10,8 +10,8 @@ import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 export class Counter implements StateMachine<"value", number, number> {
   #value = 0;
 
-  apply(batch: readonly CommittedCommand[]): readonly number[] {
-    return batch.map(({ data }) => {
+  apply(commands: readonly CommittedCommand[]): readonly number[] {
+    return commands.map(({ data }) => {
       this.#value += decode(data);
       return this.#value;
     });

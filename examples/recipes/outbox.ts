@@ -5,7 +5,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { defineState, locks, rejection, start, type StateNode, table } from "quorate";
 
 export type Mail = { readonly to: string; readonly subject: string };
-/** Pass `key` as the provider's idempotency key: the provider then drops a repetition. */
+/** Pass `key` as the provider's idempotency key: the provider then drops a duplicate. */
 export type Send = (mail: Mail, options: { key: string; signal: AbortSignal }) => Promise<void>;
 
 const accounts = defineState({
@@ -30,7 +30,7 @@ type Node = StateNode<typeof state>;
 
 /** Sends e-mails while this instance has the lock, until the node stops. Every instance runs it. */
 export async function runOutbox(node: Node, send: Send): Promise<void> {
-  // The lock saves repetitions. The key makes the remaining ones harmless.
+  // The lock avoids most duplicates. The key makes the remaining ones harmless.
   for await (const { signal } of locks(node).lead("outbox", { ttlMs: 3000 })) {
     while (!signal.aborted) {
       await sendAll(node, send, signal).catch((error: unknown) => {

@@ -51,7 +51,7 @@ test("the next leader fires the timers that are due, and no others", async () =>
   expect(await call.shop.fire(undefined)).toBe(0);
 });
 
-test("an e-mail whose sender crashes after the sending is repeated under its key", async () => {
+test("an e-mail whose sender crashes after the sending is retried under its key", async () => {
   muteErrors();
   const cluster = await threeMembers(outboxState);
   const leader = await cluster.leader();

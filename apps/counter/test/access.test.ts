@@ -10,7 +10,7 @@ import { program } from "../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
-import { setCorruptionAside } from "@quorate/cli/src/service/rebuild.ts";
+import { setCorruptFilesAside } from "@quorate/cli/src/service/rebuild.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../src/definition.ts";
 import { run } from "./cli/run.ts";
@@ -174,7 +174,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
     n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" },
   };
   const corrupted = loadConfig(file, { id: "n2", members, data: directory }, {});
-  expect(await setCorruptionAside(corrupted, { code: "", message: "" })).toMatchObject({
+  expect(await setCorruptFilesAside(corrupted, { code: "", message: "" })).toMatchObject({
     keptIn: expect.stringContaining("corrupted-"),
   });
 

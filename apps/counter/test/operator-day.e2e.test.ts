@@ -199,7 +199,7 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
 }
 
 /**
- * A change can fail, or end with an unknown outcome, if the leader changes. Its repetition may then
+ * A change can fail, or end with an unknown outcome, if the leader changes. Its retry may then
  * report that it is `done`.
  */
 async function changeMembers(line: string, done: RegExp): Promise<void> {

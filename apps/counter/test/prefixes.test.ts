@@ -64,7 +64,7 @@ test.each([
   expect(await quorate(line)).toEqual({ exitCode: 0, stdout, stderr: "" });
 });
 
-test("a deleted counter is gone and starts again at 0; a repeated deletion takes effect once", async () => {
+test("a deleted counter is gone and starts again at 0; a retried deletion takes effect once", async () => {
   await add("d", "d");
   expect(await quorate("counter delete d --idempotency-key k")).toEqual({
     exitCode: 0,

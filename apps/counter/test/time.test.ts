@@ -66,7 +66,7 @@ test("one write with a clock a year ahead neither expires nor prolongs any key",
   expect(await add("before")).toBe(4);
 });
 
-test("a repetition whose body arrives after its key was deleted does not run again", async () => {
+test("a retry whose body arrives after its key was deleted does not run again", async () => {
   await using cluster = await startWithClocks({});
   await send(cluster, "POST n1/v1/counters/paid/increments", {}, "order-17");
   await cluster.clock.run(4900);

@@ -1,5 +1,5 @@
 // The load of the demo. Workers add to shared counters and set their own registers. Each write has
-// an idempotency key, and is repeated with that key until its outcome is known.
+// an idempotency key, and is retried with that key until its outcome is known.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { type ClientCallOptions, connect, type StateClient } from "@quorate/client";
@@ -87,7 +87,7 @@ export class Workload {
     return { index: this.#client.lastIndex, term: this.#client.lastTerm };
   }
 
-  /** Repeats a write with the same idempotency key until its outcome is known. */
+  /** Retries a write with the same idempotency key until its outcome is known. */
   async #settle(
     write: OpenWrite,
     send: (options: ClientCallOptions) => Promise<void>,

@@ -52,7 +52,7 @@ scenes:
         zh: 领导者发来 x = 7，同时只指明它的前一条日志：索引 2，任期 1。
       - until: s3 sends rejection to s1
         expect: [s2 stores empty; x = 4; x = 7, s3 stores empty]
-        en: s2 has that entry and accepts. s3 lacks it and rejects, because its log would get a gap.
+        en: s2 has that entry and accepts. s3 lacks it and refuses, because its log would get a gap.
         zh: s2 有那条日志，于是接受。s3 没有，于是拒绝，否则它的日志会出现空洞。
       - until: s3 stores empty; x = 4; x = 7
         en: >-

@@ -32,7 +32,7 @@ scenes:
         expect: [s4 voted for s3, s2 is bound by the lease]
         en: >-
           s3 times out and campaigns. s4 votes for it, and s2 would complete a majority. But s2
-          still gets heartbeats from s1, and the leader lease makes s2 reject.
+          still gets heartbeats from s1, and the leader lease makes s2 refuse.
         zh: s3 超时后参选。s4 投了它，再加上 s2 就是多数派。但 s2 仍能收到 s1 的心跳，领导者租约使它拒绝投票。
       - do: x = 4 at s1
         until: [s3 is in term 4, s2 rejects s3 because hearsLeader]

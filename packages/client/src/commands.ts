@@ -6,11 +6,11 @@
 // its session behind.
 //
 // Here, a batch is the list of calls of one `client.batch`, not the leader's batch in the log. A
-// bundle joins independent calls to save requests, and is invisible to the user: see `Bundler`.
+// bundle joins independent calls to save requests, and is invisible to the user: see `CallBundler`.
 
 import {
   answerOf,
-  Bundler,
+  CallBundler,
   type Call,
   CallerSession,
   type CallRequest,
@@ -20,7 +20,7 @@ import {
   encodeBody,
   encodeCall,
   encodeRequest,
-  type NumberedCall,
+  type RequestId,
   type OutgoingRequest,
   type Request,
   TABLES,
@@ -64,14 +64,14 @@ export class Commands {
   /** Gets the cluster id from the leader, if no earlier result has contained it. */
   readonly #clusterIdRequest: Prerequisite;
   /** Joins the commands of one turn of the event loop under one sequence number. */
-  readonly #bundler: Bundler;
+  readonly #bundler: CallBundler;
 
   constructor(calls: ClientCalls, { endpoints, timeoutMs, clock }: ConnectSettings) {
     this.#calls = calls;
     this.#timeoutMs = timeoutMs;
     this.#sessions = endpoints.some(isClientPort) ? new Sessions(calls) : undefined;
     this.#clusterIdRequest = new Prerequisite(calls, { kind: identifying, request: emptyRead });
-    this.#bundler = new Bundler((request) => this.#sendBundle(request), clock);
+    this.#bundler = new CallBundler((request) => this.#sendBundle(request), clock);
   }
 
   /** Sends one command, in a bundle if possible, and resolves with its answer. */
@@ -131,10 +131,10 @@ export class Commands {
       this.whenClusterKnown(pending, () => keyed.send());
     } else {
       this.#sessions.closeIfIdle(pending.startedAtMs);
-      const numbered = new NumberedCommand(this.#sessions, pending, command);
-      if (command.key !== undefined) numbered.start = noteStart(this.#calls);
-      pending.identity = numbered;
-      numbered.send();
+      const identity = new SessionCommand(this.#sessions, pending, command);
+      if (command.key !== undefined) identity.start = noteStart(this.#calls);
+      pending.identity = identity;
+      identity.send();
     }
     return pending.result;
   }
@@ -166,20 +166,20 @@ class Sessions {
    * Returns the session and its next sequence number. Returns undefined if the command has ended,
    * or if no session is open. In that case, `retry.send` is called once a session is open.
    */
-  takeNumber(pending: PendingCall, retry: Identity): [Session, NumberedCall] | undefined {
+  takeRequestId(pending: PendingCall, retry: Identity): [Session, RequestId] | undefined {
     const session = this.#session;
     if (session === undefined) {
       this.#opening.wait(pending, () => retry.send());
       return undefined;
     }
-    const numbered = session.caller.next();
-    if (numbered === undefined) {
+    const requestId = session.caller.next();
+    if (requestId === undefined) {
       pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
       return undefined;
     }
     session.inFlight += 1;
     this.#issued += 1;
-    return [session, numbered];
+    return [session, requestId];
   }
 
   /** Releases a sequence number, so that the nodes may discard its answer. */
@@ -233,7 +233,7 @@ class Sessions {
 }
 
 /** A command that is identified by a sequence number in a session. */
-class NumberedCommand implements Identity {
+class SessionCommand implements Identity {
   readonly canRenew = true;
   /** The nodes keep the answer until it is acknowledged, even if the command also has a key. */
   readonly retryWithinMs = Infinity;
@@ -243,7 +243,7 @@ class NumberedCommand implements Identity {
   readonly #pending: PendingCall;
   readonly #command: Command;
   #session: Session | undefined;
-  #numbered: NumberedCall | undefined;
+  #requestId: RequestId | undefined;
 
   constructor(sessions: Sessions, pending: PendingCall, command: Command) {
     this.#sessions = sessions;
@@ -253,15 +253,15 @@ class NumberedCommand implements Identity {
 
   send(): void {
     if (this.#pending.isOver) return;
-    const taken = this.#sessions.takeNumber(this.#pending, this);
+    const taken = this.#sessions.takeRequestId(this.#pending, this);
     if (taken === undefined) return;
-    const [session, numbered] = taken;
+    const [session, requestId] = taken;
     this.#session = session;
-    void this.#pending.send(this.#requestWith(numbered));
+    void this.#pending.send(this.#requestWith(requestId));
   }
 
   updatedRequest(): ClientRequest | undefined {
-    const last = this.#numbered;
+    const last = this.#requestId;
     const next = last && this.#session?.caller.forRetry(last);
     const isUnchanged = next === last && this.start === undefined;
     return next === undefined || isUnchanged ? undefined : this.#requestWith(next);
@@ -270,14 +270,14 @@ class NumberedCommand implements Identity {
   release(hasSessionEnded: boolean): void {
     const session = this.#session;
     this.#session = undefined;
-    if (session === undefined || this.#numbered === undefined) return;
-    this.#sessions.settle(session, this.#numbered.sequence, hasSessionEnded);
+    if (session === undefined || this.#requestId === undefined) return;
+    this.#sessions.settle(session, this.#requestId.sequence, hasSessionEnded);
   }
 
-  #requestWith(numbered: NumberedCall): ClientRequest {
-    this.#numbered = numbered;
+  #requestWith(requestId: RequestId): ClientRequest {
+    this.#requestId = requestId;
     const beganMs = this.start?.beganMs;
-    return toClientRequest({ ...this.#command, type: "call", engine: TABLES, numbered, beganMs });
+    return toClientRequest({ ...this.#command, type: "call", engine: TABLES, requestId, beganMs });
   }
 }
 
@@ -300,7 +300,7 @@ class KeyedCommand implements Identity {
     this.#command = command;
   }
 
-  /** The caller's key must not change, because another process may repeat the command with it. */
+  /** The caller's key must not change, because another process may retry the command with it. */
   get canRenew(): boolean {
     return this.hasRandomKey;
   }

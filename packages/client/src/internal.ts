@@ -23,14 +23,14 @@ export {
   contentType,
   keyWindowHeader,
   maxSilenceMs,
-  streamPiece,
+  streamFrame,
 } from "./protocol/http.ts";
 export { answerKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
 export type { ClientRequest } from "./protocol/requests.ts";
 export {
   decodeStreamRequest,
   encodeStreamRequest,
-  encodeWatchPiece,
+  encodeWatchFrame,
   maxStreamWatches,
 } from "./protocol/watch-streams.ts";
 export type { StreamedWatch, StreamRequest } from "./protocol/watch-streams.ts";

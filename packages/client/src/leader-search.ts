@@ -14,7 +14,7 @@ export type LeaderSearch<Answer> = {
   /** Names the request in errors. */
   readonly name: string;
   readonly endpoints: readonly string[];
-  /** True if the request must not be repeated after an attempt that may have taken effect. */
+  /** True if the request must not be retried after an attempt that may have taken effect. */
   readonly hasEffect: boolean;
   /** No attempt begins after this time, in ms. */
   readonly timeoutMs: number;

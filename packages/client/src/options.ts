@@ -57,7 +57,7 @@ export type ClientRequestOptions = {
 /** Options of a command or a batch. */
 export type ClientCallOptions = ClientRequestOptions & {
   /**
-   * A string of 1 to 128 bytes, by which the cluster recognizes the call if your program repeats
+   * A string of 1 to 128 bytes, by which the cluster recognizes the call if your program retries
    * it. The key is valid for `keyWindowMs` of the state's limits. The client's own retries need no
    * key.
    */

@@ -1,6 +1,6 @@
 // One request of a client, from its first attempt to its result. An attempt sends the request to
 // one node, through `links/`. A round tries one node after the other, and follows redirects to the
-// leader. The call pauses between rounds, and repeats them until its deadline.
+// leader. The call pauses between rounds, and retries them until its deadline.
 //
 // Start at `send`. Every attempt begins in `#ask`, and its response arrives in `onAnswer`.
 //
@@ -39,7 +39,7 @@ export type CallKind = {
   /**
    * The effect of sending the request several times.
    *
-   * - `none`: repeating it is harmless, as for a query or a request about a session.
+   * - `none`: retrying it is harmless, as for a query or a request about a session.
    * - `once`: a command, whose `Identity` lets the leader recognize a retry.
    * - `each time`: every attempt may take effect, so an unknown outcome ends the call.
    */
@@ -207,7 +207,7 @@ export class PendingCall {
     const message = `${this.#kind.name} was ${reason}`;
     const outcome = this.#isOutcomeUnknown ? "unknown" : "none";
     const hint = this.#isOutcomeUnknown
-      ? "it may still take effect: read back before you repeat it"
+      ? "it may still take effect: read back before you retry it"
       : "it has no effect";
     this.end(new QuorateError({ code, message, hint, outcome, cause }));
   }
@@ -488,7 +488,7 @@ export class PendingCall {
     const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attemptCount} attempts`;
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
     const fields = { message, details: { attempts: this.#attemptCount }, cause: errors.at(-1) };
-    const hint = "read back before you repeat it, or give it an idempotency key";
+    const hint = "read back before you retry it, or give it an idempotency key";
     if (this.#isOutcomeUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...fields });
     }

@@ -6,7 +6,7 @@ import { VirtualClock } from "@quorate/memory";
 import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
-import { contentType, encodeWatchPiece, streamPiece } from "../src/internal.ts";
+import { contentType, encodeWatchFrame, streamFrame } from "../src/internal.ts";
 
 /** The type of a state, as a program gets it by `import type`. */
 type Shop = {
@@ -149,8 +149,8 @@ async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>>
 
 test("a client does not keep a watch that was aborted between two answers", async () => {
   const answer = encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 });
-  const piece = streamPiece(encodeWatchPiece({ id: 1, digest: "seven", answer }));
-  const fetch = async () => new Response(piece, { headers: { "content-type": contentType } });
+  const frame = streamFrame(encodeWatchFrame({ id: 1, digest: "seven", answer }));
+  const fetch = async () => new Response(frame, { headers: { "content-type": contentType } });
   await using client = connect<Shop>({
     endpoints: ["http://a:1"],
     fetch,
@@ -197,7 +197,7 @@ describe("over HTTP", () => {
     await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject(error);
   });
 
-  test("the error of a proxy is repeated until the time is over", async () => {
+  test("the error of a proxy is retried until the time is over", async () => {
     const { client, requests, clock } = answering(() => new Response("", { status: 502 }));
     const error = {
       code: "QUORATE_PROPOSAL_TIMEOUT",

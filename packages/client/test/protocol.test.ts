@@ -9,7 +9,7 @@ import {
   encodeRequest,
   MessageReader,
   MessageWriter,
-  streamPiece,
+  streamFrame,
 } from "../src/internal.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
@@ -110,12 +110,12 @@ describe("messages", () => {
 });
 
 describe("streams over HTTP", () => {
-  test("answers arrive whole, however the stream is cut, and empty pieces are left out", () => {
+  test("answers arrive whole, however the stream is cut, and empty frames are left out", () => {
     const answers = fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 10 });
     fc.assert(
       fc.property(answers, fc.integer({ min: 1, max: 50 }), (sent, chunkBytes) => {
         const reader = new StreamReader(300);
-        const stream = Buffer.concat(sent.map(streamPiece));
+        const stream = Buffer.concat(sent.map(streamFrame));
         const received = [];
         for (let at = 0; at < stream.length; at += chunkBytes) {
           received.push(...reader.push(stream.subarray(at, at + chunkBytes)));

@@ -279,7 +279,7 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   { mistake: "initialises twice", law: "a second identity is rejected" },
   {
     mistake: "forgets the metadata",
-    law: "only the latest metadata is kept, and they leave log, term and vote unchanged",
+    law: "only the latest metadata is kept, and it leaves log, term and vote unchanged",
   },
   {
     mistake: "drops metadata in flight when it closes",

@@ -20,7 +20,7 @@ export type Rejection = {
   readonly reason?: string | undefined;
   /** The cause, as a sentence. */
   readonly detail: string;
-  /** The server that rejects. */
+  /** The server that rejects the connection. */
   readonly clusterName: string;
   readonly nodeId: string;
 };

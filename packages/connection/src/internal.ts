@@ -2,8 +2,8 @@
 // These exports trust their types, and follow semantic versioning.
 
 export { Backoff, backoffMs } from "./backoff.ts";
-export { CertificateBundles } from "./bundles.ts";
-export type { ArrangedBundles } from "./bundles.ts";
+export { CertificateArranger } from "./certificate-arranger.ts";
+export type { ArrangedCertificates } from "./certificate-arranger.ts";
 export { frameHeader, headerBytes, protocolVersion, writeHeader } from "./frame.ts";
 export {
   chooseVersion,

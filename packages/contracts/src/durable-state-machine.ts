@@ -12,8 +12,10 @@ import type { CommittedCommand } from "./state-machine.ts";
  * except `persist`.
  */
 export type DurableStateMachine<Query, Answer, Result> = {
-  /** Applies a batch in order and returns one result for each command. An error stops the node. */
-  apply(batch: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
+  /**
+   * Applies the commands in order and returns one result for each command. An error stops the node.
+   */
+  apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
   /** Answers a query from the current state, without changing the state. */
   query(query: Query): Answer;
   /**

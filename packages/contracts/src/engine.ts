@@ -41,7 +41,7 @@ export type EngineRun = {
   /**
    * True for a call that has no effect yet, such as a statement of an open transaction. Its caller
    * receives the outcome at once. The outcome is not logged, so the engine must recognise a
-   * repetition of the call itself.
+   * retry of the call itself.
    */
   readonly isProvisional?: boolean;
 };
@@ -66,8 +66,8 @@ export type SnapshotParts = {
  * Replicated data in two levels: the committed state, and pending writes on top of it.
  *
  * Only the leader has pending writes. They are invisible to `read`, `hash` and `snapshot`. The
- * leader calls `run` for each call of a batch, `seal` to get the effects for the log, and `confirm`
- * when that entry is committed. Followers pass the same effects to `apply`.
+ * leader calls `run` for each call of an effect batch, `seal` to get the effects for the log, and
+ * `confirm` when that entry is committed. Followers pass the same effects to `apply`.
  */
 export type Engine<Query = never, Answer = unknown> = {
   /**

@@ -80,7 +80,7 @@ const descriptions = {
     reasons: {
       sessionWindow: rejectionForNow(
         "Too many calls of the session are waiting for its oldest call",
-        "Repeat the call when older calls of the session have ended.",
+        "Retry the call when older calls of the session have ended.",
       ),
     },
   },
@@ -518,7 +518,7 @@ const descriptions = {
   ),
   QUORATE_KEY_REUSED: rejection(
     "The idempotency key belongs to another request",
-    "Use a new key for each request, and the same key only to repeat it.",
+    "Use a new key for each request, and the same key only to retry it.",
   ),
   QUORATE_SESSION_UNKNOWN: permanent(
     "The session was closed, or was not used for too long",

@@ -44,7 +44,7 @@ export class QuorateError<Code extends string = string> extends Error {
   readonly code: string;
   /** The remedy, for people. Its wording may change in any release. */
   readonly hint: string;
-  /** True if the same call may succeed later. Check `outcome` before you repeat a write. */
+  /** True if the same call may succeed later. Check `outcome` before you retry a write. */
   readonly retryable: boolean;
   /** Whether the failed operation may have taken effect. */
   readonly outcome: Outcome;

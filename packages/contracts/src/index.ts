@@ -41,7 +41,7 @@ export type {
   CallRequest,
   CallResponse,
   Envelope,
-  Hello,
+  Announcement,
   Message,
   MessageType,
 } from "./message.ts";

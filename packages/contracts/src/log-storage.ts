@@ -138,7 +138,7 @@ export type LogStorage = {
    * Atomically replaces the metadata, a string of at most `maxMetadataBytes` that the node keeps
    * beside its log. Resolves when the metadata is durable.
    *
-   * The metadata changes about once a minute. Store them separately, so that they do not enlarge
+   * The metadata changes about once a minute. Store it separately, so that it does not enlarge
    * other writes.
    */
   writeMetadata(metadata: string): Promise<void>;

@@ -1,5 +1,6 @@
 // The messages between servers: those of Raft, calls that a follower forwards to its leader, and
-// hellos. The core receives only the messages of Raft. The node handles calls and hellos itself.
+// announcements. The core receives only the messages of Raft. The node handles calls and
+// announcements itself.
 
 import type { Message as RaftMessage } from "@quorate/core";
 
@@ -25,23 +26,23 @@ export type CallResponse = Header & {
 
 /**
  * Introduces the sender with its cluster id, its store and its addresses. A node accepts other
- * messages from a sender only after it has checked the hello of that sender.
+ * messages from a sender only after it has checked the announcement of that sender.
  */
-export type Hello = Header & {
-  readonly type: "hello";
+export type Announcement = Header & {
+  readonly type: "announcement";
   /** Encoded by the node. Transports and codecs do not interpret it. */
   readonly data: Uint8Array;
 };
 
 export type Stamped = {
   /**
-   * Links the message to a hello of its sender. The stamp differs between processes, and between
-   * the generations of a store. Nodes set it; transports and codecs only carry it.
+   * Links the message to an announcement of its sender. The stamp differs between processes, and
+   * between the generations of a store. Nodes set it; transports and codecs only carry it.
    */
   readonly stamp?: number | undefined;
 };
 
-export type UnstampedMessage = RaftMessage | CallRequest | CallResponse | Hello;
+export type UnstampedMessage = RaftMessage | CallRequest | CallResponse | Announcement;
 
 /** Any message that a server can receive from another server. */
 export type Message = UnstampedMessage & Stamped;

@@ -26,11 +26,11 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  */
 export type StateMachine<Query, Answer, Result> = {
   /**
-   * Applies a batch in order and returns one result for each command. It may depend only on the
-   * state and the commands: not on a clock or random numbers. If it returns a promise, queries wait
-   * for that promise.
+   * Applies the commands in order and returns one result for each command. It may depend only on
+   * the state and the commands: not on a clock or random numbers. If it returns a promise, queries
+   * wait for that promise.
    */
-  apply(batch: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
+  apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
   /** Answers a query from the current state, without changing the state. */
   query(query: Query): Answer;
   /**

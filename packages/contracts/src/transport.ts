@@ -1,4 +1,4 @@
-// The port that carries messages between servers. Raft tolerates lost, repeated and reordered
+// The port that carries messages between servers. Raft tolerates lost, duplicated and reordered
 // messages, so a transport needs no acknowledgements and no retries.
 
 import type { ConditionEvent } from "./conditions.ts";
@@ -25,7 +25,7 @@ export const laneOf: Readonly<Record<MessageType, Lane>> = {
   timeoutNow: "control",
   readIndexRequest: "control",
   readIndexResponse: "control",
-  hello: "control",
+  announcement: "control",
   snapshotRequest: "snapshot",
   snapshotResponse: "snapshot",
   appendRequest: "append",
@@ -72,7 +72,7 @@ export type LoadedCertificate = {
 export type TransportEvent =
   /**
    * A link to a peer was established: at first, after a disconnect, or after a change of address.
-   * Earlier messages may be lost, so the node sends its hello again.
+   * Earlier messages may be lost, so the node sends its announcement again.
    */
   | { readonly type: "peerConnected"; readonly peer: string }
   | ({ readonly type: "peerDisconnected" } & PeerFailure)

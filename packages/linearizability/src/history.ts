@@ -1,4 +1,4 @@
-// The parts of a history: recorded events, and the operations that they bootstrap.
+// The parts of a history: recorded events, and the operations that they form.
 
 import { canonicalText, type Json } from "./json.ts";
 

@@ -1,4 +1,4 @@
-// Pairs each invocation with its completion to bootstrap an operation, and rejects impossible
+// Pairs each invocation with its completion to form an operation, and rejects impossible
 // events.
 //
 // Also splits the operations into parts, usually by key. A history is linearizable if and only if

@@ -48,7 +48,7 @@ describe.each([
     expect((await settle(c.locks.listJobs())).jobs).toMatchObject([{ state: "idle" }]);
   });
 
-  test("aborts a job that takes too long, and another instance repeats it at once", async () => {
+  test("aborts a job that takes too long, and another instance retries it at once", async () => {
     const { c, [id]: member } = await startCluster();
     const options = { dueAt: 1, ttlMs, maxAttempts: 2 };
     const events: string[] = [];
@@ -56,13 +56,13 @@ describe.each([
       new Promise(() => signal.addEventListener("abort", () => events.push("aborted")));
     void member.locks.runOnce("job", options, hang);
     await pass(50);
-    await settle(c.locks.runOnce("job", options, () => events.push("repeated")));
+    await settle(c.locks.runOnce("job", options, () => events.push("retried")));
     const closing = close(member);
     await pass(4400);
     expect(events).toEqual([]);
     await pass(1500);
     await closing;
-    expect(events).toEqual(["aborted", "repeated"]);
+    expect(events).toEqual(["aborted", "retried"]);
   });
 
   test("does not wait for a run on another instance, and ends a loop of leaderships", async () => {
@@ -106,13 +106,13 @@ test("if all instances close together, the one with a job ends within its limit"
   expect(await run).toBe(true);
 });
 
-test("a job that ends during closing is not repeated after a short outage", async () => {
+test("a job that ends during closing is not retried after a short outage", async () => {
   const { b, c, network } = await startCluster();
   const options = { dueAt: 1, maxAttempts: 2, onIncomplete() {} };
-  const repetition = vi.fn<() => void>();
+  const retry = vi.fn<() => void>();
   void b.locks.runOnce("job", options, recordWork(2000).work);
   await pass(50);
-  await settle(c.locks.runOnce("job", options, repetition));
+  await settle(c.locks.runOnce("job", options, retry));
   const closing = b.node.close();
   await pass(1900);
   b.isolate();
@@ -120,7 +120,7 @@ test("a job that ends during closing is not repeated after a short outage", asyn
   network.heal();
   await settle(closing);
   await pass(20_000);
-  expect(repetition).not.toHaveBeenCalled();
+  expect(retry).not.toHaveBeenCalled();
 });
 
 test("a closing instance runs the job that it was granted, even if it learns that late", async () => {

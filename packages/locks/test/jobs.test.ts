@@ -50,7 +50,7 @@ test("a run starts at most maxAttempts times, and is then reported", async () =>
   ]);
 });
 
-test("a run that no instance has watched is repeated after the next run", async () => {
+test("a run that no instance has watched is retried after the next run", async () => {
   const { a, b } = await startCluster();
   const options = { ttlMs: 1000, maxAttempts: 2, noOverlap: true };
   const { record, work } = recordWork(500);
@@ -61,7 +61,7 @@ test("a run that no instance has watched is repeated after the next run", async 
   expect(record).toMatchObject({ started: [2, 1], mostRunning: 1 });
 });
 
-test("a run whose owner is cut off is not repeated, and the next run reports it and the missed due times", async () => {
+test("a run whose owner is cut off is not retried, and the next run reports it and the missed due times", async () => {
   const { a, b } = await startCluster();
   const [onIncomplete, work] = [vi.fn<(run: object) => void>(), vi.fn<() => void>()];
   const run = (dueAt: number) =>

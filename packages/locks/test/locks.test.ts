@@ -316,7 +316,7 @@ test("without a majority, tryAcquire rejects and acquire waits", async () => {
   expect((await settle(waiting)).signal.aborted).toBe(false);
 });
 
-test("a call that was abandoned after two lost leaders is repeated", async () => {
+test("a call that was abandoned after two lost leaders is retried", async () => {
   const { node } = (await startCluster()).a;
   const abandoned = new QuorateError({ code: "QUORATE_POISON_COMMAND", message: "abandoned" });
   const acquire = vi

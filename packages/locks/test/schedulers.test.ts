@@ -89,7 +89,7 @@ describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
     expect(await settle(a.locks.inspectJob(name))).toMatchObject({ incomplete: [] });
   });
 
-  test("another instance repeats an interrupted run, if the job has maxAttempts", async () => {
+  test("another instance retries an interrupted run, if the job has maxAttempts", async () => {
     const { a, b, c } = await startCluster();
     const wishes = { job: { ttlMs: 1000, maxAttempts: 2, onError: () => {} } };
     const work = vi.fn<Work>();

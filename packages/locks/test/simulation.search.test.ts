@@ -147,12 +147,12 @@ test("the simulation finds a blocked job that is not reported", async () => {
   await expect(search()).rejects.toMatchObject({ property: "job continues" });
 });
 
-test("runs never overlap and are repeated, while instances fail and close", async () => {
+test("runs never overlap and are retried, while instances fail and close", async () => {
   const results = [];
   for (const seed of seeds(byDepth({ normal: 2, deep: 4 }))) {
     results.push(await simulateJobRules(seed));
   }
-  expect(results.some(({ repeated, closed }) => repeated > 0 && closed > 0)).toBe(true);
+  expect(results.some(({ retried, closed }) => retried > 0 && closed > 0)).toBe(true);
 });
 
 test.each<readonly [string, string, Partial<typeof commands>]>([
@@ -165,17 +165,17 @@ test.each<readonly [string, string, Partial<typeof commands>]>([
     },
   ],
   [
-    "a repetition of a run in progress",
+    "a retry of a run in progress",
     "no overlap",
     {
-      repeatRun: (tables, input, context) => {
+      retryRun: (tables, input, context) => {
         const name = `${input.name}@${input.dueAt}`;
         commands.revoke(tables, { name, immediately: true }, context);
-        return commands.repeatRun(tables, input, context);
+        return commands.retryRun(tables, input, context);
       },
     },
   ],
-  ["a run that is never repeated", "repetition", { repeatRun: () => ({}) }],
+  ["a run that is never retried", "retry", { retryRun: () => ({}) }],
   [
     "a limit of runs that is ignored",
     "max runs",

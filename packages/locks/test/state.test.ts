@@ -149,7 +149,7 @@ test("a job has at most 32 running runs and 32 reports, and no due time in the f
 });
 
 test.each([
-  ["that may be repeated", () => ({ maxAttempts: 3 })],
+  ["that may be retried", () => ({ maxAttempts: 3 })],
   ["outside the schedule", (dueAt: number) => ({ manualLock: `x@manual${dueAt}` })],
 ])("32 interrupted runs %s do not end a job: the oldest is reported", async (_, rulesOf) => {
   const { call, time } = start();

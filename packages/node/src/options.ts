@@ -86,7 +86,7 @@ export type NodeHost = {
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
   /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
   readonly around?: <T>(run: () => T) => T;
-  /** Ends a repeated call that runs for too long. Default: one second, with `node:vm`. */
+  /** Ends a retried call that runs for too long. Default: one second, with `node:vm`. */
   readonly timeLimit?: TimeLimit;
 };
 

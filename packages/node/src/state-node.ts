@@ -33,7 +33,7 @@ import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/stat
 import {
   answerOf,
   batchCaller,
-  Bundler,
+  CallBundler,
   type Call,
   type CallRequest,
   type CallResult,
@@ -53,9 +53,9 @@ import {
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
-import { DATABASE } from "./calls/format/batch.ts";
+import { DATABASE } from "./calls/format/effect-batch.ts";
 import { LeaderChanges } from "./leader-changes.ts";
-import { repeat } from "./repeat.ts";
+import { retry } from "./retry.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";
 import { migrate } from "./migrations/migrate.ts";
@@ -72,7 +72,7 @@ import { queryWatcher } from "./state/watch.ts";
 /** Options of a call. */
 export type StateCallOptions = CallOptions & {
   /**
-   * Lets the cluster recognise the call if another process repeats it within `keyWindowMs` of the
+   * Lets the cluster recognise the call if another process retries it within `keyWindowMs` of the
    * state's limits. A string of 1 to 128 bytes. `call` needs no key for its own retries.
    */
   readonly idempotencyKey?: string;
@@ -158,7 +158,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #leaderChanges = new LeaderChanges();
   readonly #parts: Member;
   readonly #calls: NodeCalls;
-  readonly #bundler: Bundler;
+  readonly #bundler: CallBundler;
   readonly #closing: Closing;
   #wasReady = false;
 
@@ -189,7 +189,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.raft = parts.raft;
     this.machine = parts.machine;
     this.addresses = parts.addresses;
-    this.#bundler = new Bundler(
+    this.#bundler = new CallBundler(
       ({ body, isBundle, isRetry, traceparents, timeoutMs }) =>
         this.#calls.call(
           { type: "call", engine: TABLES, body, isBundle, isRetry, traceparents },
@@ -343,7 +343,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /**
    * Runs an encoded request, such as the result of `encodeCall` of `@quorate/state`. The request is
-   * neither forwarded nor repeated. This method is for servers that redirect their callers to the
+   * neither forwarded nor retried. This method is for servers that redirect their callers to the
    * leader. Other programs use `call`, which works on every member.
    *
    * Resolves when the result is committed; `answerOf` decodes it. The bytes must not change until
@@ -518,7 +518,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const attempt = (bounds: CallOptions) =>
       this.raft.query(call, { forward: true, ...options, ...bounds });
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
-    const repeating = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
-    return repeat(repeating, attempt).catch(rethrowAtCaller);
+    const retryOptions = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
+    return retry(retryOptions, attempt).catch(rethrowAtCaller);
   }
 }

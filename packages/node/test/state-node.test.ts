@@ -119,7 +119,7 @@ test("a closed node ends its calls and does not become ready", async () => {
   expect(await cluster.settle(failureOf(node.ready()))).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
-test("a call with an idempotency key is recognised when another member repeats it", async () => {
+test("a call with an idempotency key is recognised when another member retries it", async () => {
   await started();
   const call = (id: string) =>
     cluster.settle(cluster.node(id).call.counters.add(hit, { idempotencyKey: "payment-1" }));

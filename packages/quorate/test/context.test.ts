@@ -2,7 +2,7 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { systemClock } from "@quorate/contracts";
-import { applyBatch } from "@quorate/contracts/internal";
+import { applyCommands } from "@quorate/contracts/internal";
 import { serve } from "@quorate/server";
 import { checked, localState } from "@quorate/state";
 import { beforeEach, expect, test } from "vitest";
@@ -71,7 +71,7 @@ test.each([false, true])(
 
 test("a classic state machine and the timers of a node see no context", async () => {
   await user.run("ada", async () => {
-    applyBatch({ apply: () => [note("apply")] }, [{ index: 1, term: 1, data: Uint8Array.of() }]);
+    applyCommands({ apply: () => [note("apply")] }, [{ index: 1, term: 1, data: Uint8Array.of() }]);
     await new Promise((resolve) => systemClock.defer(() => resolve(note("turn"))));
     await new Promise((resolve) => systemClock.schedule(0, () => resolve(note("timer"))));
   });

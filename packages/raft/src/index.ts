@@ -17,7 +17,7 @@ export {
   encodeAddress,
   type MemberAddress,
 } from "./members/peers/addresses.ts";
-export type { Leaving } from "./members/hellos/hello.ts";
+export type { Leaving } from "./members/announcements/announcement.ts";
 export type { MembersOptions, PeersOptions } from "./members/peers/peer-options.ts";
 
 // Tools for the stores of stopped servers

@@ -168,7 +168,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     },
   );
 
-  test("repeats calls beyond its limit of requests, and each takes effect once", async () => {
+  test("retries calls beyond its limit of requests, and each takes effect once", async () => {
     const { client, node } = await start({ access: { tokens, limits: { requestsPerSecond: 20 } } });
     const { counters } = client(port, { token: "app-token", timeoutMs: 30_000 }).call;
     const startMs = performance.now();

@@ -261,7 +261,7 @@ test("a leader that has too much to do is asked again after a pause, and others 
   expect(new Set(cluster.connections.map(({ member }) => member)).size).toBe(1);
 });
 
-test("a transfer to a member that does not take over ends with that, and is not repeated", async () => {
+test("a transfer to a member that does not take over ends with that, and is not retried", async () => {
   cluster = await Cluster.start();
   const client = cluster.connect("tcp");
   const [next = ""] = cluster.followers;

@@ -54,7 +54,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
   });
 
   test.each([[{}], [{ idempotencyKey: "k" }]])(
-    "a first command with %j that the lost cluster has received is not repeated in the next one",
+    "a first command with %j that the lost cluster has received is not retried in the next one",
     async (options) => {
       const cluster = await start();
       const { node } = cluster.member(cluster.leader);

@@ -180,11 +180,11 @@ test("a node keeps one answer of each watch for a client that does not read", as
   const { body } = await post("open", [1, 2, 3], "counters.get");
   for (let count = 0; count < 20; count += 1) await add(hit);
   await cluster.clock.run(200);
-  const pieces: Uint8Array[] = [];
-  void body?.pipeTo(new WritableStream({ write: (piece) => void pieces.push(piece) }));
+  const frames: Uint8Array[] = [];
+  void body?.pipeTo(new WritableStream({ write: (frame) => void frames.push(frame) }));
   await cluster.clock.run(10);
-  // The first piece is empty. A result ends with its answer.
-  expect(pieces.slice(1).map((piece) => piece.at(-1))).toEqual([20, 20, 20]);
+  // The first frame is empty. A result ends with its answer.
+  expect(frames.slice(1).map((frame) => frame.at(-1))).toEqual([20, 20, 20]);
 });
 
 test("unread failures fill a stream like watches", async () => {

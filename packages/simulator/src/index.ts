@@ -44,7 +44,7 @@ export type {
   Operation,
   QueryOperation,
   Recorded,
-  Repeatable,
+  Retryable,
   Workload,
   WorkloadContext,
 } from "./workload/operation.ts";

@@ -55,7 +55,7 @@ const appliedTwice =
   (first: number, second: number) =>
   ({ notify, n1 }: Stage): void => {
     const data = Uint8Array.of(1);
-    const repeatable = {
+    const retryable = {
       answer: (result: unknown) => String(result),
       isExpired: (result: unknown) => result === 0,
     };
@@ -64,7 +64,7 @@ const appliedTwice =
       operation: 1,
       client: 1,
       data,
-      repeatable,
+      retryable,
       isOver: () => false,
     });
     notify("onApply", n1, { index: 1, term: 1, data }, first);
@@ -486,7 +486,7 @@ describe("the request of n2 to n1", () => {
   });
 
   test.each<[string, Partial<typeof usual>]>([
-    ["that arrived before only its repetition", { arrivedMs: 5 }],
+    ["that arrived before only its retry", { arrivedMs: 5 }],
     ["of another node", { reader: "n3" }],
     ["in another term", { term: 1 }],
     ["if another request was answered", { requestId: 2 }],

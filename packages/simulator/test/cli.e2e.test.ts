@@ -20,7 +20,7 @@ const held = {
   operations: 10,
   events: 100,
   faults: { crash: 5, pause: 0 },
-  reached: { twoLeaders: 1, repetitions: 0 },
+  reached: { twoLeaders: 1, retries: 0 },
   reruns: 1,
 };
 

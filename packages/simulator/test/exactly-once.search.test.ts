@@ -1,4 +1,4 @@
-// Clients with sessions repeat a command until it is answered. The command must take effect once,
+// Clients with sessions retry a command until it is answered. The command must take effect once,
 // even across leader changes, snapshots and restarts.
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { checkHistory, counter } from "@quorate/linearizability";
@@ -8,16 +8,14 @@ import { simulate, SimulationFailure } from "../src/index.ts";
 import { sessionCounter } from "./support/session-counter.ts";
 import { sumOf } from "./support/sums.ts";
 
-describe("a command that is repeated takes effect once", () => {
+describe("a command that is retried takes effect once", () => {
   test("across faults, leader changes, snapshots and membership changes", async () => {
     const results = [];
     const seeds = byDepth({ normal: 18, deep: 60 });
     for (let seed = 9_000; seed < 9_000 + seeds; seed++) {
       results.push(await simulate({ seed, nodes: 3, thinkMs: 50, ...sessionCounter() }));
     }
-    expect(sumOf(results, ({ reached }) => reached.repetitions)).toBeGreaterThan(
-      (500 * seeds) / 60,
-    );
+    expect(sumOf(results, ({ reached }) => reached.retries)).toBeGreaterThan((500 * seeds) / 60);
     expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
     const verdicts = results.map(
       ({ history }) =>

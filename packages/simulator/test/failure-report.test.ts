@@ -69,7 +69,7 @@ describe("a failed run explains itself", () => {
   test("a state machine that throws is reported with its message, the command and the stack", async () => {
     const failure = await failureWith(() => new Throwing(), { faults: "none" });
     expect(failure.property).toBe("unexpected stop");
-    expect(failure.finding).toMatch(/no such command; the batch was .* at index \d+/);
+    expect(failure.finding).toMatch(/no such command; it received .* at index \d+/);
     expect(failure.finding).toContain("failure-report.test.ts");
   });
 

@@ -91,7 +91,7 @@ describe("snapshot chunks are counted", () => {
     const counters = { ...nothingReached };
     const chunks = new ChunkCounter(counters);
     for (const offset of [0, 10, 0]) chunks.arrived(chunk(5, offset));
-    expect(counters.chunksRepeated).toBe(1);
+    expect(counters.chunksDuplicated).toBe(1);
   });
 
   test("when a chunk of another snapshot interrupts a transfer, but not after its end", () => {

@@ -9,7 +9,7 @@ test("a leader that removes itself keeps running until the removal is committed"
   expect(operations.ok).toBeGreaterThan(0);
 });
 
-test("the checkers do not inspect a node between two slices of a large snapshot", async () => {
+test("the checkers do not inspect a node between two chunks of a large snapshot", async () => {
   const snapshots = { everyEntries: 5, retainEntries: 0, ballastBytes: 200_000 };
   const { reached } = await simulate({
     seed: 1,

@@ -172,7 +172,7 @@ export class Database<S extends State = State>
    * statement that the callback has not awaited is awaited at its end, and its error rolls back.
    *
    * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if the callback runs no
-   * statement for 5 s. The transaction then has no effect, and the callback is not repeated.
+   * statement for 5 s. The transaction then has no effect, and the callback is not retried.
    */
   async transaction<Value>(
     callback: (tx: Transaction) => Value | Promise<Value>,
@@ -296,7 +296,7 @@ async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown
   } catch (failure) {
     const isReported = thrown instanceof QuorateError && thrown.message === messageOf(failure);
     if (isReported || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
-    // Callers repeat a lost transaction, which is useless after their abort.
+    // Callers retry a lost transaction, which is useless after their abort.
     if (codeOf(failure) === "QUORATE_ABORTED") return failure;
     return transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);
   }

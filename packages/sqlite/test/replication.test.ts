@@ -37,7 +37,7 @@ describe("a write", () => {
     expect(clock.now() - startMs).toBe(0);
   });
 
-  it("that is larger than a message is sent in slices, and replicated in parts", async () => {
+  it("that is larger than a message is sent in chunks, and replicated in parts", async () => {
     const cluster = await VirtualCluster.start(schema, { limits: small });
     const data = Uint8Array.from({ length: 3_000_000 }, (_, at) => at % 251);
 

@@ -24,7 +24,7 @@ it("a leader that returns has forgotten the table that it created in vain", asyn
 });
 
 it("a transaction whose first step ran on two leaders continues only the run that it saw", () => {
-  const first = { id: "a 1", token: 0, step: 0, sliceBytes: 100 };
+  const first = { id: "a 1", token: 0, step: 0, chunkBytes: 100 };
   const seen = new WriteLock(() => 0.1).use(first, 0);
   const laterLock = new WriteLock(() => 0.2);
   laterLock.use(first, 0);

@@ -4,7 +4,7 @@
 // The caller's side, for nodes and clients.
 export { Attempts } from "./callers/attempts.ts";
 export { batchCaller } from "./callers/batch.ts";
-export { Bundler, type OutgoingRequest } from "./callers/bundler.ts";
+export { CallBundler, type OutgoingRequest } from "./callers/bundler.ts";
 export { CallStart, tooLateForKey } from "./callers/call-start.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
 export type { AnswerOf, InputOf } from "./callers/caller-types.ts";
@@ -31,7 +31,7 @@ export {
   rejectedOutcome,
 } from "./protocol/outcome.ts";
 export {
-  type RequestId,
+  type CallIdentity,
   type CallRequest,
   decodeCall,
   decodeCalls,
@@ -41,7 +41,7 @@ export {
   isBundleRequest,
   keySchema,
   markRetry,
-  type NumberedCall,
+  type RequestId,
   type Request,
   type SessionName,
   TABLES,

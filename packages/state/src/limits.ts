@@ -15,7 +15,7 @@ export type StateLimits = {
   /** The size of the latest writes that the change feed keeps, in bytes. Default 16 MiB. */
   readonly feedBytes: number;
   /**
-   * The memory of all answers that are kept for repetitions, in bytes. Beyond it, new calls with a
+   * The memory of all answers that are kept for retries, in bytes. Beyond it, new calls with a
    * session or a key are rejected. Default: an eighth of the heap, at most 256 MiB.
    */
   readonly maxAnswerBytes: number;

@@ -1,7 +1,7 @@
 // Which calls share a request, and which are sent on their own.
 import { expect, onTestFinished, test, vi } from "vitest";
 import { decodeBundle } from "../src/protocol/bundle.ts";
-import { Bundler, type OutgoingRequest } from "../src/callers/bundler.ts";
+import { CallBundler, type OutgoingRequest } from "../src/callers/bundler.ts";
 import { decodeBody } from "../src/protocol/call.ts";
 import { bytesOf } from "../src/data/encoder.ts";
 import { writeOutcome } from "../src/protocol/outcome.ts";
@@ -86,7 +86,7 @@ function echoing(maxRuns: number) {
     return { type: "answered", answer, index: 1, term: 1, replayed: false };
   };
   const clock = { now: () => 0 };
-  return { bundler: new Bundler(send, clock), requests, clock };
+  return { bundler: new CallBundler(send, clock), requests, clock };
 }
 
 function inputOf(body: Uint8Array): string {

@@ -43,7 +43,7 @@ test("a cursor of another local state is rejected", async () => {
   await expect(foreign).rejects.toMatchObject({ code: "QUORATE_CURSOR_EXPIRED" });
 });
 
-test("a record of several slices is copied while other writes go on", async () => {
+test("a record of several chunks is copied while other writes go on", async () => {
   const { call, changes } = localState({ notes });
   await call.notes.write({ keys: ["a"], length: 3_000_000 });
   const progress = { isCopied: false };

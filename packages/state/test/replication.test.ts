@@ -73,10 +73,10 @@ test.each<[string, (chunks: Uint8Array[]) => Uint8Array[], string]>([
     (chunks) => [Uint8Array.of(99), ...chunks],
     "QUORATE_VERSION_MISMATCH/log",
   ],
-])("a snapshot with %s is rejected", async (_what, corruption, code) => {
+])("a snapshot with %s is rejected", async (_what, corrupt, code) => {
   const leader = new Member({ notes });
   leader.call("notes.edit", { set: manyKeys(200), value: "x".repeat(1000) });
-  const chunks = corruption([...leader.engine.snapshot()]);
+  const chunks = corrupt([...leader.engine.snapshot()]);
   await expect(new Member({ notes }).restore(chunks)).rejects.toEqual(coded(code));
 });
 

@@ -61,7 +61,7 @@ export type SegmentReport = {
 export type LogReport = {
   readonly directory: string;
   readonly identity: StoreIdentity | undefined;
-  /** See `LogStorage.writeMetadata`. Undefined if there are none, or if they are corrupted. */
+  /** See `LogStorage.writeMetadata`. Undefined if there is none, or if it is corrupted. */
   readonly metadata: string | undefined;
   readonly hardState: HardState;
   /**
@@ -81,7 +81,7 @@ export type LogReport = {
     | { readonly file: string; readonly offset: number; readonly bytes: number }
     | undefined;
   /**
-   * Whether the log ends with a seal. Corruption to the last write is then not mistaken for a torn
+   * Whether the log ends with a seal. Corruption of the last write is then not mistaken for a torn
    * write.
    */
   readonly isSealed: boolean;

@@ -19,7 +19,7 @@ export type FileLogEvent =
     }
   | {
       /**
-       * The next segment or the file of the metadata could not be created. The log can still take
+       * The next segment or the metadata file could not be created. The log can still take
        * `remainingBytes`.
        *
        * If the disk is full, the store sets `isDiskLow`, retries, and delays the writes that

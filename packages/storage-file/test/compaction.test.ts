@@ -249,51 +249,51 @@ describe("segments that are no longer needed", () => {
 describe("corruption of a compacted log", () => {
   const rejected: readonly {
     readonly title: string;
-    readonly corruption: (disk: TestDisk) => void;
+    readonly corrupt: (disk: TestDisk) => void;
   }[] = [
     {
       title: "the first segment that is needed missing",
-      corruption: (disk) => disk.replace(name(4), undefined),
+      corrupt: (disk) => disk.replace(name(4), undefined),
     },
-    { title: "one in the middle missing", corruption: (disk) => disk.replace(name(5), undefined) },
+    { title: "one in the middle missing", corrupt: (disk) => disk.replace(name(5), undefined) },
     {
       title: "the first one zeroed",
-      corruption: (disk) => void disk.bytesOf(name(4)).fill(0, 4096),
+      corrupt: (disk) => void disk.bytesOf(name(4)).fill(0, 4096),
     },
     {
       title: "the head of the first checkpoint corrupted",
-      corruption: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4100, 4101),
+      corrupt: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4100, 4101),
     },
     {
       title: "the body of the first checkpoint corrupted",
-      corruption: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4160, 4161),
+      corrupt: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4160, 4161),
     },
     {
       title: "nothing left but a torn checkpoint",
-      corruption: (disk) => {
+      corrupt: (disk) => {
         for (const id of segmentIds(disk).slice(1)) disk.replace(name(id), undefined);
         disk.bytesOf(name(4)).fill(0, 4096 + 60);
       },
     },
     {
       title: "nothing but the first segment left",
-      corruption: (disk) =>
+      corrupt: (disk) =>
         segmentIds(disk)
           .slice(1)
           .forEach((id) => disk.replace(name(id), undefined)),
     },
     {
       title: "nothing but its last segments left",
-      corruption: (disk) =>
+      corrupt: (disk) =>
         segmentIds(disk)
           .slice(0, 2)
           .forEach((id) => disk.replace(name(id), undefined)),
     },
   ];
 
-  test.each(rejected)("with $title is rejected", async ({ corruption }) => {
+  test.each(rejected)("with $title is rejected", async ({ corrupt }) => {
     const disk = await compactedLog();
-    corruption(disk);
+    corrupt(disk);
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 

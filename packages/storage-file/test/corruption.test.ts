@@ -1,4 +1,4 @@
-// Corruption to durable data is never mistaken for a torn write. The store refuses to open, and
+// Corruption of durable data is never mistaken for a torn write. The store refuses to open, and
 // names the file, the offset and the expected data.
 
 import { beforeAll, describe, expect, test } from "vitest";
@@ -58,9 +58,9 @@ async function severalSegments(): Promise<TestDisk> {
 }
 
 /** Returns a copy of a disk with `corruption` applied. */
-function corrupted(disk: TestDisk, corruption: (copy: TestDisk) => void): TestDisk {
+function corrupted(disk: TestDisk, corrupt: (copy: TestDisk) => void): TestDisk {
   const copy = disk.clone();
-  corruption(copy);
+  corrupt(copy);
   return copy;
 }
 
@@ -177,25 +177,25 @@ describe("corruption", () => {
 describe("segments", () => {
   const cases: readonly {
     readonly title: string;
-    readonly corruption: (copy: TestDisk) => void;
+    readonly corrupt: (copy: TestDisk) => void;
   }[] = [
-    { title: "the first one missing", corruption: (copy) => copy.replace(name(1), undefined) },
-    { title: "one in the middle missing", corruption: (copy) => copy.replace(name(3), undefined) },
+    { title: "the first one missing", corrupt: (copy) => copy.replace(name(1), undefined) },
+    { title: "one in the middle missing", corrupt: (copy) => copy.replace(name(3), undefined) },
     {
       title: "one in the middle cut short",
-      corruption: (copy) => copy.replace(name(3), copy.bytesOf(name(3)).slice(0, 30_000)),
+      corrupt: (copy) => copy.replace(name(3), copy.bytesOf(name(3)).slice(0, 30_000)),
     },
     {
       title: "one in the middle empty",
-      corruption: (copy) => copy.replace(name(3), new Uint8Array(0)),
+      corrupt: (copy) => copy.replace(name(3), new Uint8Array(0)),
     },
     {
       title: "one in the middle zeroed",
-      corruption: (copy) => void copy.bytesOf(name(3)).fill(0, SEGMENT_HEADER_BYTES),
+      corrupt: (copy) => void copy.bytesOf(name(3)).fill(0, SEGMENT_HEADER_BYTES),
     },
     {
       title: "two exchanged",
-      corruption: (copy) => {
+      corrupt: (copy) => {
         const second = copy.bytesOf(name(2)).slice();
         copy.replace(name(2), copy.bytesOf(name(3)).slice());
         copy.replace(name(3), second);
@@ -203,12 +203,12 @@ describe("segments", () => {
     },
     {
       title: "one of them twice",
-      corruption: (copy) => copy.replace(name(3), copy.bytesOf(name(2)).slice()),
+      corrupt: (copy) => copy.replace(name(3), copy.bytesOf(name(2)).slice()),
     },
   ];
 
-  test.each(cases)("with $title are rejected", async ({ corruption }) => {
-    expect(await codeOfRejection(findOn(corrupted(large, corruption)))).toBe("QUORATE_LOG_CORRUPT");
+  test.each(cases)("with $title are rejected", async ({ corrupt }) => {
+    expect(await codeOfRejection(findOn(corrupted(large, corrupt)))).toBe("QUORATE_LOG_CORRUPT");
   });
 
   test("with the last used one and all after it missing are rejected", async () => {

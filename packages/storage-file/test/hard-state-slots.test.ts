@@ -115,16 +115,16 @@ describe("the slots", () => {
   test.each([
     {
       title: "both corrupted",
-      corruption: (disk: TestDisk) => void disk.bytesOf(slots).fill(0xa5),
+      corrupt: (disk: TestDisk) => void disk.bytesOf(slots).fill(0xa5),
     },
     {
       title: "cut short",
-      corruption: (disk: TestDisk) => disk.replace(slots, disk.bytesOf(slots).slice(0, 5000)),
+      corrupt: (disk: TestDisk) => disk.replace(slots, disk.bytesOf(slots).slice(0, 5000)),
     },
-    { title: "missing", corruption: (disk: TestDisk) => disk.replace(slots, undefined) },
-  ])("are rejected when they are $title", async ({ corruption }) => {
+    { title: "missing", corrupt: (disk: TestDisk) => disk.replace(slots, undefined) },
+  ])("are rejected when they are $title", async ({ corrupt }) => {
     const { disk } = await diskWithVote();
-    corruption(disk);
+    corrupt(disk);
     const error: unknown = await findOn(disk).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",

@@ -1,4 +1,4 @@
-// Corruption to durable data is never mistaken for a torn write, and never returned as data.
+// Corruption of durable data is never mistaken for a torn write, and never returned as data.
 
 import { fullCodeOf } from "@quorate/contracts";
 import { beforeAll, describe, expect, test } from "vitest";

@@ -171,7 +171,7 @@ export class BrokerLink {
   }
 
   /**
-   * Subscribes on a new connection, and reports the link as up. Retries while the broker rejects.
+   * Subscribes on a new connection, and reports the link as up. Retries while the broker refuses.
    */
   async #establish(connection: NatsConnection): Promise<void> {
     const epoch = this.epoch;

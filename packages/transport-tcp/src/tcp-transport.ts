@@ -54,7 +54,7 @@ export type TcpTransport = Transport & {
  * addresses, unless `insecure` is set.
  *
  * Messages of one lane arrive in order while the connection lasts. After a reconnect, messages may
- * be missing, but are never repeated. `start` rejects with:
+ * be missing, but are never duplicated. `start` rejects with:
  *
  * - `QUORATE_ADDRESS_IN_USE` if another process keeps the port for 30 s,
  * - `QUORATE_OPTIONS_INVALID/address` if it cannot listen,

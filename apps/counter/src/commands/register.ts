@@ -125,7 +125,7 @@ async function readRegister(cli: Context, key: string, flags: ReadFlags) {
   });
 }
 
-/** Has the same form as the conditions of HTTP, so that both can repeat a write with one key. */
+/** Has the same form as the conditions of HTTP, so that both can retry a write with one key. */
 function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRevision } {
   if (ifMatch !== undefined && ifAbsent) {
     throw new UsageError("--if-match and --if-absent cannot be combined", "Use one of them.");

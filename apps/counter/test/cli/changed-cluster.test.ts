@@ -32,7 +32,7 @@ function replacedAfter(matches: (init: RequestInit) => boolean, { losesResponse 
   return { lost, next, run: (...argv: string[]) => run(argv, oneNode().nodes, { fetch }) };
 }
 
-test("a write whose response was lost is not repeated in the next cluster", async () => {
+test("a write whose response was lost is not retried in the next cluster", async () => {
   const address = replacedAfter(isCall, { losesResponse: true });
   const ended = await address.run("counter", "add", "hits");
   expect(ended).toMatchObject({ exitCode: 4, stdout: "" });

@@ -11,7 +11,7 @@ test.each([
   ["status", "/v1/status"],
   ["doctor", "/v1/events"],
   ["snapshot take", "/v1/cluster/snapshot"],
-])("%s repeats a rate-limited request for %s", async (command, path) => {
+])("%s retries a rate-limited request for %s", async (command, path) => {
   await using cluster = new VirtualCluster();
   await cluster.startEmpty("n1", {
     snapshots: { store: memorySnapshotStore(memoryDisk()) },

@@ -1,4 +1,4 @@
-// The command line repeats a write whose response was lost, while its idempotency key is valid.
+// The command line retries a write whose response was lost, while its idempotency key is valid.
 
 import { expect, onTestFinished, test, vi } from "vitest";
 import { FakeService } from "../http/fake-node.ts";
@@ -24,7 +24,7 @@ async function addWithLosses(service: FakeService, losses: number, silenceMs = 0
   return { ...ended, attempts };
 }
 
-test("a write whose response was lost is repeated, and takes effect once", async () => {
+test("a write whose response was lost is retried, and takes effect once", async () => {
   const { exitCode, stdout } = await addWithLosses(new FakeService(), 1);
   expect(exitCode).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ value: 1, replayed: true });

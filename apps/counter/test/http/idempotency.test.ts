@@ -15,7 +15,7 @@ function withKey(key: string): { headers: Record<string, string> } {
   return { headers: { "idempotency-key": key } };
 }
 
-test("a repeated increment gets the first answer and is marked", async () => {
+test("a retried increment gets the first answer and is marked", async () => {
   const first = await service.request("POST", increments, { body: { by: 5 }, ...withKey("k") });
   await service.request("POST", increments);
   const again = await service.request("POST", increments, { body: { by: 5 }, ...withKey("k") });
@@ -33,7 +33,7 @@ test("the default increment is the same request as by = 1", async () => {
   expect(again.headers.get("idempotency-replayed")).toBe("true");
 });
 
-test("a repeated creation stays 201, a repeated deletion stays 204", async () => {
+test("a retried creation stays 201, a retried deletion stays 204", async () => {
   const set = { body: { value: [1] }, ...withKey("set") };
   const created = await service.request("PUT", register, set);
   const removed = await service.request("DELETE", register, withKey("delete"));
@@ -45,7 +45,7 @@ test("a repeated creation stays 201, a repeated deletion stays 204", async () =>
   expect(removedAgain.headers.get("idempotency-replayed")).toBe("true");
 });
 
-test("a rejection is repeated as well, marked", async () => {
+test("a rejection is replayed as well, marked", async () => {
   const cas = { body: { expected: 1, value: 2 }, ...withKey("k") };
   expect((await service.request("POST", `${register}/compare-and-set`, cas)).status).toBe(412);
   await service.request("PUT", register, { body: { value: 1 } });

@@ -119,7 +119,7 @@ test("a transfer whose end nobody saw is 504 with an unknown outcome", async () 
     json: {
       code: "QUORATE_PROPOSAL_TIMEOUT",
       outcome: "unknown",
-      hint: "Check the current leader before you repeat the request.",
+      hint: "Check the current leader before you retry the request.",
     },
   });
 });

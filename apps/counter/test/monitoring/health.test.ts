@@ -233,7 +233,7 @@ test.each<Fault>([
 test("a state that differs from the leader's is reported while no majority can decide", async () => {
   await using cluster = await VirtualCluster.start();
   cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
-  await cluster.corruption("n3", "corrupted");
+  await cluster.corrupt("n3", "corrupted");
   await cluster.write();
   await cluster.clock.run(3000);
   expect((await cluster.status("n3")).conditions).toMatchObject([
@@ -281,7 +281,7 @@ test.each([
   await using cluster = await VirtualCluster.start();
   const nodeOf = (id: string) => cluster.service(id).node;
   cluster.loses = ({ type }) => type === "callResponse";
-  await cluster.corruption(scenario.wrong, "corrupted");
+  await cluster.corrupt(scenario.wrong, "corrupted");
   await cluster.clock.run(scenario.lostMs);
   cluster.loses = () => false;
 

@@ -215,7 +215,7 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
       ["StateDiverged"],
       (cluster) => {
         cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
-        return cluster.corruption("n3", "other");
+        return cluster.corrupt("n3", "other");
       },
     ],
     ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],

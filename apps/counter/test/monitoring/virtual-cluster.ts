@@ -89,7 +89,7 @@ export class VirtualCluster implements AsyncDisposable {
   }
 
   /** Changes a register on one node alone, as a defect would. The next write reveals that. */
-  async corruption(id: string, key: string): Promise<void> {
+  async corrupt(id: string, key: string): Promise<void> {
     const { tables, layer } = this.service(id).node.machine;
     const context = layer.queryContext();
     const body = encodeBody({ path: "registers.set", input: { key, value: "wrong" } });

@@ -1,5 +1,5 @@
 // The load of the shop. Customers order from all running members, and record each response. They
-// never repeat an order, so the proof can demand that no order exists twice.
+// never retry an order, so the proof can demand that no order exists twice.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster.ts";

@@ -62,7 +62,7 @@ export async function startCluster(
   const prepared = await prepareCluster(nodes, transport);
   await prepared.cluster.startAll();
   // Wait until every node has the first entry. Otherwise a test could kill the only node that has
-  // stored the formation of the cluster.
+  // stored the first entry of the cluster.
   await prepared.observer.settled(1);
   return prepared;
 }

@@ -38,7 +38,7 @@ async function withSpares(spares: number, transport: TransportName = "tcp"): Pro
   }
   await Promise.all(Object.keys(initialVoters).map((id) => cluster.start(id)));
   // Wait until every node has the first entry. Otherwise a test could kill the only node that has
-  // stored the formation of the cluster.
+  // stored the first entry of the cluster.
   await observer.settled(1, undefined, Object.keys(initialVoters));
   return prepared;
 }

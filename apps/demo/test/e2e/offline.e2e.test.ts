@@ -47,7 +47,7 @@ function entriesOf(cluster: Cluster, id: string): Readonly<Record<string, object
   return JSON.parse(readFileSync(cluster.member(id).configFile, "utf8")).members;
 }
 
-/** Repeats an addition with the same idempotency key until it is acknowledged. */
+/** Retries an addition with the same idempotency key until it is acknowledged. */
 async function add(url: string, key: string): Promise<Readonly<Record<string, unknown>>> {
   return until({ what: "a write to be acknowledged", withinMs: 20_000 }, async () => {
     const headers = { "idempotency-key": key };

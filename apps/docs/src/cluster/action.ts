@@ -11,7 +11,7 @@ export type Action =
   | { readonly type: "drop"; readonly isLost: (packet: Packet) => boolean }
   | { readonly type: "switch"; readonly protection: Protection; readonly isOn: boolean }
   | { readonly type: "call"; readonly to: NodeId; readonly request: Request }
-  /** Repeats the client's last call, with the same id. */
+  /** Retries the client's last call, with the same id. */
   | { readonly type: "retry"; readonly to: NodeId };
 
 export function perform(cluster: Cluster, action: Action): void {

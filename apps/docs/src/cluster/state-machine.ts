@@ -1,7 +1,7 @@
 // The state that the cluster replicates: one number, `x`.
 import type { Entry } from "@quorate/core";
 
-/** A write, such as `x = 4` or `x += 1`. A repeated call has the same `callId`. */
+/** A write, such as `x = 4` or `x += 1`. A duplicate call has the same `callId`. */
 export interface Command {
   readonly callId: number;
   readonly operator: "=" | "+=";
@@ -16,7 +16,7 @@ export interface State {
 
 export const initialState: State = { x: 0, results: {} };
 
-/** Returns the state after a command. A repeated call changes nothing. Thesis 6.3. */
+/** Returns the state after a command. A duplicate call changes nothing. Thesis 6.3. */
 export function apply(state: State, { callId, operator, operand }: Command): State {
   if (callId in state.results) return state;
   const x = operator === "=" ? operand : state.x + operand;

@@ -1,5 +1,5 @@
 // One HTTP request to one node, and the error that its response or its failure stands for.
-// `requests.ts` selects the nodes and repeats requests.
+// `requests.ts` selects the nodes and retries requests.
 
 import { type FetchFunction, wasNotSent } from "@quorate/client/internal";
 import { type ErrorFields, QuorateError, rootCauseOf } from "@quorate/contracts";

@@ -36,7 +36,7 @@ export async function askMembers(
   withinMs?: number,
 ): Promise<MemberList> {
   const unknownOutcomeHint =
-    "Check quorate members list before you repeat it: the change may have taken effect.";
+    "Check quorate members list before you retry it: the change may have taken effect.";
   const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
   if (Array.isArray(body["members"])) {
     // A node has written this body, so the other fields are trusted.

@@ -24,7 +24,7 @@ export type ClusterRequest = JsonRequest & {
 type NodeRequest = { readonly endpoint: string; readonly path: string };
 
 const MAX_REDIRECTS = 4;
-/** The pause before a request that a node has rejected for the moment is repeated. */
+/** The pause before a request that a node has rejected for the moment is retried. */
 const PAUSE_MS = 150;
 /** The time that the last attempt of a change gets. If it were aborted, its outcome is unknown. */
 const LAST_ATTEMPT_MS = 1000;
@@ -34,7 +34,7 @@ const MAX_RATE_LIMIT_PAUSES = 20;
 
 /**
  * Sends a request to the cluster. Waits while there is no leader, and while another change is in
- * progress. A change that may have taken effect is never repeated.
+ * progress. A change that may have taken effect is never retried.
  *
  * Rejects with `QUORATE_CLUSTER_CHANGED` if an earlier response came from another cluster.
  */
@@ -66,8 +66,8 @@ export async function askCluster(
       return response.body;
     } catch (error) {
       if (!isQuorateError(error)) throw error;
-      const mayRepeat = error.retryable && error.outcome === "none";
-      if (!mayRepeat || performance.now() + PAUSE_MS >= deadlineMs) {
+      const mayRetry = error.retryable && error.outcome === "none";
+      if (!mayRetry || performance.now() + PAUSE_MS >= deadlineMs) {
         throw withRemedy(error, { ...request, name: search.name });
       }
     }
@@ -93,7 +93,7 @@ export async function describeLastResponder(cli: Cli): Promise<Body> {
 
 /** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
 export function askNode(cli: Cli, { endpoint, path }: NodeRequest): Promise<Body> {
-  return repeatWhileLimited(async () => {
+  return retryWhileLimited(async () => {
     const signal = AbortSignal.timeout(STATUS_TIMEOUT_MS);
     const response = await sendJson(cli.fetch, { endpoint: baseOf(endpoint), path, signal }, 0);
     return response.body;
@@ -102,7 +102,7 @@ export function askNode(cli: Cli, { endpoint, path }: NodeRequest): Promise<Body
 
 /**
  * Resolves with the unread response of one node, if it has status 200 and `requiredHeader`. The
- * request must be safe to repeat, because every error reports the outcome "none".
+ * request must be safe to retry, because every error reports the outcome "none".
  */
 export function openResponse(
   cli: Cli,
@@ -111,7 +111,7 @@ export function openResponse(
 ): Promise<Response> {
   const { method = "GET", endpoint, path, timeoutMs } = request;
   const url = baseOf(endpoint) + path;
-  return repeatWhileLimited(async () => {
+  return retryWhileLimited(async () => {
     const init = { method, signal: AbortSignal.timeout(timeoutMs) };
     const response = await cli.fetch(url, init).catch((cause: unknown) => {
       throw networkError(endpoint, cause, { hasEffect: false });
@@ -125,8 +125,8 @@ export function openResponse(
   });
 }
 
-/** Repeats a request for about 3 s while the node rejects it with `QUORATE_RATE_LIMITED`. */
-async function repeatWhileLimited<Result>(request: () => Promise<Result>): Promise<Result> {
+/** Retries a request for about 3 s while the node rejects it with `QUORATE_RATE_LIMITED`. */
+async function retryWhileLimited<Result>(request: () => Promise<Result>): Promise<Result> {
   for (let pauses = 0; ; pauses += 1) {
     try {
       return await request();

@@ -42,7 +42,7 @@ export function addLeaderCommands(cli: Cli): void {
         throw new UsageError("the id of the node is empty", "quorate leader transfer [ID]");
       }
       const unknownOutcomeHint =
-        "Check the current leader with quorate leader show before you repeat it.";
+        "Check the current leader with quorate leader show before you retry it.";
       const path = "/v1/cluster/leader-transfer";
       const body = await askCluster(cli, {
         method: "POST",

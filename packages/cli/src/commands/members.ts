@@ -72,7 +72,7 @@ export function addMemberCommands(cli: Cli): void {
   addAddresses(addClusterOptions(members.command("replace <old> <new>")))
     .description("add a node, wait until it is a voter, then remove the old one")
     .action((old: string, id: string, flags: Flags) =>
-      replace(cli, { old, id }, flags).catch(addRepeatHint),
+      replace(cli, { old, id }, flags).catch(addRetryHint),
     );
 }
 
@@ -205,7 +205,7 @@ async function replace(
 /**
  * Adds a step to the remedy for outdated lists, which alone would leave the old member in place.
  */
-function addRepeatHint(error: unknown): never {
+function addRetryHint(error: unknown): never {
   if (!(error instanceof QuorateError) || reasonOf(error) !== "listsTooFew") {
     throw error;
   }

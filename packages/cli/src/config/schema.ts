@@ -317,7 +317,7 @@ export const stateLimitEntries = {
   maxStateBytes: limit("memory of the state in bytes"),
   maxEffectBytes: limit("bytes of the writes and results of one request"),
   feedBytes: limit("bytes of the latest writes that the change feed keeps"),
-  maxAnswerBytes: limit("memory of the results that are kept for repeated requests"),
+  maxAnswerBytes: limit("memory of the results that are kept for retried requests"),
   keyWindowMs: limit("how long an idempotency key is recognized", { min: 1000 }),
 } satisfies Partial<EntriesFor<StateLimits>>;
 

@@ -130,7 +130,7 @@ export class Cli {
   }
 
   /**
-   * Makes a change that is not safe to repeat. If the command fails from now on, its outcome is
+   * Makes a change that is not safe to retry. If the command fails from now on, its outcome is
    * unknown, unless `makeChange` has rejected with the outcome "none".
    *
    * Rejects with `QUORATE_ABORTED` after `endChanges`.

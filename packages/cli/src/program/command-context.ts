@@ -17,7 +17,7 @@ export type CommandContext<S extends State> = {
   /** Returns a client for queries, watches and change feeds. Close it with `await using`. */
   connect(): ReadingClient<S>;
   /**
-   * Sends the one call that `makeCall` returns. The call takes effect once, even if it is repeated
+   * Sends the one call that `makeCall` returns. The call takes effect once, even if it is retried
    * after a failover. If the command fails after a call may have taken effect, the exit code is 4.
    *
    * @example
@@ -60,7 +60,7 @@ export function createCommandContext<S extends State>(
     const plan = planCall(state, makeCall);
     const hasKeyOption = keyFlags !== undefined;
     // This also applies if the user has passed no key. The hint for an unknown outcome names the
-    // key of one write, and a repetition with that key would apply the other write twice.
+    // key of one write, and a retry with that key would apply the other write twice.
     if (hasKeyOption && hasCalledWrite) throw secondWrite();
     hasCalledWrite = true;
     adoptClusterOfReaders();

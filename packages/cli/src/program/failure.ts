@@ -1,6 +1,6 @@
 // Turns the error of a command into a message and an exit code.
 //
-// The outcome of an error covers only the step that has failed, but a script repeats the whole
+// The outcome of an error covers only the step that has failed, but a script retries the whole
 // command. So the reported outcome is unknown if any step may have taken effect: see `Cli.change`.
 
 import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
@@ -10,7 +10,7 @@ import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
 
 const EARLIER_STEP_WARNING =
-  "An earlier step of this command may have taken effect. Check that before you repeat it.";
+  "An earlier step of this command may have taken effect. Check that before you retry it.";
 
 /** Prints the error and its remedy, and resolves with the exit code. */
 export async function reportFailure(cli: Cli, error: unknown): Promise<number> {

@@ -102,18 +102,18 @@ function explainRejection(
   });
 }
 
-/** Returns an error with an unknown outcome, whose hint says how to repeat the write safely. */
+/** Returns an error with an unknown outcome, whose hint says how to retry the write safely. */
 function withRemedy(
   cause: QuorateError,
   { idempotencyKey, hasKeyOption }: WriteOptions,
 ): QuorateError {
   // A new cluster may not have the key of a write that it contains.
   if (!hasKeyOption || cause.code === "QUORATE_CLUSTER_CHANGED") {
-    const hint = "Read back before you repeat it: the write may have taken effect.";
+    const hint = "Read back before you retry it: the write may have taken effect.";
     return copyError(cause, { outcome: "unknown", cause, hint });
   }
   const hint =
-    `Read back, or repeat it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
+    `Read back, or retry it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
     "when limits.keyWindowMs has passed since the first attempt, by default after one minute.";
   return copyError(cause, { outcome: "unknown", cause, hint, details: { idempotencyKey } });
 }

@@ -55,7 +55,7 @@ export async function startOrRebuild<Service>(
     if (!(error instanceof Error) || !isCorruption(error)) throw error;
     if (config.storage.onCorruption === "halt") throw withAdvice(error, config);
     logger.error({ code: error.code, detail: error.message }, "storeCorrupted");
-    logger.warn(await setCorruptionAside(context, error), "rebuilding");
+    logger.warn(await setCorruptFilesAside(context, error), "rebuilding");
     return start();
   }
 }
@@ -64,7 +64,7 @@ export async function startOrRebuild<Service>(
  * Moves the corrupted files away, so that the node can start with an empty store. Resolves with
  * their folder. No process may have the files open.
  */
-export async function setCorruptionAside(
+export async function setCorruptFilesAside(
   context: Context,
   corruption: Corruption,
 ): Promise<{ keptIn: string }> {

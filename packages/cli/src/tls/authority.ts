@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { CertificateBundles } from "@quorate/connection/internal";
+import { CertificateArranger } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
 import { writeOutputFile } from "../files/output-file.ts";
@@ -122,7 +122,7 @@ export async function writePair(paths: Pair, pair: Pair): Promise<void> {
 /** Returns the certificate of a bundle that a node would present with the key, if there is one. */
 export function certificateOfKey(pair: Pair): X509Certificate | undefined {
   try {
-    const { cert = "" } = new CertificateBundles(pair).at(Date.now());
+    const { cert = "" } = new CertificateArranger(pair).at(Date.now());
     const first = new X509Certificate(cert);
     return first.checkPrivateKey(createPrivateKey(pair.key)) ? first : undefined;
   } catch {

@@ -54,7 +54,7 @@ async function append(storage: LogStorage, index: number): Promise<void> {
 }
 
 /** Overwrites three bytes of entry 12, in the middle of the log. */
-function corruption(): { readonly file: string } {
+function corrupt(): { readonly file: string } {
   const file = join(directory, "segment-0000000001.log");
   const bytes = readFileSync(file);
   bytes.write("rot", bytes.indexOf("entry 12"));
@@ -106,7 +106,7 @@ describe("log show", () => {
   });
 
   test("prints the entries before the corruption, and exits with 1", async () => {
-    corruption();
+    corrupt();
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(1);
     expect(stdout).toContain("QUORATE_LOG_CORRUPT in");
@@ -126,7 +126,7 @@ describe("log verify", () => {
   });
 
   test("names file, offset, meaning and remedy of corruption, and exits with 1", async () => {
-    const { file } = corruption();
+    const { file } = corrupt();
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
     expect(stdout).toContain(`QUORATE_LOG_CORRUPT in ${file}, offset `);

@@ -128,7 +128,7 @@ test.each([
   {
     failure: timedOut,
     exitCode: 4,
-    says: "Check the current leader before you repeat the request.",
+    says: "Check the current leader before you retry the request.",
   },
 ])(
   "a transfer that fails with $failure.code ends with $exitCode and says: $says",

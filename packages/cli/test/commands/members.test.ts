@@ -153,7 +153,7 @@ test.each([
     says: "CHANGE_REJECTED/changeInProgress",
   },
   { failure: noLeader, exitCode: 3, says: "QUORATE_NO_LEADER" },
-  { failure: timedOut, exitCode: 4, says: "List the members before you repeat the request" },
+  { failure: timedOut, exitCode: 4, says: "List the members before you retry the request" },
 ])(
   "a removal that fails with $failure.code ends with $exitCode",
   async ({ failure, exitCode, says }) => {

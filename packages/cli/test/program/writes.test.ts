@@ -83,8 +83,8 @@ function runAction(action: (cli: Context) => Promise<unknown>, options: RunOptio
   return runProgram({ ...shop, commands }, argv, reaching({ "n1.test": { handle } }));
 }
 
-test("a repeated command with the same key takes effect once, and gets the first result", async () => {
-  const action = async (cli: Context) => cli.print(await add(cli, "repeated"), "");
+test("a retried command with the same key takes effect once, and gets the first result", async () => {
+  const action = async (cli: Context) => cli.print(await add(cli, "retried"), "");
   const options = { hasKeyOption: true, flags: ["--idempotency-key", "k1"] };
   const first = JSON.parse((await runAction(action, options)).stdout);
   const second = JSON.parse((await runAction(action, options)).stdout);

@@ -71,10 +71,10 @@ export function post(
   };
   const readStream = async (response: Response): Promise<void> => {
     if (!isOver) receiver.onOpen?.();
-    await readPieces(response, (pieces) => {
+    await readFrames(response, (frames) => {
       expectProgress();
-      for (const piece of pieces) {
-        if (!isOver) receiver.onAnswer(piece, clusterIdIn(response));
+      for (const frame of frames) {
+        if (!isOver) receiver.onAnswer(frame, clusterIdIn(response));
       }
       return !isOver;
     });
@@ -117,15 +117,15 @@ function initOf({ kind, content }: EncodedRequest, clusterId: string | undefined
   };
 }
 
-/** Calls `onPieces` with the complete pieces whenever bytes arrive, until it returns false. */
-async function readPieces(
+/** Calls `onFrames` with the complete frames whenever bytes arrive, until it returns false. */
+async function readFrames(
   { body }: Response,
-  onPieces: (pieces: readonly Uint8Array[]) => boolean,
+  onFrames: (frames: readonly Uint8Array[]) => boolean,
 ): Promise<void> {
-  const pieces = new StreamReader(maxFrameBytes);
+  const frames = new StreamReader(maxFrameBytes);
   const reader = body?.getReader();
   for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
-    if (!onPieces(pieces.push(part.value))) break;
+    if (!onFrames(frames.push(part.value))) break;
   }
   await reader?.cancel();
 }

@@ -1,7 +1,7 @@
 // Channels over TCP and TLS, in Node, Deno and Bun. The platform's modules are loaded only when a
 // connection is dialled, so that browsers can load this file.
 
-import { type ArrangedBundles, CertificateBundles } from "@quorate/connection/internal";
+import { type ArrangedCertificates, CertificateArranger } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 import { describeFailure } from "./link.ts";
@@ -57,10 +57,10 @@ export function socketDial(tls: TlsOptions = {}): Dial {
  * change when a certificate in `tls` expires or becomes valid. Throws
  * `QUORATE_TLS_FAILED/unusable`.
  */
-export function readCertificates(tls: TlsOptions): () => ArrangedBundles {
-  const bundles = new CertificateBundles(tls);
+export function readCertificates(tls: TlsOptions): () => ArrangedCertificates {
+  const arranger = new CertificateArranger(tls);
   const trust = tls.ca === undefined ? {} : { allowPartialTrustChain: true };
-  return () => ({ ...bundles.at(Date.now()), ...trust });
+  return () => ({ ...arranger.at(Date.now()), ...trust });
 }
 
 /** Returns Node's `process`, which loads modules without an import. Throws in browsers. */

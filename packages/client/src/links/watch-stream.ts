@@ -8,7 +8,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { EncodedRequest } from "../protocol/requests.ts";
 import {
-  decodeWatchPiece,
+  decodeWatchFrame,
   encodeStreamRequest,
   maxStreamWatches,
   type StreamedWatch,
@@ -160,7 +160,7 @@ export class WatchStream {
     const request = encodeStreamRequest({ type: "open", streamId, replacedId, ended: [], started });
     const response = this.#post(this.#endpoint, request, {
       onOpen: () => this.#continueAs(stream, "open"),
-      onAnswer: (piece, clusterId) => this.#onPiece(stream, piece, clusterId),
+      onAnswer: (frame, clusterId) => this.#onFrame(stream, frame, clusterId),
       onLost: (error) => this.#loseAll(error),
     });
     const stream: Stream = { id: streamId, response, state: "opening", ended: [] };
@@ -205,8 +205,8 @@ export class WatchStream {
     this.#deferUpdate();
   }
 
-  #onPiece(stream: Stream, piece: Uint8Array, clusterId: string | undefined): void {
-    const { id, digest, answer } = decodeWatchPiece(piece);
+  #onFrame(stream: Stream, frame: Uint8Array, clusterId: string | undefined): void {
+    const { id, digest, answer } = decodeWatchFrame(frame);
     const watch = this.#watches.get(id);
     if (watch === undefined) return;
     watch.state = "answered";

@@ -1,8 +1,8 @@
 // The client protocol over HTTP. Every request is posted to one path. Its body is the kind (one
 // byte) and the content. The body of the response is the answer.
 //
-// Watches share a streamed response: see `watch-streams.ts`. It consists of pieces, each preceded
-// by its length (4 bytes). Empty pieces are heartbeats.
+// Watches share a streamed response: see `watch-streams.ts`. It consists of frames, each preceded
+// by its length (4 bytes). Empty frames are heartbeats.
 
 import { concatBytes } from "@quorate/contracts/internal";
 import { notUnderstood } from "./requests.ts";
@@ -16,7 +16,7 @@ export const clusterIdHeader = "raft-cluster-id";
 /** In a response, how long the node recognizes an idempotency key while it leads, in ms. */
 export const keyWindowHeader = "raft-key-window-ms";
 /**
- * A response that delivers nothing for this long counts as lost. Nodes send at least three pieces
+ * A response that delivers nothing for this long counts as lost. Nodes send at least three frames
  * of a stream in this time.
  */
 export const maxSilenceMs = 6000;
@@ -29,20 +29,20 @@ export function keyWindowIn(headers: Headers): number | undefined {
   return windowMs > 0 ? windowMs : undefined;
 }
 
-/** Returns an answer with its length in front, as a piece of a stream. */
-export function streamPiece(answer: Uint8Array): Uint8Array<ArrayBuffer> {
-  const piece = new Uint8Array(lengthBytes + answer.length);
-  new DataView(piece.buffer).setUint32(0, answer.length);
-  piece.set(answer, lengthBytes);
-  return piece;
+/** Returns an answer with its length in front, as a frame of a stream. */
+export function streamFrame(answer: Uint8Array): Uint8Array<ArrayBuffer> {
+  const frame = new Uint8Array(lengthBytes + answer.length);
+  new DataView(frame.buffer).setUint32(0, answer.length);
+  frame.set(answer, lengthBytes);
+  return frame;
 }
 
-/** Reads the pieces of a stream. */
+/** Reads the frames of a stream. */
 export class StreamReader {
   readonly #maxBytes: number;
-  /** The received bytes of the incomplete piece. */
+  /** The received bytes of the incomplete frame. */
   #parts: Uint8Array[] = [];
-  /** The number of bytes that must arrive before a length or a piece can be complete. */
+  /** The number of bytes that must arrive before a length or a frame can be complete. */
   #missingBytes = lengthBytes;
 
   /** `maxBytes` is the size of the largest acceptable answer. */

@@ -25,8 +25,8 @@ export type StreamRequest = {
   readonly started: readonly StreamedWatch[];
 };
 
-/** One piece of a stream. */
-export type WatchPiece = {
+/** One frame of a stream. */
+export type WatchFrame = {
   readonly id: number;
   /** Undefined for a failure, which ends the watch. */
   readonly digest: string | undefined;
@@ -73,8 +73,8 @@ export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRe
   return { type, streamId, replacedId, ended, started };
 }
 
-/** Returns the content of a piece, without its length. */
-export function encodeWatchPiece({ id, digest, answer }: WatchPiece): Uint8Array {
+/** Returns the content of a frame, without its length. */
+export function encodeWatchFrame({ id, digest, answer }: WatchFrame): Uint8Array {
   return bytesOf((writer) => {
     writer.values(id, digest);
     writer.raw(answer);
@@ -82,7 +82,7 @@ export function encodeWatchPiece({ id, digest, answer }: WatchPiece): Uint8Array
 }
 
 /** Throws `QUORATE_DECODE_FAILED` or `QUORATE_INPUT_INVALID/malformedBytes`. */
-export function decodeWatchPiece(bytes: Uint8Array): WatchPiece {
+export function decodeWatchFrame(bytes: Uint8Array): WatchFrame {
   const reader = new Decoder(bytes);
   const id = reader.wholeNumber(0);
   const digest = shortText(reader);

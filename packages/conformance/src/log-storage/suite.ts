@@ -128,7 +128,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
   });
 
   law(
-    "only the latest metadata is kept, and they leave log, term and vote unchanged",
+    "only the latest metadata is kept, and it leaves log, term and vote unchanged",
     async (session) => {
       await run(session, vote(3, "n2", [entry(1, 3)]));
       await session.store.writeMetadata("an older note");
@@ -181,7 +181,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
   });
 
   // A node that detects an outdated copy of its store records this in the metadata, and closes the
-  // store without waiting for them.
+  // store without waiting for that write.
   law("close waits for the metadata that were written before it", async (session) => {
     const settled = new Set<string>();
     const written = session.store

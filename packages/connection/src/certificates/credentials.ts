@@ -4,7 +4,7 @@
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { codeOf, type LoadedCertificate } from "@quorate/contracts";
-import { CertificateBundles } from "../bundles.ts";
+import { CertificateArranger } from "../certificate-arranger.ts";
 import { certificatesIn, unusable } from "../pem.ts";
 import { buildChains, firstToExpire, formatDistinguishedName } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
@@ -82,8 +82,8 @@ export function createCredentials(
   const { sources, uses, nowMs = Date.now() } = details;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
   const chain = readAll(texts.cert, sources.cert);
-  const bundles = new CertificateBundles(texts, sources);
-  const arranged = bundles.at(nowMs);
+  const arranger = new CertificateArranger(texts, sources);
+  const arranged = arranger.at(nowMs);
   const { ca, cert = "", key = "" } = arranged;
   const [own, ...intermediates] = readAll(cert, sources.cert);
   if (own === undefined) throw unusable(sources.cert, "there is no certificate in it");
@@ -106,7 +106,7 @@ export function createCredentials(
       issuer: formatDistinguishedName(own.issuer),
       authorities: [...new Set(authorities.map(({ subject }) => formatDistinguishedName(subject)))],
     },
-    isOutdated: (laterMs) => bundles.at(laterMs) !== arranged,
+    isOutdated: (laterMs) => arranger.at(laterMs) !== arranged,
     firstToExpire: first,
   };
 }

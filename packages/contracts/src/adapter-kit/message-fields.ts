@@ -23,7 +23,7 @@ export const messageFields: FieldsByType<UnstampedMessage> = {
   ...raftMessageFields,
   callRequest: { requestId: "count", data: "bytes" },
   callResponse: { requestId: "count", commitIndex: "count", commitTerm: "count", data: "bytes" },
-  hello: { data: "bytes" },
+  announcement: { data: "bytes" },
 };
 
 /** The fields of an envelope, except `message`. */

@@ -32,7 +32,8 @@ export type Checked = {
 /**
  * Checks options or another value from a user, with a hint that the caller chooses.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not have the
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not match
+ * the
  *   schema.
  */
 export function check(schema: Schema, checked: Checked): void {
@@ -56,7 +57,7 @@ export function check(schema: Schema, checked: Checked): void {
  * Checks an argument of a public function. For a valid value and a schema that `is` created, the
  * check allocates nothing.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not have the schema.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not match the schema.
  */
 export function checkArgument(schema: Schema, name: string, value: unknown): void {
   if (typeof schema === "function" && schema(value, name) === undefined) return;
@@ -157,7 +158,7 @@ export function listOf(schema: Schema): Schema {
   };
 }
 
-/** An object with any keys, whose values all have the schema. */
+/** An object with any keys, whose values all match the schema. */
 export function recordOf(schema: Schema): Schema {
   return (value, path) => {
     const keys = isObject(value) ? Object.keys(value) : [];

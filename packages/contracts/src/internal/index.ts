@@ -10,7 +10,7 @@ export { nodeOf } from "./node-of.ts";
 export { isCount } from "../adapter-kit/whole-number.ts";
 
 // Driving a state machine
-export { applyBatch } from "./apply-batch.ts";
+export { applyCommands } from "./apply-commands.ts";
 export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 

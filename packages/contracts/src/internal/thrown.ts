@@ -1,5 +1,5 @@
 // Converts errors to plain data and back. A port copies only the message and the stack of an error,
-// but callers need its code and outcome to decide whether to repeat a call.
+// but callers need its code and outcome to decide whether to retry a call.
 
 import { messageOf, QuorateError } from "../errors.ts";
 

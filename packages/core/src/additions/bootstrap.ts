@@ -87,17 +87,17 @@ export class Bootstrap {
    */
   firstEntry(server: ServerView): Entry | undefined {
     if (!this.isInProgress(server)) return undefined;
-    let formed = server.configuration;
+    let recorded = server.configuration;
     this.#initialVoterIncarnations.set(server.id, server.options.incarnation);
-    for (const id of formed.voters) {
+    for (const id of recorded.voters) {
       const incarnation = this.#initialVoterIncarnations.get(id);
-      if (incarnation !== undefined) formed = withRecord(formed, { id, incarnation });
+      if (incarnation !== undefined) recorded = withRecord(recorded, { id, incarnation });
     }
     return {
       index: 1,
       term: server.term,
       kind: "configuration",
-      data: encodeConfiguration(formed),
+      data: encodeConfiguration(recorded),
     };
   }
 

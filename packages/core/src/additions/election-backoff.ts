@@ -77,7 +77,8 @@ export class ElectionBackoff {
 
   /** Measures a vote or a rejection, even if its election has ended. */
   onVoteResponse(server: ServerView, { term, reason }: VoteResponse): void {
-    // A voter that rejects because of the leader lease does not respond in the term of the request.
+    // A voter that denies its vote because of the leader lease does not respond in the term of the
+    // request.
     if (reason !== "hearsLeader") this.#measure(server, term);
   }
 

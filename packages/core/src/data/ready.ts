@@ -57,7 +57,7 @@ export type Ready = {
   readonly write: LogWrite | undefined;
   /** Send now. Messages may be lost. */
   readonly messages: readonly Message[];
-  /** Apply in order, then call `raft.applied(index)`, which releases the next batch. */
+  /** Apply in order, then call `raft.applied(index)`, which releases the next entries. */
   readonly committed: readonly Entry[];
   readonly confirmedReads: readonly ConfirmedRead[];
   readonly rejectedReads: readonly RejectedRead[];

@@ -81,8 +81,8 @@ export function announceCommit(server: Server, leader: Leader): void {
 }
 
 /**
- * Returns the next entries to apply. They are committed and durable here. The next batch follows
- * when the driver has reported this batch as applied. Thesis figure 3.1 (lastApplied).
+ * Returns the next entries to apply. They are committed and durable here. The next entries follow
+ * when the driver has reported these as applied. Thesis figure 3.1 (lastApplied).
  */
 export function takeCommitted(server: Server): readonly Entry[] {
   if (server.lastApplied < server.handedOver) return [];
@@ -103,7 +103,7 @@ export function takeCommitted(server: Server): readonly Entry[] {
   return entries;
 }
 
-/** Keeps old entries from storage for the next batch, if they are still the next to apply. */
+/** Keeps old entries from storage, if they are still the next to apply. */
 export function onEntriesForApply(server: Server, entries: readonly Entry[]): void {
   if (entries[0]?.index === server.handedOver + 1) server.fetchedForApply = entries;
 }

@@ -95,7 +95,7 @@ function hasVotedForOther({ votedFor }: Server, candidate: NodeId): boolean {
  * The election restriction: rejects a candidate whose log is less up to date. Thesis 3.6.1.
  *
  * Example: S1 commits an entry on S1 and S2, then crashes. If S3 won without that entry, it would
- * overwrite the entry on S2. But S3 needs the vote of S2, and S2 rejects. Every majority contains
+ * overwrite the entry on S2. But S3 needs the vote of S2, and S2 denies it. Every majority contains
  * such a server, so every leader has all committed entries.
  */
 function logRejection(

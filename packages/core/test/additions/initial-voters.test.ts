@@ -16,7 +16,7 @@ test("a majority elects a server whose log records no stores", () => {
   expect(server.raft.isLeader).toBe(true);
 });
 
-test("a pre-vote from before the bootstrapping began vouches for no store", () => {
+test("a pre-vote from before bootstrapping began vouches for no store", () => {
   const initialVoters = { voters: ["n1", "n2"], learners: [] };
   const configuration = { ...initialVoters, records: [recordFor("n1")] };
   const server = new LoneServer({ incarnation: "n1 a", configuration });

@@ -27,7 +27,7 @@ export type View = {
   }[];
 };
 
-export function viewOf(id: string, state: ServerState, founding: Configuration): View {
+export function viewOf(id: string, state: ServerState, initial: Configuration): View {
   const { raft, disk, promised, promisedInTerm, ledTerms, usedConfigurations } = state;
   const { term, role, commitIndex, configuration } = raft.status();
   const entries = logOf(state);
@@ -45,9 +45,9 @@ export function viewOf(id: string, state: ServerState, founding: Configuration):
     disk: disk.entries.map(wordFor),
     promised: promised.map(wordFor),
     promisedInTerm,
-    usedConfigurations: [founding, ...usedConfigurations],
+    usedConfigurations: [initial, ...usedConfigurations],
     configuration,
-    configurations: [{ index: 0, configuration: founding }, ...configurations],
+    configurations: [{ index: 0, configuration: initial }, ...configurations],
   };
 }
 

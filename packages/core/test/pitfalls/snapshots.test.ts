@@ -149,7 +149,7 @@ describe("an installed snapshot", () => {
       "malformed",
     ],
     ["that ends the snapshot without a checksum", withoutChecksum(chunk(9, 4)), "malformed"],
-  ])("a piece %s is rejected", (_, message, reason) => {
+  ])("a chunk %s is rejected", (_, message, reason) => {
     const server = new LoneServer({ term: 1 });
     expect(server.raft.step(message, server.now)).toEqual({ handled: false, reason });
     expect(server.ready().snapshotChunks).toEqual([]);

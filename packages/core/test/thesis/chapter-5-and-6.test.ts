@@ -8,7 +8,7 @@ import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 const accepted = { type: "appendResponse", accepted: true } as const;
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
-function piece(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): SnapshotRequest {
+function chunk(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): SnapshotRequest {
   const place = {
     lastIncludedIndex,
     lastIncludedTerm,
@@ -100,26 +100,26 @@ describe("5.3 sending a snapshot", () => {
 
   test("5.3 step 1: a chunk of an older term is rejected", () => {
     const server = new LoneServer({ term: 6 });
-    expect(server.raft.step(piece(3, 2), 0)).toEqual({ handled: false, reason: "olderTerm" });
+    expect(server.raft.step(chunk(3, 2), 0)).toEqual({ handled: false, reason: "olderTerm" });
   });
 
   test("5.3 step 6: if the log has the snapshot's last entry, what follows is kept", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 2, 2, 2) });
-    server.raft.step(piece(2, 2), 0);
+    server.raft.step(chunk(2, 2), 0);
     server.raft.snapshotInstalled({ index: 2, term: 2, configuration });
     expect(server.raft.status()).toMatchObject({ firstIndex: 3, lastIndex: 4 });
   });
 
   test("5.3 step 7: otherwise the whole log is discarded", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 2, 2, 2) });
-    server.raft.step(piece(3, 4), 0);
+    server.raft.step(chunk(3, 4), 0);
     server.raft.snapshotInstalled({ index: 3, term: 4, configuration });
     expect(server.raft.status()).toMatchObject({ firstIndex: 4, lastIndex: 3, lastTerm: 4 });
   });
 
   test("5.3 step 8: the configuration is that of the snapshot", () => {
     const server = new LoneServer({ members: ["n1"] });
-    server.raft.step(piece(3, 4), 0);
+    server.raft.step(chunk(3, 4), 0);
     server.raft.snapshotInstalled({ index: 3, term: 4, configuration });
     expect(server.raft.status().configuration).toEqual(configuration);
   });
@@ -127,7 +127,7 @@ describe("5.3 sending a snapshot", () => {
   test("5.3 a snapshot also counts as contact with the leader", () => {
     const server = new LoneServer();
     server.wait(200);
-    server.raft.step(piece(3, 2), server.now);
+    server.raft.step(chunk(3, 2), server.now);
     expect(server.raft.nextDeadline()).toBe(200 + 225);
   });
 });
@@ -255,7 +255,7 @@ describe("6.4 read-only queries", () => {
 
 test("the entries behind a snapshot go on being replicated", () => {
   const server = new LoneServer({ term: 2, log: logOf(1, 2) });
-  server.raft.step(piece(5, 4), 0);
+  server.raft.step(chunk(5, 4), 0);
   server.raft.snapshotInstalled({ index: 5, term: 4, configuration });
   server.messages();
   const append = {

@@ -17,7 +17,7 @@ export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {
    */
   readonly onIncomplete?: (run: IncompleteRun & { readonly name: string }) => void;
   /**
-   * Called with errors that no caller awaits, such as the error of a repeated run. Default: prints
+   * Called with errors that no caller awaits, such as the error of a retried run. Default: prints
    * the error.
    */
   readonly onError?: (error: unknown) => void;
@@ -62,7 +62,7 @@ export type JobRun = {
   readonly signal: AbortSignal;
   /** The scheduled time, in ms since 1970. */
   readonly dueAt: number;
-  /** 1 for the first start, and higher if `maxAttempts` repeats an interrupted run. */
+  /** 1 for the first start, and higher if `maxAttempts` retries an interrupted run. */
   readonly attempt: number;
 };
 

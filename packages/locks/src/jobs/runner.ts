@@ -1,5 +1,5 @@
 // The caller's side of jobs: requests a due time, runs the work under the lock of the run, and
-// repeats the interrupted runs of other instances. state/jobs.ts contains the rules of the cluster.
+// retries the interrupted runs of other instances. state/jobs.ts contains the rules of the cluster.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { inEmptyContext, rethrowAtCaller } from "@quorate/contracts/internal";
@@ -34,7 +34,7 @@ export class Runner {
   readonly #parts: LeaseParts;
   /** The locks of the runs that this instance has requested, and that are not decided yet. */
   readonly #requestedLocks = new Set<string>();
-  /** The locks of the runs that this instance executes, or is ready to repeat. */
+  /** The locks of the runs that this instance executes, or is ready to retry. */
   readonly #handledLocks = new Set<string>();
   /** For each job with `noOverlap`, the time at which its last run on this instance ended. */
   readonly #busyUntil = new Map<string, number>();
@@ -75,9 +75,9 @@ export class Runner {
     const previousDueAt = this.#previousDueAt(request);
     const input = { ...lease.claim, ...rulesOf(options), name, dueAt, previousDueAt, manualLock };
     const started = await this.#requestStart(lease, input);
-    const { token, repeatable = [] } = started;
-    // Be ready to repeat each unfinished run, except the run that this call executes itself.
-    for (const other of repeatable) {
+    const { token, retryable = [] } = started;
+    // Be ready to retry each unfinished run, except the run that this call executes itself.
+    for (const other of retryable) {
       if (token === undefined || other !== dueAt) {
         this.#standBy({ ...request, options: { ...options, dueAt: other } });
       }
@@ -98,7 +98,7 @@ export class Runner {
     const awaitsUntilMs = clock.now() + MAX_CLOCK_OFFSET_MS - previousAgeMs;
     this.#requestedLocks.add(lease.claim.name);
     // While closing, give up only if the cluster has told this instance to wait. A call without a
-    // response may have started the run, so that call is repeated.
+    // response may have started the run, so that call is retried.
     let wasToldToWait = false;
     try {
       return await lease.obtain(async (callOptions): Promise<Started> => {
@@ -190,36 +190,36 @@ export class Runner {
     }
   }
 
-  /** Waits in the background until a run has finished, and repeats it if it is interrupted. */
+  /** Waits in the background until a run has finished, and retries it if it is interrupted. */
   #standBy(request: Request): void {
     const { activity, caller } = this.#parts;
     const { maxAttempts = 1, onError = jobLogOf(caller).onError } = request.options;
     const lock = lockOfRun(request.name, request.options);
     if (maxAttempts === 1 || this.#handledLocks.has(lock)) return;
     if (!activity.startsRuns || caller.signal.aborted) return;
-    const repetition = this.#repeat(request, lock).catch((error: unknown) => {
+    const retry = this.#retry(request, lock).catch((error: unknown) => {
       if (!activity.isClosed && !caller.signal.aborted) {
         onError(error);
       }
     });
-    activity.addRun(repetition);
+    activity.addRun(retry);
   }
 
-  async #repeat(request: Request, lock: string): Promise<void> {
+  async #retry(request: Request, lock: string): Promise<void> {
     const { activity, caller } = this.#parts;
     const { name, options } = request;
     const lease = new Lease(this.#parts, { name: lock, ttlMs: options.ttlMs ?? DEFAULT_TTL_MS });
     const input = { ...lease.claim, ...rulesOf(options), name, dueAt: options.dueAt };
     this.#handledLocks.add(lock);
-    const sendRepeat = async (callOptions: CallOptions): Promise<Started> =>
-      activity.startsRuns ? caller.call.locks.repeatRun(input, callOptions) : {};
+    const sendRetry = async (callOptions: CallOptions): Promise<Started> =>
+      activity.startsRuns ? caller.call.locks.retryRun(input, callOptions) : {};
     const started = await lease
-      .obtain(sendRepeat, Number.POSITIVE_INFINITY)
+      .obtain(sendRetry, Number.POSITIVE_INFINITY)
       .finally(() => this.#handledLocks.delete(lock));
     const { token } = started;
     if (token === undefined) return;
-    const repeated = { ...request, options: { ...options, isManual: false } };
-    await this.#execute(repeated, lease, { ...started, token });
+    const retried = { ...request, options: { ...options, isManual: false } };
+    await this.#execute(retried, lease, { ...started, token });
   }
 }
 

@@ -129,7 +129,7 @@ export class Activity {
    * signal or a number of ms.
    *
    * The wait continues while the cluster is unreachable. Otherwise a short outage could lose a run
-   * that the cluster has granted, or cause a finished run to be repeated.
+   * that the cluster has granted, or cause a finished run to be retried.
    */
   async close(limit: AbortSignal | number): Promise<void> {
     this.stopStarting();

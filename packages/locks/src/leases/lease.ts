@@ -157,7 +157,7 @@ export class Lease {
   }
 
   /**
-   * Repeats a call until it gets a response. Rejects if the lease ends, if a failure is permanent,
+   * Retries a call until it gets a response. Rejects if the lease ends, if a failure is permanent,
    * or if the failures last longer than `retryForMs`.
    *
    * The returned `leftMs` counts down from the moment at which the call was sent. The leader has
@@ -340,7 +340,7 @@ export class Lease {
 }
 
 /**
- * Returns true if a failed call should be repeated.
+ * Returns true if a failed call should be retried.
  *
  * `QUORATE_POISON_COMMAND` is temporary only for locks. Two leaders in a row were lost during
  * the call, so the cluster suspects its command. The commands of locks are harmless, and two

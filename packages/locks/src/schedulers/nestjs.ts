@@ -100,7 +100,7 @@ function scheduleOf(methods: readonly unknown[]): Schedule {
       hint: "Use @Cron with a Date, or acquire a lock in the method.",
     });
   }
-  // The decorators of @nestjs/schedule store these schemas.
+  // The decorators of @nestjs/schedule store values of these shapes.
   const interval = read("SCHEDULE_INTERVAL_OPTIONS") as { readonly timeout: number } | undefined;
   const cron = read("SCHEDULE_CRON_OPTIONS") as CronMetadata | undefined;
   const name = read("SCHEDULER_NAME") as string | undefined;

@@ -59,7 +59,7 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
       const next = (after: number) => task.timeMatcher.getNextMatch(new Date(after)).getTime();
       const decision = Promise.withResolvers<boolean>();
       const work = (run: JobRun) => {
-        if (run.attempt > 1) return executions.repeat(run);
+        if (run.attempt > 1) return executions.retry(run);
         decision.resolve(true);
         return executions.awaitEnd(run);
       };
@@ -145,10 +145,10 @@ class Executions {
   }
 
   /**
-   * Repeats an interrupted run: calls the task with the past due time as its `date`. The public
+   * Retries an interrupted run: calls the task with the past due time as its `date`. The public
    * `execute()` would pass the present time.
    */
-  async repeat(run: JobRun): Promise<void> {
+  async retry(run: JobRun): Promise<void> {
     const execution = { id: String(run.token), reason: "scheduled", startedAt: new Date() };
     this.runs.set(run.dueAt, run);
     try {

@@ -103,7 +103,7 @@ const rules = defineState({
       asOwner(queue.check),
     ),
     startRun: checked(runStart, jobs.startRun),
-    repeatRun: checked(inputSchema<jobs.RepeatInput>(run), jobs.repeatRun),
+    retryRun: checked(inputSchema<jobs.RetryInput>(run), jobs.retryRun),
     finishRun: checked(
       inputSchema<jobs.FinishInput>({ ...claimName, hasFailed: schema.optional(schema.flag) }),
       jobs.finishRun,

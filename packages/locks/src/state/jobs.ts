@@ -68,7 +68,7 @@ export type JobRules = {
   readonly noOverlap?: boolean | undefined;
   /**
    * The largest number of starts of one due time, from 1 to 100. Only an interrupted run starts
-   * again. A run that throws is not repeated. Default 1.
+   * again. A run that throws is not retried. Default 1.
    */
   readonly maxAttempts?: number | undefined;
   /**
@@ -80,8 +80,8 @@ export type JobRules = {
   readonly minGapMs?: number | undefined;
 };
 
-export type RepeatInput = ClaimInput & JobRules & { readonly dueAt: number };
-export type StartInput = RepeatInput & {
+export type RetryInput = ClaimInput & JobRules & { readonly dueAt: number };
+export type StartInput = RetryInput & {
   /** The due time before `dueAt`, or 0 if no missed due time is to be reported. */
   readonly previousDueAt: number;
   /** True while an instance with a slower clock may still request `previousDueAt`. */
@@ -91,7 +91,7 @@ export type StartInput = RepeatInput & {
 };
 export type FinishInput = ClaimName & { readonly hasFailed?: boolean };
 
-/** The result of `startRun` and `repeatRun`. The caller runs the work if it contains a token. */
+/** The result of `startRun` and `retryRun`. The caller runs the work if it contains a token. */
 export type Started = Grant & {
   /** 1 for the first start of the due time. Present if the token is present. */
   readonly attempt?: number;
@@ -102,7 +102,7 @@ export type Started = Grant & {
   /** The number of runs that `maxRuns` still allows. Present if the job has `maxRuns`. */
   readonly runsLeft?: number;
   /** The due times of the unfinished runs that may start again. */
-  readonly repeatable?: readonly number[];
+  readonly retryable?: readonly number[];
 };
 
 /** The details of the rejection `QUORATE_JOB_BLOCKED`. */
@@ -125,7 +125,7 @@ export function lockOfRun(name: string, run: Pick<StartInput, "dueAt" | "manualL
 }
 
 /**
- * Grants a due time to the first caller that requests it. If that caller repeats the call, it gets
+ * Grants a due time to the first caller that requests it. If that caller retries the call, it gets
  * the same grant again.
  */
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
@@ -141,9 +141,9 @@ export function startRun(tables: Writable, input: StartInput, context: Context):
   }
   const started = decideStart(tables, { job: before, input }, context);
   const { running, countedRuns } = tables.lockJobs.get(name) ?? before;
-  const repeatable = running.filter((run) => mayRepeat(run, input)).map((run) => run.dueAt);
-  if (maxRuns === undefined) return { ...started, repeatable };
-  return { ...started, repeatable, runsLeft: Math.max(0, maxRuns - countedRuns) };
+  const retryable = running.filter((run) => mayRetry(run, input)).map((run) => run.dueAt);
+  if (maxRuns === undefined) return { ...started, retryable };
+  return { ...started, retryable, runsLeft: Math.max(0, maxRuns - countedRuns) };
 }
 
 /**
@@ -151,21 +151,21 @@ export function startRun(tables: Writable, input: StartInput, context: Context):
  * progress, the result tells the caller to wait. The result is empty once the run has finished or
  * has used all its attempts.
  */
-export function repeatRun(tables: Writable, input: RepeatInput, context: Context): Started {
+export function retryRun(tables: Writable, input: RetryInput, context: Context): Started {
   const { name, id, owner, dueAt } = input;
   const job = tables.lockJobs.get(name);
   const run = job?.running.find((each) => each.dueAt === dueAt && each.manualLock === undefined);
   if (job === undefined || run === undefined) return {};
   if (run.id === id) return grantRun(tables, { job, input }, context);
-  if (!mayRepeat(run, input)) return {};
+  if (!mayRetry(run, input)) return {};
   const blockingRuns = input.noOverlap === true ? job.running : [run];
   for (const other of blockingRuns) {
     const holder = firstLiveClaim(tables, lockOfRun(name, other));
     if (holder === undefined) continue;
     return { retryInMs: remainingMs(tables, holder.key), watchKey: holder.key };
   }
-  const repeated = { ...run, id, owner, attempt: run.attempt + 1 };
-  const running = job.running.map((each) => (each === run ? repeated : each));
+  const retried = { ...run, id, owner, attempt: run.attempt + 1 };
+  const running = job.running.map((each) => (each === run ? retried : each));
   return grantRun(tables, { job: { ...job, running }, input }, context);
 }
 
@@ -236,8 +236,8 @@ type Request = { readonly job: Job; readonly input: StartInput };
 function decideStart(tables: Writable, request: Request, context: Context): Started {
   const { job, input } = request;
   const { name, id, dueAt, maxRuns = Number.POSITIVE_INFINITY, minGapMs = 0 } = input;
-  const isRepeatedCall = job.running.some((run) => run.id === id);
-  if (isRepeatedCall) return grantRun(tables, request, context);
+  const isDuplicateCall = job.running.some((run) => run.id === id);
+  if (isDuplicateCall) return grantRun(tables, request, context);
   if (input.manualLock === undefined) {
     if (dueAt <= job.latestDueAt || job.countedRuns >= maxRuns) return {};
     if (job.latestRun > 0 && dueAt < job.latestDueAt + minGapMs) return {};
@@ -259,7 +259,7 @@ function decideStart(tables: Writable, request: Request, context: Context): Star
  */
 function grantRun(
   tables: Writable,
-  { job, input }: { readonly job: Job; readonly input: RepeatInput },
+  { job, input }: { readonly job: Job; readonly input: RetryInput },
   context: Context,
 ): Started {
   const claim = { ...input, name: lockOfRun(input.name, input), waits: false };
@@ -299,9 +299,9 @@ function withNewRun(tables: Readable, { job, input }: Request): Job {
 function findAbandoned(tables: Readable, { job, input }: Request): readonly Run[] {
   const { interrupted } = runsOf(tables, input.name, job);
   const isManual = input.manualLock !== undefined;
-  const spent = isManual ? [] : interrupted.filter((each) => !mayRepeat(each, input));
+  const spent = isManual ? [] : interrupted.filter((each) => !mayRetry(each, input));
   // If the list is full, give up the oldest interrupted run. Otherwise every start would be
-  // rejected. A rejection does not name the runs to repeat, so no instance would repeat them, and
+  // rejected. A rejection does not name the runs to retry, so no instance would retry them, and
   // the list would stay full for ever.
   const isFull = job.running.length - spent.length >= MAX_RUNNING;
   return isFull ? interrupted.slice(0, 1) : spent;
@@ -336,7 +336,7 @@ function awaitsSlowerClock(request: Request): boolean {
   return input.awaitsPrevious === true && isShortGap && findMissed(request).length > 0;
 }
 
-function mayRepeat(run: Run, { maxAttempts = 1 }: JobRules): boolean {
+function mayRetry(run: Run, { maxAttempts = 1 }: JobRules): boolean {
   return run.manualLock === undefined && run.attempt < maxAttempts;
 }
 

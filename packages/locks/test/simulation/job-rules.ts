@@ -13,7 +13,7 @@ const faults = { loss: 0.01, duplicate: 0.02, isolate: 3, partition: 1, crash: 3
 
 /** Rejects if runs overlap, an attempt starts twice, a run is abandoned, or too many runs start. */
 export async function simulateJobRules(seed: number, variant?: Variant) {
-  const counts = { runs: 0, repeated: 0, closed: 0, limitedRuns: 0 };
+  const counts = { runs: 0, retried: 0, closed: 0, limitedRuns: 0 };
   const attempts = new Set<string>();
   const unfinished = new Set<number>();
   let latest: { readonly member: Member; readonly run: JobRun } | undefined;
@@ -30,7 +30,7 @@ export async function simulateJobRules(seed: number, variant?: Variant) {
     attempts.add(`${dueAt}/${attempt}`);
     unfinished.add(dueAt);
     counts.runs += 1;
-    counts.repeated += attempt > 1 ? 1 : 0;
+    counts.retried += attempt > 1 ? 1 : 0;
     await member.sleep(member.random() * 2 * EVERY_MS);
     if (latest === own) {
       latest = undefined;
@@ -57,7 +57,7 @@ export async function simulateJobRules(seed: number, variant?: Variant) {
 
   const check = ({ clock, report }: Member) => {
     const old = [...unfinished].filter((dueAt) => dueAt < clock.wallTime() - 60_000);
-    if (old.length > 0) report("repetition", `the runs of ${old.join(", ")} never finished`);
+    if (old.length > 0) report("retry", `the runs of ${old.join(", ")} never finished`);
   };
 
   await simulateApplication({

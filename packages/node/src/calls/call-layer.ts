@@ -6,8 +6,8 @@
 // 1. Submit. `submit` below passes the request to the leader's queue (leader/leader.ts).
 // 2. Run. In its next turn, the leader runs the queued requests in an engine (leader/pipeline.ts).
 //    Their writes are "pending": later calls see them, but queries do not.
-// 3. Seal. The effects and answers of those calls form a batch, which names its predecessor. The
-//    leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
+// 3. Seal. The effects and answers of those calls form an effect batch, which names its
+//    predecessor. The leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
 // 4. Apply. Raft commits the batch, and `apply` below receives it. The leader confirms its pending
 //    writes, so that queries see them, and answers the callers. A follower copies the effects.
 //
@@ -32,7 +32,7 @@ import {
 import { type CallRequest, CallStart, type Place } from "@quorate/state/internal";
 import type { AnswersSize } from "./committed/answer-cache.ts";
 import { CommittedState } from "./committed/committed-state.ts";
-import { decodeBatch } from "./format/batch.ts";
+import { decodeEffectBatch } from "./format/effect-batch.ts";
 import { type BatchName, decodeEntry, type Fragment } from "./format/entries.ts";
 import { join } from "./format/fragments.ts";
 import { loadSnapshot, takeSnapshot } from "./format/snapshot.ts";
@@ -147,10 +147,10 @@ export class CallLayer {
   }
 
   /** Returns the committed answer to a call in this member's own session, if it is cached. */
-  committedResult({ numbered }: CallRequest): EncodedResult | undefined {
-    const session = numbered && this.#committed.answers.sessions.get(numbered.session);
-    if (numbered === undefined || session?.opened.secret !== numbered.secret) return undefined;
-    const answer = session.answers.get(numbered.sequence);
+  committedResult({ requestId }: CallRequest): EncodedResult | undefined {
+    const session = requestId && this.#committed.answers.sessions.get(requestId.session);
+    if (requestId === undefined || session?.opened.secret !== requestId.secret) return undefined;
+    const answer = session.answers.get(requestId.sequence);
     if (answer?.outcome === undefined) return undefined;
     return { index: answer.index, term: answer.term, outcome: answer.outcome, replayed: true };
   }
@@ -215,7 +215,7 @@ export class CallLayer {
     if (fragments === undefined) return undefined;
     // The leader still has its own batch in memory, and does not need to decode it.
     const pending = leader?.pendingBatch(fragment.name);
-    const batch = pending ?? decodeBatch(fragment.name, join(fragments));
+    const batch = pending ?? decodeEffectBatch(fragment.name, join(fragments));
     const isAccepted = committed.accepts(batch, place);
     // The leader's pending writes are invalid in two cases: they lack the writes of this batch, or
     // they build on this batch and it is skipped.

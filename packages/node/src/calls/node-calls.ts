@@ -1,6 +1,6 @@
 // Connects the call layer to a Raft node. Requests enter in three ways:
 //
-//   call      a call of this member, repeated until it is answered   callers/member-calls.ts
+//   call      a call of this member, retried until it is answered    callers/member-calls.ts
 //   clients   a request of a client, tried once                      callers/client-requests.ts
 //   answer    the requests that a follower has forwarded             callers/forwarding.ts
 
@@ -87,8 +87,8 @@ export class NodeCalls {
     ending.addEventListener("abort", () => this.#close());
   }
 
-  /** Sends a call to the current leader, and repeats it until it is answered or times out. */
-  call(call: Omit<CallRequest, "numbered">, options: MemberCallOptions): Promise<CallResult> {
+  /** Sends a call to the current leader, and retries it until it is answered or times out. */
+  call(call: Omit<CallRequest, "requestId">, options: MemberCallOptions): Promise<CallResult> {
     const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
       // Check the size before forwarding, because a transport would silently drop the message.

@@ -4,7 +4,7 @@
 import type { QuorateError } from "@quorate/contracts";
 import {
   bundleSize,
-  type NumberedCall,
+  type RequestId,
   type Place,
   type Request,
   traceBytesOf,
@@ -40,8 +40,8 @@ export type Destination<Item extends Submission = Submission> = {
 };
 
 /** Returns the session and the sequence number, which all attempts of a call share. */
-export function numberOf({ request }: Submission): NumberedCall | undefined {
-  return request.type === "call" ? request.numbered : undefined;
+export function requestIdOf({ request }: Submission): RequestId | undefined {
+  return request.type === "call" ? request.requestId : undefined;
 }
 
 /** Returns how many writes a request counts as in metrics. */

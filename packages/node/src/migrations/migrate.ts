@@ -1,7 +1,7 @@
 // Runs the migrations of this member's release. Start reading here.
 //
 // A migration is a list of steps, and a step runs in slices. Each slice is an ordinary call, and
-// the state stores the progress. So a slice may be repeated, and several members may migrate at
+// the state stores the progress. So a slice may be retried, and several members may migrate at
 // once. A breaking step begins only if the release of every member has it.
 //
 //   releases.ts          asks another member which steps its release has

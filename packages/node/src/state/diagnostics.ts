@@ -78,7 +78,7 @@ function stateMetrics(machine: Observed): MetricTable {
     quorate_sessions: ["Open sessions", () => machine.size().sessions],
     quorate_sessions_limit: ["The quota of sessions", () => machine.limits.maxSessions],
     quorate_answers_bytes: [
-      "Size of the answers that are kept for repeated calls",
+      "Size of the answers that are kept for retried calls",
       () => machine.size().answerBytes,
     ],
     quorate_answers_limit_bytes: [

@@ -36,7 +36,7 @@ export class DivergenceCheck {
 
   /** Responds with this member's hash at the revision of a sample, or with null. */
   answer(question: Uint8Array): Uint8Array {
-    // `decodeJson` checks the schema.
+    // `decodeJson` validates the value.
     const sample = decodeJson(question.subarray(1), sampleSchema) as Sample | undefined;
     const hash = sample && this.#member.machine.tables.hashAt(sample.revision);
     if (hash !== undefined && hash !== sample?.hash) void this.#run();

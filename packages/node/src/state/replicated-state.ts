@@ -80,7 +80,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
   /**
-   * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow batch is
+   * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow `apply` is
    * partly applied. The present hashes are those of no index, so a healthy member would look
    * corrupted to an operator who compares it with another.
    */
@@ -163,7 +163,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     const durable = this.database?.makeDurable?.(this, parts) ?? withSnapshots(this, parts);
     return {
       snapshots: durable.snapshots,
-      apply: (batch) => durable.apply(batch),
+      apply: (commands) => durable.apply(commands),
       query: (call) => durable.query(call),
       persist: (position) => durable.persist(position),
       install: async (snapshot) => {

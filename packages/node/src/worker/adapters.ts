@@ -41,7 +41,7 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   checkAdapter(storageSchema, "storage", storage);
   checkAdapter(schema.optional(snapshotStoreSchema), "snapshots.store", store);
   checkAdapter(transportSchema, "transport", transport);
-  // Their schemas were checked.
+  // They were validated.
   return {
     storage: storage as LogStorage,
     store: store as SnapshotStore | undefined,

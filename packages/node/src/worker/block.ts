@@ -65,7 +65,7 @@ export class Block {
     this.#latest = sample;
     if (!isSameWork) {
       this.#writeMs = 0;
-      // The caller of a discarded write may be on this thread, and repeat it after the block.
+      // The caller of a discarded write may be on this thread, and retry it after the block.
       if (!this.isHang) this.culprit = undefined;
     }
     // The write of an earlier term cannot commit, so no leader must wait for it.

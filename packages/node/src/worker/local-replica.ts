@@ -11,7 +11,7 @@ import type {
   SnapshotPosition,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { applyBatch } from "@quorate/contracts/internal";
+import { applyCommands } from "@quorate/contracts/internal";
 import type { LogPosition } from "@quorate/raft";
 import type { Call } from "@quorate/state/internal";
 
@@ -22,7 +22,7 @@ type StopError = (outcome: Outcome) => Error;
 type ReplicaParts = {
   readonly machine: DurableStateMachine<Call, unknown, undefined>;
   readonly onApplied: () => void;
-  /** Called if a batch has left the state incomplete. It must call `stop`. */
+  /** Called if `apply` has left the state incomplete. It must call `stop`. */
   readonly onFailed: (error: unknown) => void;
 };
 
@@ -56,9 +56,9 @@ export class LocalReplica {
     this.#tasks.delete(task);
   }
 
-  apply(batch: readonly CommittedCommand[]): Promise<void> {
+  apply(commands: readonly CommittedCommand[]): Promise<void> {
     return this.#inOrder(() => {
-      this.#applying = this.#apply(batch);
+      this.#applying = this.#apply(commands);
       return this.#applying;
     });
   }
@@ -86,7 +86,7 @@ export class LocalReplica {
     if (index > this.last.index) this.last = { index, term };
   }
 
-  /** Begins no more work. Resolves when a batch in progress no longer uses the files. */
+  /** Begins no more work. Resolves when an `apply` in progress no longer uses the files. */
   async stop(errorOf: StopError): Promise<void> {
     this.#stopError ??= errorOf;
     for (const task of this.#tasks) task.onStop?.(errorOf);
@@ -109,15 +109,15 @@ export class LocalReplica {
     });
   }
 
-  async #apply(batch: readonly CommittedCommand[]): Promise<void> {
+  async #apply(commands: readonly CommittedCommand[]): Promise<void> {
     this.#isBusy = true;
     try {
-      const results = applyBatch(this.#parts.machine, batch);
-      // An unconditional `await` would let the callers of this batch continue first, and they would
-      // find the replica still busy.
+      const results = applyCommands(this.#parts.machine, commands);
+      // An unconditional `await` would let the callers of these commands continue first, and they
+      // would find the replica still busy.
       const isSlow = results instanceof Promise;
       if (isSlow) await results;
-      this.#finish(batch.at(-1) ?? this.last);
+      this.#finish(commands.at(-1) ?? this.last);
       if (isSlow) this.#runTasks();
     } catch (error) {
       // Fail at once. Until the worker had the error, watches would read the incomplete state.

@@ -29,7 +29,7 @@ const EXPECTS_READS_MS = 500;
 
 export class RemoteMachine implements DurableStateMachine<undefined, undefined, undefined> {
   snapshots: SnapshotStore | undefined;
-  /** Until then, each batch is confirmed, so that its error becomes the error of the start. */
+  /** Until then, each `apply` is confirmed, so that its error becomes the error of the start. */
   hasStarted = false;
   readonly #channel: Channel<ApplicationMethods>;
   readonly #clock: Clock;
@@ -44,9 +44,9 @@ export class RemoteMachine implements DurableStateMachine<undefined, undefined, 
     this.#clock = clock;
   }
 
-  apply(batch: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
-    const entries = batch.map((entry) => ({ ...entry, data: withOwnBuffer(entry.data) }));
-    const results = batch.map(() => undefined);
+  apply(commands: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
+    const entries = commands.map((entry) => ({ ...entry, data: withOwnBuffer(entry.data) }));
+    const results = commands.map(() => undefined);
     for (const { data } of entries) this.#unconfirmedBytes += ENTRY_BYTES + data.length;
     if (!this.hasStarted || this.#unconfirmedBytes >= MAX_UNCONFIRMED_BYTES) {
       this.#unconfirmedBytes = 0;

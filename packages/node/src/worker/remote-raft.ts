@@ -228,7 +228,7 @@ export class RemoteRaft implements StateRaft {
 
   #methods(): protocol.ApplicationMethods {
     return {
-      apply: (batch) => this.#replica.apply(batch),
+      apply: (commands) => this.#replica.apply(commands),
       persist: (position) => this.#replica.persist(position),
       install: (snapshot) => this.#replica.install(snapshot),
       sentUpTo: (index) => this.#replica.add({ run: () => this.#mirror.onApplied(index) }),
@@ -333,7 +333,7 @@ export class RemoteRaft implements StateRaft {
   async #close(): Promise<void> {
     if (this.#mirror.state === "running") this.#mirror.stop("closed");
     this.#thread.keepProcessAlive(true);
-    // The worker releases the lock of the directory, which a batch in progress may still use.
+    // The worker releases the lock of the directory, which an `apply` in progress may still use.
     await this.#replica.stop((outcome) => this.#stopped(outcome));
     try {
       if (!this.#hasCrashed) await this.#channel.call("close", undefined);

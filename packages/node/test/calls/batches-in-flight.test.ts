@@ -1,10 +1,10 @@
 // The rules about duplicates while three batches are pending: two in flight, and the open one. A
 // shortcut that looks only at the newest batch, or only at the oldest, fails here.
-import type { CallerSession, RequestId } from "@quorate/state/internal";
+import type { CallerSession, CallIdentity } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { add, type Attempt, type Member, ScriptedLog } from "../support/scripted-log.ts";
 
-type Naming = (session: CallerSession, amount: number) => RequestId;
+type Naming = (session: CallerSession, amount: number) => CallIdentity;
 
 /** Each digit of the sum counts the effects of one call. */
 const amounts = [1, 10, 100];
@@ -13,18 +13,18 @@ const limits = { keyWindowMs: 1000 };
 const KEYS_GONE_MS = 3000;
 
 describe.each<[string, Naming]>([
-  ["number", (session) => ({ numbered: session.next() })],
+  ["number", (session) => ({ requestId: session.next() })],
   ["key", (_session, amount) => ({ key: `${amount}` })],
-  ["number and key", (session, amount) => ({ numbered: session.next(), key: `${amount}` })],
-])("three calls that are repeated by %s", (_name, naming) => {
+  ["number and key", (session, amount) => ({ requestId: session.next(), key: `${amount}` })],
+])("three calls that are retried by %s", (_name, naming) => {
   describe.each([0, 1, 2])("after %i of their batches have committed", (committed) => {
     test("get their first results", async () => {
       const { log, leader, follower, first, sendAll } = await pending(naming, committed);
-      const repeated = await sendAll(leader);
+      const retried = await sendAll(leader);
       expect(answersOf(first)).toEqual(answers.slice(0, committed));
-      expect(answersOf(repeated.slice(committed))).toEqual([]);
+      expect(answersOf(retried.slice(committed))).toEqual([]);
       await log.commitAll();
-      expect(repeated).toEqual(
+      expect(retried).toEqual(
         first.map(({ result }) => ({ result: { ...result, replayed: true } })),
       );
       expect([leader.read(), follower.read()]).toEqual([111, 111]);
@@ -37,9 +37,9 @@ describe.each<[string, Naming]>([
         await sendAll(leader);
         await log.reject(outcome);
         await log.commitAll();
-        const repeated = await sendAll(leader);
+        const retried = await sendAll(leader);
         await log.commitAll();
-        expect(answersOf(repeated)).toHaveLength(3);
+        expect(answersOf(retried)).toHaveLength(3);
         expect([leader.read(), follower.read()]).toEqual([111, 111]);
       },
     );
@@ -47,10 +47,10 @@ describe.each<[string, Naming]>([
     test("take effect once if the next batch times out, and commits after all", async () => {
       const { log, leader, follower, sendAll } = await pending(naming, committed);
       const late = await log.reject("unknown");
-      const repeated = await sendAll(leader);
+      const retried = await sendAll(leader);
       await log.commit(late);
       await log.commitAll();
-      expect(answersOf(repeated)).toEqual(answers);
+      expect(answersOf(retried)).toEqual(answers);
       expect([leader.read(), follower.read()]).toEqual([111, 111]);
     });
 
@@ -58,9 +58,9 @@ describe.each<[string, Naming]>([
       const { log, leader, follower, sendAll } = await pending(naming, committed);
       log.proposals.splice(kept);
       await log.elect(follower);
-      const repeated = await sendAll(follower);
+      const retried = await sendAll(follower);
       await log.commitAll();
-      expect(answersOf(repeated)).toEqual(answers);
+      expect(answersOf(retried)).toEqual(answers);
       expect([leader.read(), follower.read()]).toEqual([111, 111]);
     });
 
@@ -70,9 +70,9 @@ describe.each<[string, Naming]>([
       await restored.restore(leader.snapshot());
       log.proposals.splice(0);
       await log.elect(restored);
-      const repeated = await sendAll(restored);
+      const retried = await sendAll(restored);
       await log.commitAll();
-      expect(answersOf(repeated)).toEqual(answers);
+      expect(answersOf(retried)).toEqual(answers);
       expect(restored.read()).toBe(111);
     });
   });
@@ -85,11 +85,11 @@ describe.each([
 ])("in the $batch batch", ({ before, behind }) => {
   test("an acknowledgement keeps a call that its caller has given up from running", async () => {
     const { log, leader, session } = await started(before);
-    const numbered = session.next();
+    const requestId = session.next();
     session.settle(1);
     await leader.submit(session.keepRequest());
     await sendOthers(leader, behind);
-    const late = await leader.send(add(1), { numbered });
+    const late = await leader.send(add(1), { requestId });
     await log.commitAll();
     expect(late.result).toMatchObject({ code: "QUORATE_RESULT_DISCARDED" });
   });
@@ -98,7 +98,7 @@ describe.each([
     const { leader, session } = await started(before);
     await leader.submit(session.closeRequest());
     await sendOthers(leader, behind);
-    const late = await leader.call(add(1), { numbered: session.next() });
+    const late = await leader.call(add(1), { requestId: session.next() });
     expect(late).toMatchObject({ code: "QUORATE_SESSION_UNKNOWN" });
   });
 
@@ -120,7 +120,7 @@ describe.each([
 
   test("a key gives its answer to a number, which keeps it after the key has expired", async () => {
     const { log, leader, session } = await started(before);
-    const name = { numbered: session.next(), key: "k" };
+    const name = { requestId: session.next(), key: "k" };
     await leader.send(add(1), { key: "k" });
     await sendOthers(leader, behind);
     await leader.call(add(1), name);
@@ -128,7 +128,7 @@ describe.each([
     expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
   });
 
-  test("a rejection is repeated, although the call could succeed now", async () => {
+  test("a rejection is replayed, although the call could succeed now", async () => {
     const { leader } = await started(before);
     await leader.send(add(-1), { key: "k" });
     await sendOthers(leader, behind);
@@ -139,7 +139,7 @@ describe.each([
 
 test("a started retry does not run after another call has used its expired key", async () => {
   const { log, leader, follower, session } = await started();
-  const name = { numbered: session.next(), key: "k", isRetry: true };
+  const name = { requestId: session.next(), key: "k", isRetry: true };
   await leader.send(add(1), name);
   await log.elect(follower);
   await follower.call(add(1), { key: "k" });

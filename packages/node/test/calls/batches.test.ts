@@ -104,9 +104,9 @@ test("a commit keeps the newer pending writes and answers", async () => {
   await leader.send(add(1));
   await leader.send(add(10), { key: "second" });
   await log.commit();
-  const repeated = await leader.send(add(10), { key: "second" });
+  const retried = await leader.send(add(10), { key: "second" });
   expect(await leader.call(add(100))).toMatchObject({ answer: 111 });
-  expect(repeated.result).toMatchObject({ answer: 11, replayed: true });
+  expect(retried.result).toMatchObject({ answer: 11, replayed: true });
 });
 
 test("after a failed proposal, the leader continues from the committed state", async () => {

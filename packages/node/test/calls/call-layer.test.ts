@@ -74,14 +74,16 @@ test("a follower finds a committed answer only by its session, secret and number
   const log = new ScriptedLog();
   const { layer } = log.add();
   const leader = await log.addLeader();
-  const numbered = (await leader.openSession()).next();
-  if (numbered === undefined) throw new Error("the window is full");
-  await leader.call(add(5), { numbered });
-  const found = layer.committedResult({ ...task, numbered });
+  const requestId = (await leader.openSession()).next();
+  if (requestId === undefined) throw new Error("the window is full");
+  await leader.call(add(5), { requestId });
+  const found = layer.committedResult({ ...task, requestId });
   expect(found).toMatchObject({ index: 3, term: 1, replayed: true });
   expect(found && decodeOutcome(found.outcome)).toEqual({ type: "answered", answer: 5 });
   for (const other of [{ session: 2 }, { secret: "guessed" }, { sequence: 2 }]) {
-    expect(layer.committedResult({ ...task, numbered: { ...numbered, ...other } })).toBeUndefined();
+    expect(
+      layer.committedResult({ ...task, requestId: { ...requestId, ...other } }),
+    ).toBeUndefined();
   }
   expect(layer.committedResult(task)).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-// The calls that a member makes itself: how they are forwarded and repeated, and which outcome they
+// The calls that a member makes itself: how they are forwarded and retried, and which outcome they
 // report.
 import { codeOf, type Message } from "@quorate/contracts";
 import { callTypes } from "@quorate/raft/internal";
@@ -101,7 +101,7 @@ test("an idle member acknowledges large answers, so that they do not fill the me
   expect(leader.machine.size().answerBytes).toBe(0);
 });
 
-test("a new command is repeated until a leader has it", async () => {
+test("a new command is retried until a leader has it", async () => {
   const { leader, follower } = await started(withoutAdd);
   await follower.close();
   const updated = await cluster.start(follower.id, counters);
@@ -117,14 +117,14 @@ test("a new command is repeated until a leader has it", async () => {
   expect(await cluster.settle(call)).toBe(1);
 });
 
-test("a call that is repeated in an ended session has an unknown outcome", async () => {
+test("a call that is retried in an ended session has an unknown outcome", async () => {
   const { follower } = await started(counters, { stateLimits: { sessionTimeoutMs: 2000 } });
   const call = rejectionOf(follower.call.counters.add(hit, { timeoutMs: 20_000 }));
   cluster.isLost = ({ to }) => to === follower.id;
   await cluster.clock.run(100);
   cluster.isLost = ({ from, to }) => to === follower.id || from === follower.id;
   await cluster.clock.run(4000);
-  // The follower receives the answer to its repeated call before it receives the log.
+  // The follower receives the answer to its retried call before it receives the log.
   cluster.isLost = ({ type, to }) => to === follower.id && type === "appendRequest";
   expect(await cluster.settle(call)).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
@@ -186,7 +186,7 @@ test("the calls of a bundle end independently, and an unknown command delays no 
   expect(ends).toEqual([1, "NEGATIVE", 2, undefined]);
 });
 
-test("a bundle that is lost with its leader is repeated call by call", async () => {
+test("a bundle that is lost with its leader is retried call by call", async () => {
   const { leader, follower } = await started();
   cluster.isLost = ({ from }) => from === leader.id;
   const calls = Array.from({ length: 20 }, () => follower.call.counters.add(hit));

@@ -86,12 +86,12 @@ test("a restore ends all sessions and raises the revision, and onRestore runs on
   });
   const log = new ScriptedLog();
   const old = await log.addLeader();
-  const numbered = (await old.openSession()).next();
+  const requestId = (await old.openSession()).next();
   old.layer.setRole(undefined);
   await log.append(restoreCommand(1_700_000_000_000));
   await log.addLeader({ state: { bank: onRestore } });
   const leader = await log.addLeader({ state: { bank: onRestore } });
-  expect(await leader.call(add(1), { numbered })).toMatchObject({
+  expect(await leader.call(add(1), { requestId })).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
   });
   expect(await leader.call(context)).toMatchObject({ answer: { revision: 1_700_000_000_000_002 } });

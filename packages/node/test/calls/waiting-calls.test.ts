@@ -13,7 +13,7 @@ async function started() {
   const leader = await log.addLeader({ moreEngines: [tape] });
   const session = await leader.openSession();
   const call = (...bytes: number[]): CallRequest => {
-    return { type: "call", engine: 1, body: Uint8Array.from(bytes), numbered: session.next() };
+    return { type: "call", engine: 1, body: Uint8Array.from(bytes), requestId: session.next() };
   };
   return { log, leader, tape, follower, followerTape, call };
 }
@@ -47,7 +47,7 @@ describe("blocked calls", () => {
     const { log, leader, tape, call } = await started();
     await leader.submit(call(LOCK));
 
-    await leader.submit({ ...call(1), numbered: undefined });
+    await leader.submit({ ...call(1), requestId: undefined });
     await log.commitAll();
 
     expect(tape.runs).toEqual([LOCK]);
@@ -128,7 +128,7 @@ describe("a provisional call", () => {
     expect(log.proposals).toHaveLength(1);
   });
 
-  test("reaches the engine again when it is repeated", async () => {
+  test("reaches the engine again when it is retried", async () => {
     const { leader, tape, call } = await started();
     const request = call(PEEK);
 
@@ -179,7 +179,7 @@ describe("a large call", () => {
     expect(followerTape.committed).toEqual([1, 2, 3, 4, 5]);
   });
 
-  test("has no effect if the term ends before its last part, and can be repeated", async () => {
+  test("has no effect if the term ends before its last part, and can be retried", async () => {
     const { log, leader, follower, followerTape, call } = await started();
     const request = call(1, 2, 3, 4);
     const first = await leader.submit(request);

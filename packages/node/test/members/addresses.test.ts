@@ -1,4 +1,5 @@
-// Members find each other through their hellos, even if their lists and their logs are outdated.
+// Members find each other through their announcements, even if their lists and their logs are
+// outdated.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { encodeAddress } from "@quorate/raft";
@@ -111,21 +112,21 @@ test("a removed member does not disturb a cluster without PreVote and leader lea
   expect(c.raft.currentStatus().isRemoved).toBe(true);
 });
 
-test("an idle cluster sends hellos only once a minute", async () => {
+test("an idle cluster sends announcements only once a minute", async () => {
   await site.bootstrap(1);
   await site.run(2000);
   site.messages.length = 0;
   await site.run(55_000);
-  expect(site.messages.filter(({ type }) => type === "hello")).toEqual([]);
+  expect(site.messages.filter(({ type }) => type === "announcement")).toEqual([]);
 });
 
 test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
-  "the malformed hello %.20s is reported, and nothing else of its sender is accepted",
+  "the malformed announcement %.20s is reported, and nothing else of its sender is accepted",
   async (text) => {
     const [a, , c] = await site.bootstrap(1);
     const data = new TextEncoder().encode(text);
     site.tamper = (message) =>
-      message.type === "hello" && message.from === "c" ? { ...message, data } : message;
+      message.type === "announcement" && message.from === "c" ? { ...message, data } : message;
     await site.restart(c);
     await site.run(3000);
     expect(a.events).toContainEqual(

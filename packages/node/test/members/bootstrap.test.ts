@@ -114,16 +114,16 @@ test.each([
   },
 );
 
-test("initial voters that wait exchange hellos about once a second", async () => {
+test("initial voters that wait exchange announcements about once a second", async () => {
   await site.start("a");
   await site.run(1050);
   await site.start("b");
   await site.run(2000);
   site.messages.length = 0;
   await site.run(10_000);
-  const hellos = site.messages.filter(({ from, to }) => from === "a" && to === "b");
-  // The hellos of a that want a reply, and its replies to the hellos of b.
-  expect(hellos.length).toBeLessThanOrEqual(22);
+  const announcements = site.messages.filter(({ from, to }) => from === "a" && to === "b");
+  // The announcements of a that want a reply, and its replies to the announcements of b.
+  expect(announcements.length).toBeLessThanOrEqual(22);
 });
 
 test("initial voters with different lists bootstrap no cluster, and name the difference", async () => {
@@ -248,7 +248,7 @@ describe("bootstrapUntil", () => {
     [false, "https://db.example.com", false],
     [false, "http://localhost", true],
   ])(
-    "is missing, the broker is remote: %s, and %s forms: %s",
+    "is missing, the broker is remote: %s, and %s bootstraps: %s",
     async (isRemote, http, bootstraps) => {
       const transport = { ...memoryNetwork().transport("a"), isRemote };
       const a = await site.start("a", { members: { a: { http } }, transport });

@@ -166,7 +166,7 @@ describe("a first start that is interrupted", () => {
 
   test("other initial voters bootstrap the cluster if the winner never returns", async () => {
     const { winner, others } = await winUnnoticed();
-    fleet.isLost = ({ type }) => type !== "hello";
+    fleet.isLost = ({ type }) => type !== "announcement";
     await fleet.run(2000);
     await fleet.crash([winner]);
     fleet.isLost = () => false;

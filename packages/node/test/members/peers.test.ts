@@ -183,11 +183,11 @@ describe("addresses", () => {
   test("an idle cluster makes two lookups a minute on each node, and no handshake", async () => {
     await fleet.bootstrap({ bootstrapUntil: "2027-01-15T08:00:10Z" });
     await fleet.run(10_000);
-    Object.assign(fleet.counts, { hellos: 0, lookups: 0, handshakes: 0 });
+    Object.assign(fleet.counts, { announcements: 0, lookups: 0, handshakes: 0 });
     await fleet.run(60_000);
     expect(fleet.counts).toMatchObject({ lookups: 6, handshakes: 0 });
-    // A hello and a reply on each link, for the new generation of each store.
-    expect(fleet.counts.hellos).toBeLessThanOrEqual(12);
+    // An announcement and a reply on each link, for the new generation of each store.
+    expect(fleet.counts.announcements).toBeLessThanOrEqual(12);
   });
 });
 
@@ -203,7 +203,7 @@ describe("conditions", () => {
     await fleet.crash([three]);
     fleet.isLost = ({ type, from }) => {
       const isMuted = from === two.id && fleet.clock.now() % 10_000 < 5000;
-      return type !== "hello" || isMuted;
+      return type !== "announcement" || isMuted;
     };
     await fleet.run(45_000);
     expect(reported(one)).toEqual([...new Set(reported(one))]);

@@ -14,7 +14,9 @@ beforeEach(() => {
 });
 afterEach(() => site.close());
 
-/** Forms a, b and c, of which a leads. Afterwards, no node may bootstrap a cluster any more. */
+/**
+ * Bootstraps a, b and c, of which a leads. Afterwards, no node may bootstrap a cluster any more.
+ */
 async function bootstrap(voters = 3): Promise<[Process, Process, Process]> {
   const initialVoters = await site.bootstrap(1, { ...automatic, voters });
   await site.run(1000);
@@ -166,14 +168,14 @@ describe("silence", () => {
     expect(changesAt(a)).toBe(before);
   });
 
-  test("an idle cluster sends no hellos, and changes nothing", async () => {
+  test("an idle cluster sends no announcements, and changes nothing", async () => {
     const [a] = await bootstrap();
     await join("d");
     await site.run(2000);
     const before = changesAt(a);
     site.messages.length = 0;
     await site.run(20_000);
-    expect(site.messages.filter(({ type }) => type === "hello")).toEqual([]);
+    expect(site.messages.filter(({ type }) => type === "announcement")).toEqual([]);
     expect(changesAt(a)).toBe(before);
   });
 });
@@ -288,7 +290,7 @@ describe("close", () => {
   test("a learner waits until it is removed", async () => {
     await bootstrap();
     const d = await join("d");
-    site.tamper = (sent) => (sent.type === "hello" && sent.to === "a" ? undefined : sent);
+    site.tamper = (sent) => (sent.type === "announcement" && sent.to === "a" ? undefined : sent);
     const closed = d.close(graceful);
     await site.run(2000);
     expect(d.signal.aborted).toBe(false);
@@ -314,17 +316,19 @@ describe("close", () => {
     expect(await site.hitsAt(site.leader)).toBe(2);
   });
 
-  test("a late hello of a closing voter does not remove its successor on a new disk", async () => {
+  test("a late announcement of a closing voter does not remove its successor on a new disk", async () => {
     const [a, , c] = await bootstrap();
     await site.settle(c.close(graceful));
-    const hellos = site.messages.filter(({ type, from }) => type === "hello" && from === "c");
+    const announcements = site.messages.filter(
+      ({ type, from }) => type === "announcement" && from === "c",
+    );
     await site.settle((await site.start("c", automatic)).ready());
     await site.run(6000);
     await join("d");
     expect(members()).toBe("abc/d");
     const changes = changesAt(a);
 
-    for (const hello of hellos.slice(-2)) site.repeat(hello);
+    for (const announcement of announcements.slice(-2)) site.repeat(announcement);
     await site.run(5000);
 
     expect(changesAt(a)).toBe(changes);

@@ -40,13 +40,13 @@ test("a peer that knows a later generation stops the machine before it votes", a
   expect(await site.hitsAt(c)).toBe(10);
 });
 
-test("a peer that has seen a later generation counts no vote of the machine, even if none of its hellos arrives", async () => {
+test("a peer that has seen a later generation counts no vote of the machine, even if none of its announcements arrives", async () => {
   const [, b, c] = await site.bootstrap(0);
   const later = await site.start("b", { disk: structuredClone(b.disk) });
   await site.run(1000);
   await later.close();
   site.unplug("a");
-  site.tamper = (message) => (message.type === "hello" ? undefined : message);
+  site.tamper = (message) => (message.type === "announcement" ? undefined : message);
   b.plugIn();
   await site.run(10_000);
   for (const { raft } of [b, c]) expect(raft.currentStatus().leaderId).toBeUndefined();

@@ -2,12 +2,12 @@
 
 import type { Data } from "@quorate/state";
 import { Encoder, type OpenedSession } from "@quorate/state/internal";
-import type { Batch } from "../../src/calls/format/batch.ts";
+import type { EffectBatch } from "../../src/calls/format/effect-batch.ts";
 import { CacheChanges, type CachedAnswer } from "../../src/calls/format/cache-changes.ts";
 import type { Fragment } from "../../src/calls/format/entries.ts";
 
 /** Returns the first batch of term 1. It changes nothing unless `fields` say so. */
-export function batchOf(fields: Partial<Batch> = {}): Batch {
+export function batchOf(fields: Partial<EffectBatch> = {}): EffectBatch {
   return {
     name: { term: 1, counter: 1 },
     predecessor: { term: 0, counter: 0 },

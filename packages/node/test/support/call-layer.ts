@@ -1,11 +1,11 @@
 // The call layer and its entries, for programs of other packages that drive it without Raft.
 
-import { type Batch, decodeBatch } from "../../src/calls/format/batch.ts";
+import { type EffectBatch, decodeEffectBatch } from "../../src/calls/format/effect-batch.ts";
 import { type BatchName, decodeEntry } from "../../src/calls/format/entries.ts";
 
 export { CallLayer } from "../../src/calls/call-layer.ts";
 
-export type LoggedBatch = Batch;
+export type LoggedBatch = EffectBatch;
 
 /** Decodes a barrier, or a batch that fits one entry. */
 export function decodeProposal(bytes: Uint8Array): { name: BatchName; batch?: LoggedBatch } {
@@ -14,5 +14,5 @@ export function decodeProposal(bytes: Uint8Array): { name: BatchName; batch?: Lo
   if (entry?.type !== "fragment" || entry.position > 0 || !entry.isLast) {
     throw new Error("the entry is neither a barrier nor a whole batch");
   }
-  return { name: entry.name, batch: decodeBatch(entry.name, entry.bytes) };
+  return { name: entry.name, batch: decodeEffectBatch(entry.name, entry.bytes) };
 }

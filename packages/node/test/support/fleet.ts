@@ -42,7 +42,7 @@ export class Fleet {
   readonly clock = new VirtualClock();
   readonly network: MemoryNetwork = memoryNetwork();
   readonly instances: Instance[] = [];
-  readonly counts = { hellos: 0, lookups: 0, handshakes: 0 };
+  readonly counts = { announcements: 0, lookups: 0, handshakes: 0 };
   /** A message is dropped if this returns true. */
   isLost: (message: Message) => boolean = () => false;
   readonly #random: () => number;
@@ -168,7 +168,7 @@ export class Fleet {
         },
       },
       send: (message) => {
-        if (message.type === "hello") counts.hellos += 1;
+        if (message.type === "announcement") counts.announcements += 1;
         if (!this.isLost(message)) inner.send(message);
       },
     };

@@ -66,7 +66,7 @@ export class ScriptedCaller {
         },
         withdraw: () => false,
         noteStart: () => new CallStart(this.clock, 0),
-        committedResult: ({ numbered }) => this.logged.get(numbered?.sequence),
+        committedResult: ({ requestId }) => this.logged.get(requestId?.sequence),
       },
       forwarder: {
         submit: (attempt) => void this.attempts.push(attempt),

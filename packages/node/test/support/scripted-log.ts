@@ -7,7 +7,7 @@ import { defineState, rejection, type State, type StateLimits, table } from "@qu
 import {
   type Call,
   CallerSession,
-  type RequestId,
+  type CallIdentity,
   type CallResult,
   decodeOutcome,
   encodeBody,
@@ -198,12 +198,12 @@ export class Member {
     return attempt;
   }
 
-  send(call: Call, name: RequestId = {}): Promise<Attempt> {
+  send(call: Call, name: CallIdentity = {}): Promise<Attempt> {
     return this.submit({ type: "call", engine: TABLES, body: encodeBody(call), ...name });
   }
 
   /** Sends a call, commits everything, and returns the result. */
-  async call(call: Call, name: RequestId = {}): Promise<CallResult | undefined> {
+  async call(call: Call, name: CallIdentity = {}): Promise<CallResult | undefined> {
     const attempt = await this.send(call, name);
     await this.#log.commitAll();
     return attempt.result;
@@ -219,7 +219,7 @@ export class Member {
     return Buffer.concat([...this.layer.snapshot()]);
   }
 
-  /** Restores a snapshot from chunks of seven bytes, so that they split its pieces and headers. */
+  /** Restores a snapshot from buffers of seven bytes, so that they split its chunks and headers. */
   async restore(snapshot: Uint8Array): Promise<void> {
     async function* chunks() {
       for (let at = 0; at < snapshot.length; at += 7) yield snapshot.subarray(at, at + 7);

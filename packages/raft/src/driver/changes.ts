@@ -172,7 +172,7 @@ const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection
   },
   configurationChanged: {
     problem: "the configuration is no longer the expected one",
-    hint: "read the status again before you repeat the change",
+    hint: "read the status again before you retry the change",
   },
   notCaughtUp: {
     problem: "lacks too much of the log to vote",

@@ -1,5 +1,5 @@
 // Forwards a membership change or a leadership transfer from any member to the leader. The request
-// is sent only once: a repeated transfer would move the leadership again.
+// is sent only once: a retried transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -70,7 +70,7 @@ export class ForwardedChanges {
 
   /** Runs the request of another member. Does not reject: errors are responses too. */
   async #answer(data: Uint8Array): Promise<Uint8Array> {
-    // `decodeJson` checks the schema.
+    // `decodeJson` validates the value.
     const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) {
       return new Uint8Array(0);
@@ -108,7 +108,7 @@ export class ForwardedChanges {
     const request = Uint8Array.of(callTypes.changes, ...encodeJson({ ...task, term, timeoutMs }));
     const bytes = await this.#peers.call(leaderId, request, options);
     const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
-    // `decodeJson` checks the schema.
+    // `decodeJson` validates the value.
     const response = decodeJson(bytes, responseSchema) as Response<Result> | undefined;
     if (response?.failure !== undefined) {
       throw new QuorateError(response.failure);

@@ -1,4 +1,4 @@
-// JSON in the messages between members. A reader checks the schema, because any bytes may arrive.
+// JSON in the messages between members. A reader validates the value, because any bytes may arrive.
 
 import type { schema } from "@quorate/contracts/adapter-kit";
 
@@ -9,7 +9,7 @@ export function encodeJson(value: unknown): Uint8Array {
   return encoder.encode(JSON.stringify(value));
 }
 
-/** Returns undefined unless the bytes are JSON of the expected schema. */
+/** Returns undefined unless the bytes are JSON that matches the schema. */
 export function decodeJson(bytes: Uint8Array, expected: schema.Schema): unknown {
   try {
     const value: unknown = JSON.parse(decoder.decode(bytes));

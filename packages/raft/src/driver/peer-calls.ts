@@ -119,7 +119,7 @@ export class PeerCalls {
 
   async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
     const { nodeId, raft, send, onCall } = this.#parts;
-    // The call is dropped like a message in a full queue. The caller repeats it.
+    // The call is dropped like a message in a full queue. The caller retries it.
     if (this.#serving >= MAX_CALLS) return;
     if (!this.#received.add(from, requestId)) return;
     this.#serving += 1;
@@ -150,7 +150,7 @@ export async function dispatchCall(
 
 /**
  * Sends a question to a member: its type, and `about` as JSON. Resolves with the answer, or with
- * undefined if no JSON of the expected schema arrives in time.
+ * undefined if no JSON that matches the schema arrives in time.
  */
 export async function ask<Answer>(
   peers: Pick<PeerCalls, "call">,
@@ -158,6 +158,6 @@ export async function ask<Answer>(
 ): Promise<Answer | undefined> {
   const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
   const answer = await peers.call(to, question, { timeoutMs }).catch(() => undefined);
-  // `decodeJson` checks the schema.
+  // `decodeJson` validates the value.
   return answer && (decodeJson(answer, expected) as Answer | undefined);
 }

@@ -4,7 +4,7 @@ import type { Message } from "@quorate/contracts";
 import type { Message as RaftMessage } from "@quorate/core";
 import { raftMessageFields } from "@quorate/core/internal";
 
-/** Returns true for every message except calls and hellos. */
+/** Returns true for every message except calls and announcements. */
 export function isRaftMessage(message: Message): message is RaftMessage {
   return Object.hasOwn(raftMessageFields, message.type);
 }

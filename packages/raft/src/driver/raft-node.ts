@@ -41,7 +41,7 @@ import type {
 } from "../api.ts";
 import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } from "../errors.ts";
 import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
-import type { Leaving } from "../members/hellos/hello.ts";
+import type { Leaving } from "../members/announcements/announcement.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
 import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/placement.ts";
@@ -418,10 +418,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /**
    * Announces that this leader may block its event loop for `ms` milliseconds, so that its
-   * followers start no election. The announcement applies until the next call, or until the end of
+   * followers start no election. The notice applies until the next call, or until the end of
    * the leadership. `expectPause(0)` withdraws it.
    *
-   * Commit an entry before the pause, to be sure that a majority has received the announcement.
+   * Commit an entry before the pause, to be sure that a majority has received the notice.
    *
    * @internal
    */
@@ -636,7 +636,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     return new Replica(machine, lastApplied, {
       resume: (work) => this.#resume(work),
       onEntry: (entry, result) => this.#proposals.onApplied(entry, result),
-      onBatch: (entries) => this.#onApplied(entries),
+      onApplied: (entries) => this.#onApplied(entries),
       onInstalled: (index) => this.#proposals.onSnapshotInstalled(index),
       onIdle: () => this.#reads.answerWaiting(),
     });

@@ -74,7 +74,7 @@ type Loaded = {
   readonly identity: StoreIdentity;
 };
 
-/** Adds this run to the metadata and writes them. Throws if the metadata forbids a start. */
+/** Adds this run to the metadata and writes it. Throws if the metadata forbids a start. */
 async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<Metadata> {
   const { stored, snapshot, identity } = loaded;
   const { storage, random = secureRandom } = options;
@@ -135,7 +135,7 @@ export function clusterIdOf(
   const clusterId = clusterIdInMetadata(stored);
   if (clusterId === undefined) {
     const message =
-      "corrupt store: it has data, but its metadata with the cluster id are missing, " +
+      "corrupt store: it has data, but its metadata with the cluster id is missing, " +
       "or belong to another store";
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }

@@ -1,13 +1,10 @@
 // Applies committed entries to the state machine, and keeps the position of the last applied entry.
 //
-// The machine does one thing at a time. While it applies a batch or installs a snapshot
+// The machine does one thing at a time. While it applies entries or installs a snapshot
 // asynchronously, all other work for the machine waits here.
-//
-// A batch here is the list of entries that the core hands over at once. It is unrelated to the
-// leader's batches of calls.
 
 import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
-import { inEmptyContext, applyBatch } from "@quorate/contracts/internal";
+import { inEmptyContext, applyCommands } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";
@@ -18,7 +15,7 @@ type Host<Result> = {
   readonly resume: (work: () => void) => void;
   /** Called for each applied entry, with the result if it is a command. */
   onEntry(entry: Entry, result: Result | undefined): void;
-  readonly onBatch: (entries: readonly Entry[]) => void;
+  readonly onApplied: (entries: readonly Entry[]) => void;
   readonly onInstalled: (index: number) => void;
   /** Called between two asynchronous tasks, while the machine can answer queries. */
   readonly onIdle: () => void;
@@ -35,7 +32,7 @@ export class Replica<Query, Answer, Result> {
   /** True while `apply` or `install` is in progress. The machine must not be called then. */
   isBusy = false;
   readonly #host: Host<Result>;
-  /** The next batch. The core hands over no further batch until this batch is applied. */
+  /** The next entries. The core hands over no further entries until these are applied. */
   #committed: readonly Entry[] = [];
   /** At most one install, and after it at most one `persist`. */
   #tasks: Task[] = [];
@@ -57,22 +54,24 @@ export class Replica<Query, Answer, Result> {
     if (entries.length > 0 && this.#stopError === undefined) this.#committed = entries;
   }
 
-  /** Applies the waiting batch, unless the machine is busy. An asynchronous machine ends later. */
+  /**
+   * Applies the waiting entries, unless the machine is busy. An asynchronous machine ends later.
+   */
   apply(): void {
     const entries = this.#committed;
     if (entries.length === 0 || this.isBusy) return;
     this.#committed = [];
     const commands = entries.filter(({ kind }) => kind === "command");
-    const results = commands.length === 0 ? [] : applyBatch(this.machine, commands);
+    const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);
     if (results instanceof Promise) {
-      this.#applying = this.#stayBusy(results, (settled) => this.#finishBatch(entries, settled));
+      this.#applying = this.#stayBusy(results, (settled) => this.#finishApply(entries, settled));
       return;
     }
-    this.#finishBatch(entries, results);
+    this.#finishApply(entries, results);
   }
 
   /**
-   * Replaces the state with a snapshot that the core has adopted. Waits for a batch in progress.
+   * Replaces the state with a snapshot that the core has adopted. Waits for an `apply` in progress.
    */
   install(snapshot: StoredSnapshot, onDone: () => void): void {
     // The snapshot contains every entry that the core has handed over so far.
@@ -111,19 +110,21 @@ export class Replica<Query, Answer, Result> {
     for (const task of this.#tasks.splice(0)) task.onStop?.(error);
   }
 
-  /** Waits for a batch in progress, which may use the files of the store, and closes the store. */
+  /**
+   * Waits for an `apply` in progress, which may use the files of the store, and closes the store.
+   */
   async close(): Promise<void> {
     if (this.isBusy) await this.#applying;
     await this.machine.snapshots?.close();
   }
 
-  #finishBatch(entries: readonly Entry[], results: readonly Result[]): void {
+  #finishApply(entries: readonly Entry[], results: readonly Result[]): void {
     let position = 0;
     for (const entry of entries) {
       this.#host.onEntry(entry, entry.kind === "command" ? results[position++] : undefined);
     }
     this.last = entries.at(-1) ?? this.last;
-    this.#host.onBatch(entries);
+    this.#host.onApplied(entries);
   }
 
   async #install(snapshot: StoredSnapshot): Promise<void> {

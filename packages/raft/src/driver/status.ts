@@ -30,7 +30,10 @@ export class StatusFeed {
     this.#lastApplied = lastApplied;
   }
 
-  /** Sends the status if `isAwaitingVoters` has changed. A hello changes it without any event. */
+  /**
+   * Sends the status if `isAwaitingVoters` has changed. An announcement changes it without any
+   * event.
+   */
   onAwaitingVoters(isAwaitingVoters: boolean): void {
     if (isAwaitingVoters !== this.#sent?.isAwaitingVoters) this.onChange();
   }

@@ -11,7 +11,7 @@ import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
 
-/** This node, or the sender of a hello. */
+/** This node, or the sender of an announcement. */
 export type StorageKind = { readonly isEphemeral: boolean };
 
 /** Much longer than an election or a restart, because a stop loses the data. */

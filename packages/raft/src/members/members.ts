@@ -4,25 +4,26 @@
 //
 // The normal life of a member:
 //
-// 1. Introduce. The node sends each peer a "hello" with its cluster id, the version of its store
-//    and its address. It sends another hello whenever one of them changes.
-// 2. Form or join. An empty node adopts the cluster id of a leader. If all initial voters are
+// 1. Announce. The node sends each peer an "announcement" with its cluster id, the version of its
+//    store and its address. It sends another announcement whenever one of them changes.
+// 2. Bootstrap or join. An empty node adopts the cluster id of a leader. If all initial voters are
 //    empty, they hold a first election, and the id of the winner becomes the cluster id.
-// 3. Exchange messages. Each message carries a "stamp", a number that links it to a hello. The
-//    receiver admits the message only if it has checked that hello (`takeAdmitted` below).
+// 3. Exchange messages. Each message carries a "stamp", a number that links it to an announcement.
+//    The receiver admits the message only if it has checked that announcement (`takeAdmitted`
+//    below).
 // 4. Leave. The node announces its departure, transfers its leadership, and waits until the
 //    cluster no longer needs its vote.
 //
 // Work that is not about a single message happens in a "review" (`#review` below). A review runs
 // after each relevant event, and at deadlines.
 //
-//   hellos/     the exchange of hellos, and the admission of messages
-//   identity/   the cluster id, the history of the store, and the detection of older copies
-//   bootstrapping/    the rules by which empty nodes bootstrap a cluster or join one
-//   forks/      the suspension of a node that meets a copy of itself, or a second cluster
-//   peers/      the addresses of peers, and their discovery through DNS
-//   changes/    adding, promoting and removing members; readiness and departure
-//   conditions/ the reports for operators
+//   announcements/  the exchange of announcements, and the admission of messages
+//   identity/       the cluster id, the history of the store, and the detection of older copies
+//   bootstrap/      the rules by which empty nodes bootstrap a cluster or join one
+//   forks/          the suspension of a node that meets a copy of itself, or a second cluster
+//   peers/          the addresses of peers, and their discovery through DNS
+//   changes/        adding, promoting and removing members; readiness and departure
+//   conditions/     the reports for operators
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
@@ -33,12 +34,12 @@ import { addressChanges } from "./changes/address-changes.ts";
 import { AutomaticChanges } from "./changes/automatic-changes.ts";
 import { Departure } from "./changes/departure.ts";
 import { Suspension } from "./forks/suspension.ts";
-import { admissionOf, type Receiver } from "./hellos/admission.ts";
-import { Contacts } from "./hellos/contacts.ts";
-import type { Leaving } from "./hellos/hello.ts";
-import { HelloExchange } from "./hellos/hello-exchange.ts";
-import { RETRY_MS } from "./hellos/hello-timer.ts";
-import { type Received, WaitingMessages } from "./hellos/waiting-messages.ts";
+import { admissionOf, type Receiver } from "./announcements/admission.ts";
+import { Contacts } from "./announcements/contacts.ts";
+import type { Leaving } from "./announcements/announcement.ts";
+import { AnnouncementExchange } from "./announcements/exchange.ts";
+import { RETRY_MS } from "./announcements/timer.ts";
+import { type Received, WaitingMessages } from "./announcements/waiting-messages.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
 import { Notebook, type Metadata } from "./identity/metadata.ts";
@@ -78,7 +79,7 @@ export class Members {
   readonly #contacts: Contacts;
   readonly #deployment: Deployment;
   readonly #identity: Identity;
-  readonly #hellos: HelloExchange;
+  readonly #announcements: AnnouncementExchange;
   readonly #departure: Departure;
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
@@ -93,7 +94,7 @@ export class Members {
   #sentTerm: number;
   /** True once this process has admitted a message. */
   #hasTakenPart = false;
-  /** See `Hello.hasPromised`. */
+  /** See `Announcement.hasPromised`. */
   #hasPromised = false;
   #leaderlessSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
@@ -128,7 +129,7 @@ export class Members {
     this.#succession = new Succession(notebook, contacts);
     this.#suspension = new Suspension({ ...shared, deployment, notebook, onChange });
     this.#conditions = new Conditions({ ...shared, deployment, suspension: this.#suspension });
-    this.#hellos = new HelloExchange({
+    this.#announcements = new AnnouncementExchange({
       ...shared,
       incarnation: options.incarnation,
       random: options.random,
@@ -216,17 +217,17 @@ export class Members {
   }
 
   /**
-   * Handles the received hellos, and returns the other messages that are admitted. Throws
+   * Handles the received announcements, and returns the other messages that are admitted. Throws
    * `QUORATE_STORE_OUTDATED` if a peer reports that this store is an older copy.
    */
   takeAdmitted(nowMs: number): readonly Admitted[] {
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const message of inbox) {
-      if (message.type === "hello") {
+      if (message.type === "announcement") {
         const isNew = this.#contacts.of(message.from).length === 0;
         if (isNew) this.#deployment.peerDiscovery?.onNewContact(message.from);
-        this.#hellos.receive(message, nowMs);
+        this.#announcements.receive(message, nowMs);
         this.#reviewSoon();
       }
     }
@@ -293,7 +294,7 @@ export class Members {
 
   /** Throws `QUORATE_LOG_CORRUPT`. Called if this store lacks entries that it has acknowledged. */
   onLostEntries(leaderId: NodeId, nowMs: number): never {
-    this.#hellos.announceOlderCopy(nowMs);
+    this.#announcements.announceOlderCopy(nowMs);
     throw lostEntries(leaderId, this.#loop.raft.status());
   }
 
@@ -301,7 +302,7 @@ export class Members {
   leave(step: Leaving, nowMs: number): Promise<void> {
     const complete = this.#departure.begin(step, nowMs);
     // Send the announcement now. A node that does not have to wait stops before its next turn.
-    this.#hellos.send(nowMs);
+    this.#announcements.send(nowMs);
     this.#continueDeparture(nowMs);
     this.#reviewSoon();
     return complete;
@@ -333,10 +334,10 @@ export class Members {
     this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
       // A new connection may lead to another process, or to a machine that was set back.
-      this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);
+      this.#peers.get(event.peer)?.announcementTimer.sendNow(nowMs);
     } else if (event.type === "brokerConnected") {
       this.#succession.isOverBroker = true;
-      for (const { helloTimer } of this.#peers.all()) helloTimer.sendNow(nowMs);
+      for (const { announcementTimer } of this.#peers.all()) announcementTimer.sendNow(nowMs);
     } else if (event.type === "peerUnreachable" || event.type === "peerDisconnected") {
       this.#peers.get(event.peer)?.route.onFailure();
       const hasEnded = event.code === "QUORATE_PEER_UNREACHABLE" && raft.options.timing.adaptive;
@@ -345,9 +346,9 @@ export class Members {
     this.#reviewSoon();
   }
 
-  /** Admits a message or drops it, unless it must wait for a hello or for the disk. */
+  /** Admits a message or drops it, unless it must wait for an announcement or for the disk. */
   #handle(message: Received, nowMs: number): "done" | "waits" {
-    if (message.type === "hello" || this.#suspension.isSuspended) return "done";
+    if (message.type === "announcement" || this.#suspension.isSuspended) return "done";
     const sender = this.#contacts.withStamp(message.from, message.stamp, nowMs);
     const admission = admissionOf(message, sender, this.#receiver);
     if (admission === "accept") {
@@ -357,18 +358,18 @@ export class Members {
       this.#hasTakenPart = true;
       this.#admitted.push(message);
     } else if (admission !== "needsDisk") {
-      // A hello requests the sender's hello, or tells the sender why it is rejected.
-      this.#peers.keep(message.from, nowMs)?.helloTimer.sendSoon(nowMs);
-      this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
+      // An announcement requests the sender's announcement, or tells the sender why it is rejected.
+      this.#peers.keep(message.from, nowMs)?.announcementTimer.sendSoon(nowMs);
+      this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#announcements.nextDeadline());
     }
-    return admission === "needsDisk" || admission === "needsHello" ? "waits" : "done";
+    return admission === "needsDisk" || admission === "needsAnnouncement" ? "waits" : "done";
   }
 
   #continueDeparture(nowMs: number): void {
     if (!this.isLeaving) return;
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
     this.#departure.tick(leaderlessMs, nowMs);
-    this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
+    this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#announcements.nextDeadline());
   }
 
   #reviewSoon(): void {
@@ -389,7 +390,7 @@ export class Members {
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
     const hasPassingConditions = this.#conditions.review(nowMs, { leaderlessMs });
     this.#peers.expire(nowMs);
-    this.#hellos.send(nowMs);
+    this.#announcements.send(nowMs);
     const isMoving = this.#proposeAddressChanges();
     const isUnsettled =
       isSearching || hasPassingConditions || isMoving || this.#suspension.isUnsettled;
@@ -402,13 +403,13 @@ export class Members {
       discoveryAtMs ?? Number.POSITIVE_INFINITY,
       identity.nextDeadline(nowMs),
       this.#peers.nextDeadline(),
-      this.#hellos.nextDeadline(),
+      this.#announcements.nextDeadline(),
     );
   }
 
   /**
-   * Sends hellos to all peers once a second while this node has no leader. Returns true during that
-   * time.
+   * Sends announcements to all peers once a second while this node has no leader. Returns true
+   * during that time.
    *
    * The peers of a node with data may have lost their disks. They must learn that data exists
    * before they bootstrap a new cluster. An empty node needs recent replies to decide what to do.
@@ -419,9 +420,9 @@ export class Members {
     this.#leaderlessSinceMs = hasLeader ? undefined : (this.#leaderlessSinceMs ?? nowMs);
     if (this.#leaderlessSinceMs === undefined) return false;
     this.#peers.keepListed(nowMs);
-    // Send no hellos during an ordinary election, which takes less than a second.
+    // Send no announcements during an ordinary election, which takes less than a second.
     if (hasData && nowMs - this.#leaderlessSinceMs < RETRY_MS) return true;
-    for (const { helloTimer } of this.#peers.all()) helloTimer.poll(nowMs);
+    for (const { announcementTimer } of this.#peers.all()) announcementTimer.poll(nowMs);
     return true;
   }
 

@@ -91,7 +91,7 @@ const storesSchema = schema.object<Stores>({
 
 /**
  * Reads the data of a stopped server. The `stores` must not be loaded yet. Loading them may repair
- * the corruption of a crash, so pass a copy if the original must not change.
+ * the damage from a crash, so pass a copy if the original must not change.
  *
  * Rejects with `QUORATE_LOG_CORRUPT` if the store is corrupted, with `QUORATE_ARGUMENT_INVALID` if
  * it is empty, and with `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters.

@@ -14,7 +14,7 @@ const PROBE_MS = 500;
 /** The longest wait for the response to a chunk that a later request has overtaken. */
 const MAX_PATIENCE_MS = 4_000;
 
-/** A part of a snapshot. `endBytes` is exclusive. */
+/** A byte range of a snapshot. `endBytes` is exclusive. */
 export type ByteRange = { readonly offsetBytes: number; readonly endBytes: number };
 
 type Request = { readonly sequence: number; readonly sentAtMs: number };
@@ -92,7 +92,7 @@ export class SnapshotWindow {
     return this.#probe.sequence;
   }
 
-  /** Handles a response. Responses may be lost, repeated and reordered. */
+  /** Handles a response. Responses may be lost, duplicated and reordered. */
   onResponse({ sequence, receivedBytes }: SnapshotResponse, nowMs: number): void {
     const isCurrent = this.#restartedAt < sequence && sequence <= this.#lastSent;
     const isInside = receivedBytes === 0 || receivedBytes < this.#options.sizeBytes;

@@ -55,8 +55,8 @@ class SnapshottingMachine<Query, Answer, Result>
     this.#clock = clock;
   }
 
-  apply(batch: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]> {
-    return this.#machine.apply(batch);
+  apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]> {
+    return this.#machine.apply(commands);
   }
 
   query(query: Query): Answer {

@@ -96,7 +96,7 @@ test("a command at which the state machine fails stops every server, again after
     expect(failure).toMatchObject({
       code: "QUORATE_APPLY_FAILED",
       detail: expect.stringContaining(
-        'cannot read bad; the batch was the command at index 2 ("bad")',
+        'cannot read bad; it received the command at index 2 ("bad")',
       ),
       hint: expect.stringContaining(
         "deploy a state machine to all servers that returns a result for this command",

@@ -57,14 +57,14 @@ async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
 /** Starts the only member of the new cluster, and returns its state machine when it leads. */
 async function restart(id: string, disk: MemoryDisk): Promise<WordList> {
   const stateMachine = new WordList();
-  const founded = {
+  const restoredOptions = {
     cluster: "words-2",
     members: membersOf([id]),
     storage: memoryLogStorage(disk),
     snapshots: { store: memorySnapshotStore(disk) },
     stateMachine,
   };
-  await cluster.start(id, founded);
+  await cluster.start(id, restoredOptions);
   await cluster.elect();
   await cluster.clock.run(50);
   return stateMachine;

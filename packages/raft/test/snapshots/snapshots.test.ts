@@ -312,7 +312,7 @@ test("P61 the entries after a snapshot stay in the log while that snapshot is be
   const outruns = reportsOf(leader, "snapshotOutrun");
   await write(leader, 100);
   expect(outruns).toEqual([]);
-  expect(modeOf(leader, down), "the disk has not delivered a piece yet").toBe("snapshot");
+  expect(modeOf(leader, down), "the disk has not delivered a chunk yet").toBe("snapshot");
   expect(latestIndex(leader), "newer snapshots are taken").toBeGreaterThan(sentIndex);
   expect(leader.currentStatus().firstIndex).toBeLessThanOrEqual(sentIndex + 1);
   release();
@@ -324,7 +324,7 @@ test("P61 a peer that takes too long does not keep the log growing, and is sent 
   const { leader, down, sentIndex, release } = await stalledTransfer({ pinnedBytes: 2 ** 18 });
   const outruns = reportsOf(leader, "snapshotOutrun");
   await write(leader, 100, "x".repeat(2 ** 13));
-  expect(modeOf(leader, down), "the disk has not delivered a piece yet").toBe("snapshot");
+  expect(modeOf(leader, down), "the disk has not delivered a chunk yet").toBe("snapshot");
   const { firstIndex, lastIndex } = leader.currentStatus();
   expect(firstIndex).toBeGreaterThan(sentIndex + 1);
   expect(outruns.at(-1)).toMatchObject({

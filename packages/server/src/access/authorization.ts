@@ -8,7 +8,7 @@ import { type Call, changesPath, emptyQuery, rowsPath } from "@quorate/state/int
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 
-/** The details that a node has about the sender of a request. */
+/** The information that a node has about the sender of a request. */
 export type CallerDetails = {
   /** The name of the sender's token or certificate in `access`, or `anonymous` with open access. */
   readonly name: string;

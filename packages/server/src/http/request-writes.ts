@@ -1,7 +1,7 @@
 // Records whether an HTTP request may have changed the cluster.
 //
 // The outcome `none` promises that a request has had no effect and will have none, so a client may
-// repeat it. The error that ends a request cannot prove that. A handler may have caught the failure
+// retry it. The error that ends a request cannot prove that. A handler may have caught the failure
 // of an earlier write, a write may still be in flight, and a handler continues after a timeout.
 
 import type { ServerResponse } from "node:http";

@@ -21,7 +21,7 @@ export type Fields = Readonly<Record<string, StandardSchema>>;
  */
 export type Responses = Readonly<Record<number, StandardSchema | string | null>>;
 
-/** The details that one middleware contributes to the description of its route. */
+/** The facts that one middleware contributes to the description of its route. */
 export type Declaration = {
   readonly summary?: string;
   readonly role?: Role;
@@ -47,7 +47,7 @@ export type ListedRoute = {
 
 const declarations = new WeakMap<object, Declaration>();
 
-/** Records the details that a middleware contributes, and returns the middleware. */
+/** Records the facts that a middleware contributes, and returns the middleware. */
 export function declaring<Middleware extends object>(
   declaration: Declaration,
   middleware: Middleware,

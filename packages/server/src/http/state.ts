@@ -16,7 +16,7 @@ import {
   errorOf,
   type InputOf,
   queryCallers,
-  type RequestId,
+  type CallIdentity,
   traced,
   traceparentsOf,
 } from "@quorate/state/internal";
@@ -34,7 +34,7 @@ import {
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
 import { type AnswerDetails, hasClientLeft, scopeOf } from "./context.ts";
-import { requestIdOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
+import { callIdentityOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
 import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
 import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
@@ -211,7 +211,7 @@ async function runRequest(
   const { node } = scope.service;
   const { permissions } = scope.caller;
   const calls = "path" in call ? [call] : call;
-  let name: RequestId = requestIdOf(c) ?? {};
+  let name: CallIdentity = callIdentityOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
   const traceparents = traceparentsOf(traceparent);
   let result: CallResult;
@@ -257,7 +257,7 @@ function latestDetails(c: Context): AnswerDetails {
   );
 }
 
-/** Turns the details of a command's rejection into details, which become members of the problem. */
+/** Turns the details of a command's rejection into members of the problem. */
 function explainRejection(service: Service, error: QuorateError): QuorateError {
   if (!("rejection" in error.details)) return error;
   const given = error.details["rejection"];

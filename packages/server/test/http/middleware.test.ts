@@ -373,7 +373,7 @@ test.each([
   ["QUORATE_NOT_FOUND", 404],
   ["QUORATE_NO_LEADER", 504],
   ["QUORATE_NOT_LEADER", 504],
-])("%s after a write does not invite a repetition", async (code, status) => {
+])("%s after a write does not invite a retry", async (code, status) => {
   const routes = new Hono().use(async (_c, next) => {
     await next();
     throw new QuorateError<string>({ code, message: "Too late.", hint: "", retryable: true });

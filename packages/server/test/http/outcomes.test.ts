@@ -169,7 +169,7 @@ test.each([
   ["an HTTPException with 308", new HTTPException(308)],
   ["an HTTPException with 408", new HTTPException(408)],
   ["an HTTPException with 503", new HTTPException(503)],
-])("%s after a write does not invite a repetition", async (_kind, error) => {
+])("%s after a write does not invite a retry", async (_kind, error) => {
   const { post } = await start({ routes: new Hono().post("/own", failingAfter(write, error)) });
   const response = await post();
   expect([response.status, response.headers.get("retry-after")]).toEqual([504, null]);
@@ -267,7 +267,7 @@ test.each([
   });
   const { node, url } = await start({ routes });
   await using client = connect<Shop>({ endpoints: [url] });
-  // The client repeats the call in its session, and receives the first answer.
+  // The client retries the call in its session, and receives the first answer.
   expect(await client.call.counters.add(hit)).toBe(1);
   expect(hasFailed).toBe(true);
 });

@@ -1,5 +1,5 @@
-// Checks two properties of an application's committed batches: `elapsedMs` follows the true time,
-// and revisions are unique.
+// Checks two properties of an application's committed effect batches: `elapsedMs` follows the true
+// time, and revisions are unique.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import type { ReplicatedState } from "@quorate/node/internal";

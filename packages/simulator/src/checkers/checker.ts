@@ -14,7 +14,7 @@ import type {
 import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { MemberSettings } from "../options/member-settings.ts";
 import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
-import type { Repeatable } from "../workload/operation.ts";
+import type { Retryable } from "../workload/operation.ts";
 
 /** A node as the checkers see it. */
 export type ObservedNode = {
@@ -53,8 +53,8 @@ export type ClientCommand = {
   readonly operation: number;
   readonly client: number;
   readonly data: Uint8Array;
-  /** Set only if the client may repeat the operation. */
-  readonly repeatable?: Repeatable<unknown> | undefined;
+  /** Set only if the client may retry the operation. */
+  readonly retryable?: Retryable<unknown> | undefined;
   /** Returns true once the client has received a result or has given up. */
   readonly isOver: () => boolean;
 };

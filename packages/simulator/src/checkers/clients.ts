@@ -46,7 +46,7 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // A repeated operation takes effect once. Every repetition gets the same answer on every server,
+  // A retried operation takes effect once. Every retry gets the same answer on every server,
   // until the client has received the answer or its session expires. Thesis 6.3.
   "exactly once": ({ report }) => {
     const attempts = new Map<Uint8Array, ClientCommand>();
@@ -55,19 +55,19 @@ export const clientCheckers: Checkers = {
     const expiredAt = new Map<number, number>();
     return {
       onAttempt: (command) => {
-        if (command.repeatable !== undefined) attempts.set(command.data, command);
+        if (command.retryable !== undefined) attempts.set(command.data, command);
       },
       onApply: ({ id }, { index, data }, result) => {
         const command = attempts.get(data);
-        if (command?.repeatable === undefined) return;
-        const { operation, repeatable, isOver } = command;
+        if (command?.retryable === undefined) return;
+        const { operation, retryable, isOver } = command;
         const expired = Math.min(index, expiredAt.get(operation) ?? index);
-        if (repeatable.isExpired?.(result)) {
+        if (retryable.isExpired?.(result)) {
           expiredAt.set(operation, expired);
           return;
         }
         const what = `operation ${operation}`;
-        const answer = repeatable.answer(result);
+        const answer = retryable.answer(result);
         if (answer === undefined) {
           if (!isOver()) report(`${id} discarded the answer to ${what} while its client waits`);
           return;

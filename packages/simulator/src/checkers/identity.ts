@@ -58,7 +58,7 @@ export const identityCheckers: Checkers = {
     const foreign = new Map<NodeId, Map<NodeId, boolean>>();
     return {
       onReceive: ({ id, clusterId, log }, message) => {
-        if (message.type === "hello") return;
+        if (message.type === "announcement") return;
         const isForeign = log.hasData && (senders.get(message.stamp) ?? clusterId) !== clusterId;
         const peers = foreign.get(id);
         peers?.set(message.from, isForeign && peers.get(message.from) !== false);
@@ -66,7 +66,7 @@ export const identityCheckers: Checkers = {
       onStart: ({ id }) => foreign.set(id, new Map()),
       onRevert: ({ id }) => foreign.delete(id),
       onSend: ({ id, clusterId, log }, message) => {
-        if (message.type === "hello") return;
+        if (message.type === "announcement") return;
         if (!senders.has(message.stamp)) {
           senders.set(message.stamp, log.hasData ? clusterId : undefined);
         }

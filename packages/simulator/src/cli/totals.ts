@@ -52,8 +52,8 @@ function addCounts(a: Counts, b: Counts): Counts {
   );
 }
 
-/** The register workload has no sessions and repeats no operation, so these counters stay 0. */
-const notWithRegisters: readonly string[] = ["repetitions", "expiredSessions"];
+/** The register workload has no sessions and retries no operation, so these counters stay 0. */
+const notWithRegisters: readonly string[] = ["retries", "expiredSessions"];
 
 /** Counters that need at least two builds. */
 const onlyWithBuilds: readonly string[] = [

@@ -1,5 +1,5 @@
-// Tracks which cluster id is the current one. A run can lose its cluster and form another, and each
-// of these clusters is called a life.
+// Tracks which cluster id is the current one. A run can lose its cluster and bootstrap another, and
+// each of these clusters is called a life.
 //
 // A life begins with a first election or with a restore. It ends when its majority is lost or the
 // operator abandons it. Nodes with the data of an ended life may still run beside the current life.

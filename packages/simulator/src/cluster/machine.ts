@@ -406,7 +406,8 @@ export class Machine implements ObservedNode {
       boot.mayStop = true;
       reached.oldCopiesRejected += 1;
     }
-    // A leader's heartbeat can show the missing entries before a hello shows the old generation.
+    // A leader's heartbeat can show the missing entries before an announcement shows the old
+    // generation.
     if (event.code === "QUORATE_LOG_CORRUPT" && boot.isReverted) boot.mayStop = true;
     if (event.code === "QUORATE_CLUSTER_MISMATCH" && mayBeOutvoted(this, machines)) {
       boot.mayStop = true;

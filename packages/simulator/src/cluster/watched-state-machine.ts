@@ -6,14 +6,14 @@
 // needs many chunks.
 
 import type { CommittedCommand, EntryId, SnapshotContent, StateMachine } from "@quorate/contracts";
-import { snapshotBytes, snapshotChunks, applyBatch } from "@quorate/contracts/internal";
+import { snapshotBytes, snapshotChunks, applyCommands } from "@quorate/contracts/internal";
 
 /** The size of the applied index at the start of a snapshot's header. */
 const INDEX_BYTES = 8;
 
 /** The simulator passes queries and results on without reading them. */
 type Machine = StateMachine<unknown, unknown, unknown>;
-type Batch = readonly CommittedCommand[];
+type Commands = readonly CommittedCommand[];
 type Results = readonly unknown[];
 
 /** The methods of a state machine that may be asynchronous. */
@@ -35,7 +35,7 @@ type Watcher = {
 };
 
 export class WatchedStateMachine implements Machine {
-  /** If true, the next batch throws after half of its commands. That half is not reported. */
+  /** If true, the next `apply` throws after half of its commands. That half is not reported. */
   throwsNext = false;
   /** The error that the user's state machine threw in `apply`. */
   failure: unknown;
@@ -58,23 +58,25 @@ export class WatchedStateMachine implements Machine {
     return this as never;
   };
 
-  apply(batch: Batch): Results | Promise<Results> {
+  apply(commands: Commands): Results | Promise<Results> {
     this.#checkIdle("apply");
     const pause = this.#watcher.pause("apply");
     const mustThrow = this.throwsNext && this.#watcher.process.isAlive;
     this.throwsNext = false;
-    const half = Math.floor(batch.length / 2);
-    const first = this.#applyPart(pause !== undefined || mustThrow ? batch.slice(0, half) : batch);
+    const half = Math.floor(commands.length / 2);
+    const first = this.#applyPart(
+      pause !== undefined || mustThrow ? commands.slice(0, half) : commands,
+    );
     if (pause === undefined && !(first instanceof Promise)) {
       if (mustThrow) this.#throw();
-      return this.#report(batch, first);
+      return this.#report(commands, first);
     }
     return this.#during("apply", async () => {
       const results = await first;
       await pause;
       if (mustThrow) this.#throw();
-      const rest = await this.#applyPart(batch.slice(results.length));
-      return this.#report(batch, [...results, ...rest]);
+      const rest = await this.#applyPart(commands.slice(results.length));
+      return this.#report(commands, [...results, ...rest]);
     });
   }
 
@@ -118,23 +120,24 @@ export class WatchedStateMachine implements Machine {
     return INDEX_BYTES + this.#watcher.ballastBytes;
   }
 
-  #applyPart(commands: Batch): Results | Promise<Results> {
+  #applyPart(commands: Commands): Results | Promise<Results> {
     const noteFailure = (error: unknown): never => {
       this.failure = error;
       throw error;
     };
     try {
-      const results = commands.length === 0 ? [] : applyBatch(this.#machine, commands);
+      const results = commands.length === 0 ? [] : applyCommands(this.#machine, commands);
       return results instanceof Promise ? results.catch(noteFailure) : results;
     } catch (error) {
       return noteFailure(error);
     }
   }
 
-  #report(batch: Batch, results: Results): Results {
+  #report(commands: Commands, results: Results): Results {
     const { process, onApply } = this.#watcher;
-    this.appliedIndex = batch.at(-1)?.index ?? this.appliedIndex;
-    if (process.isAlive) batch.forEach((command, position) => onApply(command, results[position]));
+    this.appliedIndex = commands.at(-1)?.index ?? this.appliedIndex;
+    if (process.isAlive)
+      commands.forEach((command, position) => onApply(command, results[position]));
     return results;
   }
 

@@ -78,7 +78,7 @@ export type Action =
     }
   /** Deletes the snapshot file. */
   | { readonly fault: "lostSnapshot"; readonly node: string }
-  /** The state machine throws in the middle of its next batch. */
+  /** The state machine throws in the middle of its next `apply`. */
   | { readonly fault: "applyError"; readonly node: string }
   /** Restarts the process on an empty disk. */
   | { readonly fault: "wipe"; readonly node: string; readonly downMs: number }

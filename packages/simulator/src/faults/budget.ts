@@ -74,7 +74,7 @@ export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): b
   });
 }
 
-/** True if the metadata of `witness` have a later generation of this store of the server `id`. */
+/** True if the metadata of `witness` has a later generation of this store of the server `id`. */
 function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
   const { peers = [] } = witness.parsedMetadata;
   const known = peers.find(

@@ -50,7 +50,7 @@ export const faultClasses: readonly FaultClass[] = [
     "a machine is suspended, and its monotonic clock with it": ["suspend"],
     "clocks run apart": ["clockDrift", "leaseReads"],
     "the event loop is late": ["slowLoop", "pause"],
-    "a state machine throws in the middle of a batch": ["applyError", "applyFailures"],
+    "a state machine throws in the middle of apply": ["applyError", "applyFailures"],
     "a state machine applies slowly, and its process dies meanwhile": [
       "slowApply",
       "crashesInApply",
@@ -70,9 +70,9 @@ export const faultClasses: readonly FaultClass[] = [
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRejected"],
     "a machine is set back with its memory": ["revert", "machinesReverted"],
-    "snapshot chunks are lost, repeated, or mixed with those of another snapshot": [
+    "snapshot chunks are lost, duplicated, or mixed with those of another snapshot": [
       "chunksLost",
-      "chunksRepeated",
+      "chunksDuplicated",
       "chunksMixed",
     ],
   }),
@@ -90,8 +90,8 @@ export const faultClasses: readonly FaultClass[] = [
     "all processes die in the middle of a change": ["restartsMidChange"],
   }),
   ...classesOf("client", {
-    "a client repeats an unanswered operation": ["repetitions"],
-    "a client repeats an operation after its session has expired": ["expiredSessions"],
+    "a client retries an unanswered operation": ["retries"],
+    "a client retries an operation after its session has expired": ["expiredSessions"],
     "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
     "calls end without effect, or with an unknown outcome": [
       "definiteRejections",

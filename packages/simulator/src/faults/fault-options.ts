@@ -72,7 +72,7 @@ const kinds = {
   /** Times a minute: a disk loses its snapshot file. Limited like `bitRot`. */
   lostSnapshot: { usual: 1, max: 600 },
   /**
-   * Times a minute: a state machine throws in the middle of a batch, as when memory runs out. The
+   * Times a minute: a state machine throws in the middle of `apply`, as when memory runs out. The
    * node must stop.
    */
   applyError: { usual: 2, max: 600 },
@@ -97,7 +97,7 @@ const kinds = {
   wipeInitialVoters: { usual: 1, max: 600 },
   /** Times a minute: an operator creates a new cluster from the data of one node. */
   recover: { usual: 1, max: 600 },
-  /** Probability that a state machine pauses in the middle of a batch, for up to 1 s. */
+  /** Probability that a state machine pauses in the middle of `apply`, for up to 1 s. */
   slowApply: { usual: 0.2, max: 1 },
   /** Probability that a state machine pauses for up to 3 s while it installs a snapshot. */
   slowInstall: { usual: 0.4, max: 1 },

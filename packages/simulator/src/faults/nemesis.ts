@@ -192,7 +192,7 @@ export class Nemesis {
       case "misdirectedWrite":
       case "lostSnapshot":
         // The node detects the corruption at its next start.
-        if (corruption(disk, action)) machine.start();
+        if (corrupt(disk, action)) machine.start();
         return true;
       case "foreignStore":
         return this.operator.mountForeignStore(machine, action);
@@ -304,7 +304,7 @@ function stretched(action: Action, factor: number): Action {
 }
 
 /** Corrupts a disk. Returns false if the disk does not have the entry or the snapshot. */
-function corruption(
+function corrupt(
   disk: Disk,
   action: ActionOf<"bitRot" | "misdirectedWrite" | "lostSnapshot">,
 ): boolean {

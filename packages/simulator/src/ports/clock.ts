@@ -102,8 +102,8 @@ export class ProcessClock implements Clock {
     this.#process.postTurn(() => {
       const before = this.#readings;
       callback();
-      // A node defers both the turns of its loop and the slices of a snapshot. Only a turn reads
-      // the clock. The checkers must not inspect the node after a slice, which runs between two
+      // A node defers both the turns of its loop and the chunks of a snapshot. Only a turn reads
+      // the clock. The checkers must not inspect the node after a chunk, which runs between two
       // turns.
       return this.#readings > before;
     });

@@ -69,7 +69,7 @@ export class Disk {
   }
 
   /**
-   * Corruptions or removes the snapshot. Returns false if there is no snapshot, or if a missing
+   * Corrupts or removes the snapshot. Returns false if there is no snapshot, or if a missing
    * snapshot would do no harm because the log is complete.
    */
   corruptSnapshot(how: "corrupted" | "missing"): boolean {

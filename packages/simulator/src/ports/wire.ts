@@ -46,7 +46,9 @@ function withSameData(read: Message, sent: Message): Message {
   return { ...read, entries };
 }
 
-/** Counts the snapshot chunks that are lost, repeated, or mixed with those of another snapshot. */
+/**
+ * Counts the snapshot chunks that are lost, duplicated, or mixed with those of another snapshot.
+ */
 export class ChunkCounter {
   readonly #counters: ReachedCounters;
   /** The transfer that each receiver has seen last. */
@@ -73,7 +75,7 @@ export class ChunkCounter {
     }
     const transfer =
       before?.name === name ? before : { name, offsets: new Set<number>(), isWhole: false };
-    if (transfer.offsets.has(offsetBytes)) this.#counters.chunksRepeated += 1;
+    if (transfer.offsets.has(offsetBytes)) this.#counters.chunksDuplicated += 1;
     transfer.offsets.add(offsetBytes);
     transfer.isWhole ||= offsetBytes + data.byteLength >= sizeBytes;
     this.#transfers.set(to, transfer);

@@ -1,5 +1,5 @@
 // The simulated clients. Each client sends one operation at a time to the node that it considers
-// the leader, and records the result. It repeats an operation only if that is `repeatable`, because
+// the leader, and records the result. It retries an operation only if that is `retryable`, because
 // the first attempt may still take effect.
 //
 // Like a real client, a client keeps the first cluster id that it meets. Another id ends its call
@@ -19,8 +19,8 @@ import type { Json, Operation, Workload } from "./operation.ts";
 const CALL_TIMEOUT_MS = 1_000;
 /** How long a client waits for any answer. */
 const TIMEOUT_MS = 1_500;
-/** For how long a client repeats an operation. */
-const REPEAT_MS = 6_000;
+/** For how long a client retries an operation. */
+const RETRY_MS = 6_000;
 /** The longest pause between two attempts. */
 const PAUSE_MS = 100;
 
@@ -169,7 +169,7 @@ export class Clients {
     const isWrite = "command" in operation;
     // Each attempt has its own copy, because checkers identify commands by their array.
     const bytes = isWrite
-      ? { data: operation.command.slice(), repeatable: operation.repeatable }
+      ? { data: operation.command.slice(), retryable: operation.retryable }
       : { data: new Uint8Array() };
     const command = {
       ...bytes,
@@ -273,13 +273,13 @@ export class Clients {
       return;
     }
     if (reply === "info") call.isUnknown = true;
-    const mayRepeat =
-      "command" in operation && operation.repeatable && world.nowMs - call.begunMs <= REPEAT_MS;
-    if (!mayRepeat || call.hasMetOtherCluster) {
+    const mayRetry =
+      "command" in operation && operation.retryable && world.nowMs - call.begunMs <= RETRY_MS;
+    if (!mayRetry || call.hasMetOtherCluster) {
       this.#end(call, { type: call.isUnknown ? "info" : "rejected" });
       return;
     }
-    world.reached.repetitions += 1;
+    world.reached.retries += 1;
     if (!client.target.isLeader) client.target = client.random.pick(machines);
     world.after(client.random.between(0, PAUSE_MS), () => this.#attempt(call));
   }

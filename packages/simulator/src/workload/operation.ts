@@ -34,13 +34,13 @@ export type CommandOperation<Result> = Description & {
   /** Converts the result for the history. Default: `ok`, with the result as the value. */
   readonly record?: (result: Result) => Recorded;
   /**
-   * Set it if the state machine recognises repetitions. The client then repeats the command, at any
-   * node, until it is answered. All repetitions must have the same {@link Repeatable.answer}.
+   * Set it if the state machine recognises duplicates. The client then retries the command, at any
+   * node, until it is answered. All attempts must have the same {@link Retryable.answer}.
    */
-  readonly repeatable?: Repeatable<Result>;
+  readonly retryable?: Retryable<Result>;
 };
 
-export type Repeatable<Result> = {
+export type Retryable<Result> = {
   /**
    * Returns the answer in a result as a string. Returns undefined if the state machine has
    * discarded the answer, as it may after an acknowledgement.

@@ -19,8 +19,8 @@ export type RegisterResult = { readonly changed: boolean };
 export class Registers implements StateMachine<string, Json, RegisterResult> {
   #values = new Map<string, Json>();
 
-  apply(batch: readonly CommittedCommand[]): readonly RegisterResult[] {
-    return batch.map(({ data }) => this.#execute(readCommand(data)));
+  apply(commands: readonly CommittedCommand[]): readonly RegisterResult[] {
+    return commands.map(({ data }) => this.#execute(readCommand(data)));
   }
 
   query(key: string): Json {

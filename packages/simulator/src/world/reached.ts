@@ -29,8 +29,8 @@ export const nothingReached = {
   failStops: 0,
   /** A proposal was replaced by another entry, and its client received that error. */
   proposalsDropped: 0,
-  /** Clients repeated an operation. Only in workloads with repeatable operations. */
-  repetitions: 0,
+  /** Clients retried an operation. Only in workloads with retryable operations. */
+  retries: 0,
   /** An operation ended with an unknown outcome. */
   unknownOutcomes: 0,
   /** Linearizable reads that were answered. */
@@ -77,8 +77,8 @@ export const nothingReached = {
   lostStoreMessages: 0,
   /** Lost snapshot chunks. */
   chunksLost: 0,
-  /** Repeated snapshot chunks. */
-  chunksRepeated: 0,
+  /** Duplicated snapshot chunks. */
+  chunksDuplicated: 0,
   /** Snapshot chunks that arrived among those of another snapshot. */
   chunksMixed: 0,
   /** A removed server requested votes. */
@@ -91,12 +91,12 @@ export const nothingReached = {
   restartsMidChange: 0,
   /** A state machine threw an error. */
   applyFailures: 0,
-  /** A process crashed in the middle of an asynchronous batch. */
+  /** A process crashed in the middle of an asynchronous `apply`. */
   crashesInApply: 0,
   /** A process crashed while its state machine installed a snapshot. */
   crashesInInstall: 0,
   /**
-   * A client repeated an operation after its session had expired. Only in workloads with sessions.
+   * A client retried an operation after its session had expired. Only in workloads with sessions.
    */
   expiredSessions: 0,
   /** Operations that were rejected with the guarantee that they have no effect. */
@@ -148,7 +148,7 @@ export function corruptionIn(reached: ReachedCounters): Partial<ReachedCounters>
     tornWrites,
     reorderedMessages,
     lostStoreMessages,
-    chunksRepeated,
+    chunksDuplicated,
     chunksMixed,
   } = reached;
   return {
@@ -156,7 +156,7 @@ export function corruptionIn(reached: ReachedCounters): Partial<ReachedCounters>
     tornWrites,
     reorderedMessages,
     lostStoreMessages,
-    chunksRepeated,
+    chunksDuplicated,
     chunksMixed,
   };
 }

@@ -1,11 +1,11 @@
 // The program of the ledger. Each member makes calls of its own, and passes on the requests of one
-// outside client, which repeats them at any later time.
+// outside client, which retries them at any later time.
 import { fullCodeOf, isQuorateError } from "@quorate/contracts";
 import type { StateCallOptions } from "@quorate/node";
 import {
   answerOf,
   CallerSession,
-  type RequestId,
+  type CallIdentity,
   type CallResult,
   encodeCall,
   encodeRequest,
@@ -18,7 +18,7 @@ import type { JournalEntry, releases } from "./releases.ts";
 export type Member = InstanceOf<typeof releases>;
 type Answer = { readonly entry: JournalEntry };
 
-/** A request of the outside client. It has a sequence number or a key, so it may be repeated. */
+/** A request of the outside client. It has a sequence number or a key, so it may be retried. */
 type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; place?: string };
 
 const WORKERS = 2;
@@ -149,14 +149,14 @@ export class Callers {
     await Promise.all(attempts);
   }
 
-  /** Often repeats a recent call of any member, which may still be in flight. */
+  /** Often retries a recent call of any member, which may still be in flight. */
   #callWithKey(member: Member): Promise<void> {
     // The margin allows for clocks that run fast.
     const sinceMs = member.trueMs() - 0.8 * this.#keyWindowMs;
     const inWindow = this.#keyed.filter(({ began }) => began.trueMs >= sinceMs);
-    const isRepeated = inWindow.length > 0 && member.random() < 0.5;
-    const record = isRepeated ? pickRecent(member.random, inWindow) : this.#newWrite(member);
-    if (!isRepeated) this.#keyed.push(record);
+    const isRetried = inWindow.length > 0 && member.random() < 0.5;
+    const record = isRetried ? pickRecent(member.random, inWindow) : this.#newWrite(member);
+    if (!isRetried) this.#keyed.push(record);
     const options = { ...optionsOf(member), idempotencyKey: `key ${record.write.id}` };
     return this.#attempt(member, record, member.node.call.ledger.write(record.write, options));
   }
@@ -164,27 +164,27 @@ export class Callers {
   async #serveClient(member: Member): Promise<void> {
     const { random } = member;
     if (this.#named.length > 0 && random() < 0.4) {
-      return this.#repeat(member, pickRecent(random, this.#named));
+      return this.#retry(member, pickRecent(random, this.#named));
     }
     const session = this.#session;
     if (session === undefined) return this.#openSession(member);
     const record = this.#newWrite(member);
     const path = `ledger.${pick(random, ["write", "write", "added", "removed"])}`;
-    const numbered = random() < 0.7 ? session.next() : undefined;
+    const requestId = random() < 0.7 ? session.next() : undefined;
     const hasKey = random() < 0.4;
     const key = hasKey ? `key ${record.write.id}` : undefined;
     const { beganMs } = member.node.machine.layer.noteStart();
-    const name: RequestId = { numbered, key, beganMs };
+    const name: CallIdentity = { requestId, key, beganMs };
     const request = { record, bytes: encodeCall({ path, input: record.write }, name) };
     const attempts = [this.#send(member, request, request.bytes)];
-    if (numbered !== undefined || hasKey) {
+    if (requestId !== undefined || hasKey) {
       this.#named.push(request);
-      if (random() < 0.3) attempts.push(this.#repeat(member, request));
+      if (random() < 0.3) attempts.push(this.#retry(member, request));
     }
     await Promise.all(attempts);
-    // A late acknowledgement leaves time for repetitions that get the kept answer.
+    // A late acknowledgement leaves time for retries that get the kept answer.
     if (random() < 0.1) await member.sleep(500);
-    if (numbered !== undefined) session.settle(numbered.sequence);
+    if (requestId !== undefined) session.settle(requestId.sequence);
     if (random() < 0.05) await this.#leaveSession(member, session);
   }
 
@@ -195,7 +195,7 @@ export class Callers {
     await node.runRequest(encodeRequest(session.closeRequest())).catch(() => undefined);
   }
 
-  #repeat(member: Member, request: NamedRequest): Promise<void> {
+  #retry(member: Member, request: NamedRequest): Promise<void> {
     this.#records.count("duplicate");
     const { bytes } = request;
     return this.#send(

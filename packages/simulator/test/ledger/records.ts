@@ -7,7 +7,7 @@ import type { JournalEntry, releases, Write } from "./releases.ts";
 /** `step` orders all moments of a run. */
 export type Moment = { readonly step: number; readonly trueMs: number };
 
-/** The final outcome of a write. No repetition may change it. */
+/** The final outcome of a write. No retry may change it. */
 export type Verdict =
   | { readonly type: "written"; readonly entry: JournalEntry }
   /** The command has seen the write `previous`, and has rejected or thrown. */

@@ -58,7 +58,7 @@ const mistakes: readonly Mutant[] = [
     edits: [inLayer("leader/deduplicator.ts", "if (answer !== undefined) return answer;", "")],
   },
   {
-    name: "does not hold the repetition of a pending call",
+    name: "does not hold the duplicate of a pending call",
     edits: [
       answersEarly("first !== undefined"),
       // The place of a pending answer is unknown. The lost answer must be found, not that place.
@@ -236,7 +236,7 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inLayer(
         "leader/deduplicator.ts",
-        'return { type: "rejected", outcome: sessionUnknown(numbered) };',
+        'return { type: "rejected", outcome: sessionUnknown(requestId) };',
         "return unknownCall;",
       ),
     ],

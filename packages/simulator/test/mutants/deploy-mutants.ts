@@ -89,7 +89,7 @@ const mistakes: readonly Mutant[] = [
       inRaft(
         "members/changes/cluster-view.ts",
         "!members.includes(nodeId) &&",
-        '!members.includes(nodeId) && hello.stage !== "member" &&',
+        '!members.includes(nodeId) && announcement.stage !== "member" &&',
       ),
     ],
     deploys: { steps: ["lateReturn"], voters: 3, ephemeral: false },

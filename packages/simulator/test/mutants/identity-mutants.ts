@@ -9,14 +9,14 @@ export const identityMutants: readonly Mutant[] = [
       {
         package: "raft",
         file: "members/conditions/other-clusters.ts",
-        find: 'return hello.stage === "member" && hello.clusterId !== clusterId;',
+        find: 'return announcement.stage === "member" && announcement.clusterId !== clusterId;',
         replace: "return false;",
       },
       {
         package: "raft",
-        file: "members/hellos/admission.ts",
-        find: "if (sender.hello.clusterId !== clusterId && ",
-        replace: "if (!identity.hasData && sender.hello.clusterId !== clusterId && ",
+        file: "members/announcements/admission.ts",
+        find: "if (sender.announcement.clusterId !== clusterId && ",
+        replace: "if (!identity.hasData && sender.announcement.clusterId !== clusterId && ",
       },
     ],
   },
@@ -46,14 +46,14 @@ export const identityMutants: readonly Mutant[] = [
     edits: [
       {
         package: "raft",
-        file: "members/hellos/contacts.ts",
+        file: "members/announcements/contacts.ts",
         find: "if (contact.stamp === stamp) return contact;",
         replace: "if (stamp !== undefined) return contact;",
       },
       {
         package: "raft",
         file: "members/members.ts",
-        find: "this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);",
+        find: "this.#peers.get(event.peer)?.announcementTimer.sendNow(nowMs);",
         replace: "",
       },
     ],

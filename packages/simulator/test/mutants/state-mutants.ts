@@ -89,10 +89,10 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "raft",
         file: "driver/replica.ts",
-        find: "const results = commands.length === 0 ? [] : applyBatch(this.machine, commands);",
+        find: "const results = commands.length === 0 ? [] : applyCommands(this.machine, commands);",
         replace:
           "let results = []; " +
-          "try { if (commands.length > 0) results = applyBatch(this.machine, commands); " +
+          "try { if (commands.length > 0) results = applyCommands(this.machine, commands); " +
           "} catch {}",
       },
     ],

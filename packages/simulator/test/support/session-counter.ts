@@ -1,4 +1,4 @@
-// A replicated counter with sessions (thesis 6.3), and clients that repeat each addition until it
+// A replicated counter with sessions (thesis 6.3), and clients that retry each addition until it
 // is answered. The workload keeps its state for one run, which begins with operation 1.
 import { buffer } from "node:stream/consumers";
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
@@ -88,7 +88,7 @@ export function sessionCounter({ expireAfterTicks = Infinity } = {}): {
   };
 }
 
-/** Opening is not repeated: a client without an answer opens another session. */
+/** Opening is not retried: a client without an answer opens another session. */
 function open(session: Session): CommandOperation<Result> {
   return {
     f: "open",
@@ -117,7 +117,7 @@ function add(session: Session, by: number, mayExpire: boolean): CommandOperation
       session.id = id;
       return { type: "ok", value: [by, result] };
     },
-    repeatable: {
+    retryable: {
       answer: (result) => (typeof result === "number" ? String(result) : undefined),
       // Without ticks, an unknown session was lost.
       isExpired: (result) => mayExpire && result === "expired",

@@ -195,23 +195,23 @@ export class Driver {
 
   async #send(work: Work, options: SendOptions): Promise<readonly Result[]> {
     const payload = encodePayload(work);
-    const { sliceBytes } = this.link;
-    if (payload.length > sliceBytes && options.idempotencyKey !== undefined) {
-      throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: sliceBytes });
+    const { chunkBytes } = this.link;
+    if (payload.length > chunkBytes && options.idempotencyKey !== undefined) {
+      throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: chunkBytes });
     }
     const results =
-      payload.length <= sliceBytes
+      payload.length <= chunkBytes
         ? await this.link.send({ type: "write", ticket: undefined, payload }, options)
-        : await this.#writeInSlices(payload, options);
+        : await this.#writeInChunks(payload, options);
     // The engine answers a write with its results.
     return results as Result[];
   }
 
   /**
-   * A new leader lacks the slices that its predecessor has received, so the write begins again.
+   * A new leader lacks the chunks that its predecessor has received, so the write begins again.
    * It does so only once, because the write itself may be what stops each leader.
    */
-  async #writeInSlices(payload: Uint8Array, options: SendOptions): Promise<unknown> {
+  async #writeInChunks(payload: Uint8Array, options: SendOptions): Promise<unknown> {
     try {
       return await this.newLockSession().send("write", payload, options);
     } catch (error) {
@@ -229,7 +229,7 @@ export class Driver {
   }
 }
 
-/** Each attempt has another ticket, so the leader would not recognise a repetition. */
+/** Each attempt has another ticket, so the leader would not recognise a duplicate. */
 function tooLargeForKey(details: { sizeBytes: number; limitBytes: number }): QuorateError {
   const { sizeBytes, limitBytes } = details;
   return new QuorateError({

@@ -1,4 +1,4 @@
-// Sends requests to the engine on the leader. The node forwards and repeats them, so that each
+// Sends requests to the engine on the leader. The node forwards and retries them, so that each
 // takes effect once.
 
 import type { StateCallOptions, StateNode } from "@quorate/node";
@@ -21,12 +21,12 @@ export type SendOptions = StateCallOptions & { readonly traceparent?: string | u
 type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number };
 
 /** A larger message would delay the messages of Raft behind it. */
-const MAX_SLICE_BYTES = 512 * 1024;
+const MAX_CHUNK_BYTES = 512 * 1024;
 
 export class LeaderLink {
   readonly node: DatabaseNode;
   /** The most bytes of a payload or of an answer in one message. */
-  readonly sliceBytes: number;
+  readonly chunkBytes: number;
   /** The index of this member's latest write, while this member has not applied it. */
   unappliedIndex: number | undefined;
   readonly #timeoutMs: number;
@@ -35,7 +35,7 @@ export class LeaderLink {
   constructor(node: DatabaseNode, { timeoutMs, statementHangMs }: Defaults) {
     const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
     this.node = node;
-    this.sliceBytes = Math.max(1, Math.min(MAX_SLICE_BYTES, roomBytes));
+    this.chunkBytes = Math.max(1, Math.min(MAX_CHUNK_BYTES, roomBytes));
     this.#timeoutMs = timeoutMs;
     this.#statementHangMs = statementHangMs;
   }

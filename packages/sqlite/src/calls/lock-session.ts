@@ -34,23 +34,23 @@ export class LockSession {
 
   /** Runs statements in the open transaction. Resolves with the bytes of their outcome. */
   async execute(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
-    const lastSlice = await this.#upload(payload, options);
-    let step = await this.#sendStep("execute", lastSlice, options);
+    const lastChunk = await this.#upload(payload, options);
+    let step = await this.#sendStep("execute", lastChunk, options);
     if (!step.hasMore) return step.bytes;
-    const slices = [step.bytes];
+    const chunks = [step.bytes];
     while (step.hasMore) {
       step = await this.#sendStep("download", nothing, options);
-      slices.push(step.bytes);
+      chunks.push(step.bytes);
     }
-    return concatBytes(slices);
+    return concatBytes(chunks);
   }
 
   /** Sends a request that is logged. Resolves with its answer when it is committed. */
   async send(type: RequestType, payload: Uint8Array, options: SendOptions): Promise<unknown> {
-    const lastSlice = await this.#upload(payload, options);
+    const lastChunk = await this.#upload(payload, options);
     if (this.#failure !== undefined) throw this.#failure;
     try {
-      return await this.#link.send({ type, ticket: this.#ticket(), payload: lastSlice }, options);
+      return await this.#link.send({ type, ticket: this.#ticket(), payload: lastChunk }, options);
     } catch (error) {
       this.#releaseLock();
       throw error;
@@ -64,13 +64,13 @@ export class LockSession {
     this.#releaseLock();
   }
 
-  /** Sends all slices of a payload except the last, and resolves with that slice. */
+  /** Sends all chunks of a payload except the last, and resolves with that chunk. */
   async #upload(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
-    const { sliceBytes } = this.#link;
+    const { chunkBytes } = this.#link;
     let rest = payload;
-    while (rest.length > sliceBytes) {
-      await this.#sendStep("upload", rest.subarray(0, sliceBytes), options);
-      rest = rest.subarray(sliceBytes);
+    while (rest.length > chunkBytes) {
+      await this.#sendStep("upload", rest.subarray(0, chunkBytes), options);
+      rest = rest.subarray(chunkBytes);
     }
     return rest;
   }
@@ -100,14 +100,14 @@ export class LockSession {
   }
 
   #ticket(): Ticket {
-    const { sliceBytes } = this.#link;
-    return { id: this.#id, token: this.#token, step: this.#step, sliceBytes };
+    const { chunkBytes } = this.#link;
+    return { id: this.#id, token: this.#token, step: this.#step, chunkBytes };
   }
 }
 
 /** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
 function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
-  // Callers repeat a lost transaction. That is useless after their abort, or on a stopped member.
+  // Callers retry a lost transaction. That is useless after their abort, or on a stopped member.
   // It is harmful if a statement has cost a leader.
   const isPoison = codeOf(cause) === "QUORATE_POISON_COMMAND";
   const isFinal = ending.aborted || isPoison || codeOf(cause) === "QUORATE_ABORTED";

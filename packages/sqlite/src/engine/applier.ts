@@ -53,7 +53,7 @@ export class Applier {
     this.#endPause();
   }
 
-  /** Repeats `attempt` while it returns false, which means that the disk is full. */
+  /** Retries `attempt` while it returns false, which means that the disk is full. */
   async untilSpace(attempt: () => boolean | Promise<boolean>): Promise<void> {
     const { directory, onCondition, onWaitingForSpace } = this.#parts;
     while (!(await attempt())) {

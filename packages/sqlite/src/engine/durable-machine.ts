@@ -24,7 +24,7 @@ export function withDatabase<Query, Answer, Result>(
   if (store === undefined) throw new Error("a database needs a snapshot store");
   let checkpoint: Checkpoint | undefined;
   const withPages: typeof machine = {
-    apply: (batch) => machine.apply(batch),
+    apply: (commands) => machine.apply(commands),
     query: (query) => machine.query(query),
     snapshot() {
       if (engine.isUnused) return machine.snapshot();
@@ -36,7 +36,7 @@ export function withDatabase<Query, Answer, Result>(
   const durable = withSnapshots(withPages, { store: skippingPages(store, engine), clock });
   return {
     snapshots: store,
-    apply: (batch) => durable.apply(batch),
+    apply: (commands) => durable.apply(commands),
     query: (query) => durable.query(query),
     install: (snapshot) => durable.install(snapshot),
     async persist(position) {

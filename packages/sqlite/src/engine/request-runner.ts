@@ -87,7 +87,7 @@ export class RequestRunner {
     if (holder.last !== undefined && step <= holder.last.step) return holder.last.outcome;
     if (request.type === "upload") holder.uploaded.push(request.payload);
     if (request.type === "execute") holder.undelivered = this.#execute(request, holder);
-    const outcome = answered(nextSlice(holder, ticket.sliceBytes));
+    const outcome = answered(nextChunk(holder, ticket.chunkBytes));
     holder.last = { step, outcome };
     holder.idleSinceMs = this.#clock.now();
     return outcome;
@@ -168,14 +168,14 @@ export class RequestRunner {
   }
 }
 
-/** Returns the payload of a request, after the slices that its caller has uploaded. */
+/** Returns the payload of a request, after the chunks that its caller has uploaded. */
 function payloadOf({ payload }: SqlRequest, holder: Holder | undefined): Uint8Array {
-  const slices = holder?.uploaded.splice(0) ?? [];
-  return slices.length === 0 ? payload : concatBytes([...slices, payload]);
+  const chunks = holder?.uploaded.splice(0) ?? [];
+  return chunks.length === 0 ? payload : concatBytes([...chunks, payload]);
 }
 
-function nextSlice(holder: Holder, sliceBytes: number): Step {
-  const bytes = holder.undelivered.subarray(0, sliceBytes);
+function nextChunk(holder: Holder, chunkBytes: number): Step {
+  const bytes = holder.undelivered.subarray(0, chunkBytes);
   holder.undelivered = holder.undelivered.subarray(bytes.length);
   return { token: holder.token, bytes, hasMore: holder.undelivered.length > 0 };
 }

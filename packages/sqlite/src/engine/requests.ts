@@ -3,7 +3,7 @@
 //   request   type · [id · token · step, if the caller has or wants the write lock] · payload
 //
 // A request and its answer must each fit a message. The holder of the lock sends a larger payload
-// in slices with `upload`, and fetches the rest of a larger answer with `download`.
+// in chunks with `upload`, and fetches the rest of a larger answer with `download`.
 
 import type { Data } from "@quorate/state";
 import { Decoder, Encoder } from "@quorate/state/internal";
@@ -12,7 +12,7 @@ import type { Statement } from "../sql/statement.ts";
 /**
  * | Type       | Payload         | Answer      | The lock afterwards |
  * | ---------- | --------------- | ----------- | ------------------- |
- * | `upload`   | a slice         | `Step`      | kept                |
+ * | `upload`   | a chunk         | `Step`      | kept                |
  * | `execute`  | statements      | `Step`      | kept                |
  * | `download` |                 | `Step`      | kept                |
  * | `write`    | `Work`          | results     | released            |
@@ -45,7 +45,7 @@ export type Ticket = {
   /** Counts the provisional requests, from 0. */
   readonly step: number;
   /** The most bytes of an answer that one response can carry to the caller. */
-  readonly sliceBytes: number;
+  readonly chunkBytes: number;
 };
 
 export type SqlRequest = {
@@ -54,7 +54,7 @@ export type SqlRequest = {
   readonly payload: Uint8Array;
 };
 
-/** The answer to a provisional request. `bytes` is a slice of an encoded outcome. */
+/** The answer to a provisional request. `bytes` is a chunk of an encoded outcome. */
 export type Step = {
   readonly token: number;
   readonly bytes: Uint8Array;
@@ -94,7 +94,7 @@ export function ownerOfTicket(id: string): TicketOwner {
 
 export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array {
   writer.values(types.indexOf(type), ticket?.id);
-  if (ticket !== undefined) writer.values(ticket.token, ticket.step, ticket.sliceBytes);
+  if (ticket !== undefined) writer.values(ticket.token, ticket.step, ticket.chunkBytes);
   writer.raw(payload);
   return writer.takePooled();
 }
@@ -109,7 +109,7 @@ export function decodeRequest(bytes: Uint8Array): SqlRequest {
     id,
     token: reader.wholeNumber(0),
     step: reader.wholeNumber(0),
-    sliceBytes: reader.wholeNumber(1),
+    chunkBytes: reader.wholeNumber(1),
   };
   return { type, ticket, payload: reader.rest() };
 }

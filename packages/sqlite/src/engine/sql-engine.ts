@@ -5,7 +5,7 @@
 //
 // 1. Run. The leader runs the SQL as a real transaction of SQLite (request-runner.ts, writer.ts).
 //    Its commit only appends pages to the WAL. Later writes see them, but reads do not.
-// 2. Seal. The changed bytes of those pages are the effects of a batch (replication/capture.ts).
+// 2. Seal. The changed bytes of those pages go into an effect batch (replication/capture.ts).
 // 3. Confirm. When the batch is committed, the leader shows those pages to reads (reader.ts).
 // 4. Apply. A follower appends the same pages to its own WAL (applier.ts, replication/patch.ts).
 //

@@ -26,9 +26,9 @@ export type Holder = {
   idleLimitMs: number;
   /** The time of the member's clock at which the last provisional request has ended. */
   idleSinceMs?: number;
-  /** The last provisional request. A repetition gets this outcome. */
+  /** The last provisional request. A duplicate gets this outcome. */
   last?: { readonly step: number; readonly outcome: Uint8Array };
-  /** The slices of a payload that is not complete yet. */
+  /** The chunks of a payload that is not complete yet. */
   uploaded: Uint8Array[];
   /** The rest of the last answer. */
   undelivered: Uint8Array;

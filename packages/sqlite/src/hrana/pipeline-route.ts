@@ -42,7 +42,7 @@ export class PipelineRoute {
     const { stream, owner, requests } = admitted;
     const { writes, caller } = scopeOf(c);
     // The baton would reach no client, so a transaction would keep the write lock until it expires.
-    // And the remaining statements could take effect long after the client has repeated them.
+    // And the remaining statements could take effect long after the client has retried them.
     const { signal } = c.req.raw;
     const close = (): void => stream.abort();
     signal.addEventListener("abort", close);

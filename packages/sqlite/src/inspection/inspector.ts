@@ -101,14 +101,14 @@ function isReport(line: string): boolean {
 }
 
 function busy(message: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_BUSY", message, hint: "repeat the query in a moment" });
+  return new QuorateError({ code: "QUORATE_BUSY", message, hint: "retry the query in a moment" });
 }
 
 function processFailed(cause: Error | null): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
     message: `the process of the query has ended without a result: ${cause?.message}`,
-    hint: "check that this member has free memory and may start processes, and repeat the query",
+    hint: "check that this member has free memory and may start processes, and retry the query",
     cause,
   });
 }

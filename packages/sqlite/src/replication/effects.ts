@@ -1,5 +1,6 @@
-// The bytes that the log carries for a database. The changes of a batch are one part. The changes
-// of a large transaction are several parts, one in each batch, and only the last publishes them.
+// The bytes that the log carries for a database. The changes of an effect batch are one part. The
+// changes of a large transaction are several parts, one in each batch, and only the last publishes
+// them.
 //
 //   part     format · position · is last · count · pages · [summary, in the last part]
 //   page     page number · checksum of the new version · difference from the previous version

@@ -1,5 +1,6 @@
-// Divides the leader's transactions into batches. Usually, a batch has all transactions since the
-// previous batch. A large transaction gets batches of its own, so that it is never whole in memory.
+// Divides the leader's transactions into effect batches. Usually, a batch has all transactions
+// since the previous batch. A large transaction gets batches of its own, so that it is never whole
+// in memory.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { TransactionSize } from "../space/admission.ts";

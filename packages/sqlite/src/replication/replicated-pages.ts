@@ -1,7 +1,7 @@
 // The pages of one member's database, with the steps of the port `Engine`. No SQL runs here.
 //
 //   versions.ts         where each version of each page is
-//   pending-writes.ts   on the leader: which transactions form a batch
+//   pending-writes.ts   on the leader: which transactions form an effect batch
 //   capture.ts          on the leader: from frames to effects
 //   patch.ts            on a follower: from effects to frames
 //   spool.ts            the parts of a large transaction that is not complete yet

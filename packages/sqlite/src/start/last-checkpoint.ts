@@ -24,7 +24,7 @@ export async function checkpointBeforeLeaving(
 export async function checkpointBeforeStop(node: DatabaseNode, engine: SqlEngine): Promise<void> {
   engine.blockWrites();
   let isStored = await checkpoint(node, engine);
-  // A leader may have acknowledged its last batches during that checkpoint.
+  // A leader may have acknowledged its last effect batches during that checkpoint.
   while (isStored && node.raft.currentStatus().role === "leader") {
     isStored = await checkpoint(node, engine);
   }

@@ -15,7 +15,7 @@ export type Sender = {
   readonly engine: SqlEngine;
 };
 
-/** One page less than a slice, so that a request is one message. */
+/** One page less than a chunk, so that a request is one message. */
 const PAGES_PER_REQUEST = 127;
 /** After this many skipped requests, an empty one keeps the lock and lets other work run. */
 const MAX_SKIPPED = 64;

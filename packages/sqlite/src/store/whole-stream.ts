@@ -61,9 +61,9 @@ export class WholeStream implements SnapshotReader {
   async read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array> {
     const bytes = new Uint8Array(lengthBytes);
     const endBytes = offsetBytes + lengthBytes;
-    /** Copies the requested part of a piece that begins at `startBytes` of the stream. */
-    const put = (piece: Uint8Array, startBytes: number): void => {
-      const part = piece.subarray(Math.max(0, offsetBytes - startBytes), endBytes - startBytes);
+    /** Copies the requested part of a chunk that begins at `startBytes` of the stream. */
+    const put = (chunk: Uint8Array, startBytes: number): void => {
+      const part = chunk.subarray(Math.max(0, offsetBytes - startBytes), endBytes - startBytes);
       bytes.set(part, Math.max(0, startBytes - offsetBytes));
     };
     put(encodeHeader(this.#header), 0);

@@ -97,12 +97,12 @@ describe("migrate", () => {
     await expectEverywhere(cluster, counts, [{ t: 1999, log: 2000 }]);
   });
 
-  it.each([2, 3])("repeats a large step if the leader is lost at slice %i", async (slice) => {
+  it.each([2, 3])("retries a large step if the leader is lost at chunk %i", async (chunk) => {
     const cluster = await VirtualCluster.start([first]);
     const { leader, follower } = cluster;
     const run = vi.spyOn(SqlEngine.prototype, "run");
     onTestFinished(() => run.mockRestore());
-    cluster.isLost = ({ from }) => from === leader.node.id && run.mock.calls.length >= slice;
+    cluster.isLost = ({ from }) => from === leader.node.id && run.mock.calls.length >= chunk;
 
     await cluster.settle(follower.migrate([first, `${second} -- ${"x".repeat(1_100_000)}`]));
 

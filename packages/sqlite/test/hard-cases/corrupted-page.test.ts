@@ -54,7 +54,7 @@ function decay(database: Database, position: number, bytes: Uint8Array): void {
 }
 
 /** Changes the text of the first row, which SQLite does not notice. */
-function corruption(database: Database, pageNumber: number): void {
+function corruptPageOf(database: Database, pageNumber: number): void {
   decay(database, pageNumber * PAGE_BYTES - 6, Buffer.from("broken"));
 }
 
@@ -101,7 +101,7 @@ async function expectIntact(cluster: VirtualCluster, n: number): Promise<void> {
 describe("Corrupted page", () => {
   test("a follower finds it when it applies a write, and fetches it", async () => {
     const { cluster, leader, follower } = await start();
-    corruption(follower, HOT);
+    corruptPageOf(follower, HOT);
     expect(await follower.stale.sql`select text from hot`).toEqual([{ text: "hot and broken" }]);
     await cluster.settle(count(leader));
     await expectIntact(cluster, 1);
@@ -115,7 +115,7 @@ describe("Corrupted page", () => {
 
   test("a leader finds it before it proposes, and runs the write again", async () => {
     const { cluster, leader, follower } = await start();
-    corruption(leader, HOT);
+    corruptPageOf(leader, HOT);
     const rows = await cluster.settle(follower.sql`update hot set n = n + 1 returning text`);
     expect(rows).toEqual([{ text: "hot and intact" }]);
     await expectIntact(cluster, 1);
@@ -133,7 +133,7 @@ describe("Corrupted page", () => {
       engine.corruption.check(COLD);
       return result;
     };
-    corruption(leader, COLD);
+    corruptPageOf(leader, COLD);
     const copy = leader.sql`update hot set text = (select text from cold)`;
     await cluster.settle(copy);
     expect(await leader.stale.sql`select text from hot`).toEqual([{ text: "cold and intact" }]);
@@ -141,7 +141,7 @@ describe("Corrupted page", () => {
 
   test("a transaction that has read it is rolled back, and the next one works", async () => {
     const { cluster, leader } = await start();
-    corruption(leader, HOT);
+    corruptPageOf(leader, HOT);
     const run = () => cluster.settle(leader.transaction((tx) => tx.sql`update hot set n = n + 1`));
     await expect(run()).rejects.toMatchObject({ code: "QUORATE_TRANSACTION_LOST" });
     await run();
@@ -150,7 +150,7 @@ describe("Corrupted page", () => {
 
   test("a leader that gets no copy transfers its leadership", async () => {
     const { cluster, leader, follower } = await start();
-    corruption(leader, HOT);
+    corruptPageOf(leader, HOT);
     loseQuestionsOf(cluster, leader);
     await cluster.settle(count(follower));
     expect(cluster.leader).not.toBe(leader);
@@ -162,10 +162,10 @@ describe("Corrupted page", () => {
 describe("Corrupted page, in unusual places", () => {
   test("two members repair different pages, and a third has both corrupted", async () => {
     const { cluster, leader, follower, other } = await start();
-    corruption(leader, HOT);
-    corruption(follower, COLD);
-    corruption(other, HOT);
-    corruption(other, COLD);
+    corruptPageOf(leader, HOT);
+    corruptPageOf(follower, COLD);
+    corruptPageOf(other, HOT);
+    corruptPageOf(other, COLD);
     await cluster.settle(count(leader));
     await cluster.settle(leader.sql`update cold set n = 1`);
     await cluster.settle(leader.sql`update cold set n = 0`);
@@ -192,7 +192,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("a page that changes all the time is repaired while the writes continue", async () => {
     const { cluster, leader, follower } = await start();
-    corruption(follower, HOT);
+    corruptPageOf(follower, HOT);
     // The response with the page arrives after the member has received later changes.
     const { peerCalls } = follower.node.raft;
     const ask = peerCalls.call.bind(peerCalls);
@@ -213,7 +213,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("a copy of a later version becomes right when the member has caught up", async () => {
     const { cluster, leader, follower } = await start();
-    corruption(follower, HOT);
+    corruptPageOf(follower, HOT);
     cluster.isLost = ({ to, type }) => to === follower.node.id && type === "appendRequest";
     for (let done = 0; done < 3; done += 1) await cluster.settle(count(leader));
     follower.engine.corruption.check(HOT);
@@ -229,7 +229,7 @@ describe("Corrupted page, in unusual places", () => {
   test("a member that starts with it repairs it while it applies its log", async () => {
     const { cluster, leader, follower } = await start();
     await cluster.crash(follower.node.id);
-    corruption(follower, HOT);
+    corruptPageOf(follower, HOT);
     for (let done = 0; done < 20; done += 1) await cluster.settle(count(leader));
     await cluster.settle(cluster.start(follower.node.id));
     await expectIntact(cluster, 20);
@@ -245,7 +245,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("the scrub finds a page that is never written, and rests between its passes", async () => {
     const { cluster, follower } = await start(rareHeartbeats);
-    corruption(follower, COLD);
+    corruptPageOf(follower, COLD);
     await cluster.clock.run(REST_MS / 2);
     expect(cluster.problems).toEqual([]);
     await cluster.clock.run(REST_MS / 2);
@@ -282,7 +282,7 @@ describe("Corrupted page, in unusual places", () => {
     await cluster.files();
     writeFileSync(path, old);
     // This page reveals the corruption. Its repair ends before the fast pass has begun.
-    corruption(follower, HOT);
+    corruptPageOf(follower, HOT);
     await cluster.settle(count(leader));
     const reading = follower.sql`select count(*) as n from large where content like 'b%'`;
     expect(await cluster.settle(reading)).toEqual([{ n: 2000 }]);
@@ -292,7 +292,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("without peers in reach, reads and backups time out but the member waits", async () => {
     const { cluster, leader, follower } = await start({ ...rareHeartbeats, timeoutMs: 9000 });
-    corruption(follower, HOT);
+    corruptPageOf(follower, HOT);
     loseQuestionsOf(cluster, follower);
     await cluster.settle(count(leader));
     await cluster.clock.run(100);
@@ -309,7 +309,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("a member stops after a minute if no peer has an intact copy", async () => {
     const { cluster, follower } = await start(rareHeartbeats);
-    for (const database of cluster.running.values()) corruption(database, COLD);
+    for (const database of cluster.running.values()) corruptPageOf(database, COLD);
     follower.engine.corruption.check(COLD);
     await cluster.clock.run(55_000);
     expect(failuresOf(cluster)).toEqual([]);
@@ -361,7 +361,7 @@ describe("Corrupted page, in unusual places", () => {
       await cluster.crash(follower.node.id);
       await cluster.settle(count(leader));
       await cluster.files();
-      corruption(leader, COLD);
+      corruptPageOf(leader, COLD);
       await cluster.settle(cluster.start(follower.node.id));
       await expectIntact(cluster, 1);
       expect(codesOf(cluster, leader)).toEqual(["QUORATE_SNAPSHOT_CORRUPT", ...repaired]);
@@ -370,7 +370,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("a snapshot for `snapshot save` that meets it is rejected, and begins a repair", async () => {
     const { cluster, leader } = await start();
-    corruption(leader, COLD);
+    corruptPageOf(leader, COLD);
     const rejected = { code: "QUORATE_SNAPSHOT_CORRUPT", retryable: true };
     await expect(cluster.settle(leader.node.openSnapshot())).rejects.toMatchObject(rejected);
     await cluster.clock.run(1000);
@@ -380,7 +380,7 @@ describe("Corrupted page, in unusual places", () => {
 
   test("a backup that meets it is written after the repair", async () => {
     const { cluster, leader } = await start();
-    corruption(leader, COLD);
+    corruptPageOf(leader, COLD);
     const path = join(temporaryDirectory(), "backup.db");
     await cluster.settle(leader.backup(path));
     using backup = new DatabaseSync(path, { readOnly: true });

@@ -11,19 +11,19 @@ import { VirtualCluster } from "../support/virtual-cluster.ts";
 const schema = ["create table t (a)"];
 const insert = "insert into t values (1)";
 
-it("a key that was repeated in time does not run again after the wait", async () => {
+it("a key that was retried in time does not run again after the wait", async () => {
   const node = { stateLimits: { keyWindowMs: 1000 } };
   const cluster = await VirtualCluster.start(schema, { node });
   const write = () => cluster.follower.execute(insert, [], { idempotencyKey: "once" });
   await cluster.settle(write());
   const transaction = await libsql(cluster.follower).transaction();
 
-  const repeated = write();
+  const retried = write();
   await cluster.clock.run(4000);
   await transaction.commit();
 
   const error = { code: "QUORATE_RESULT_DISCARDED", outcome: "unknown" };
-  await expect(cluster.settle(repeated)).rejects.toMatchObject(error);
+  await expect(cluster.settle(retried)).rejects.toMatchObject(error);
   await expectEverywhere(cluster, "select a from t", [{ a: 1 }]);
 });
 

@@ -47,7 +47,7 @@ describe("Large transaction", () => {
     await expectEqualFiles(cluster);
   });
 
-  it("is discarded by a new term, and its repetition takes effect once", async () => {
+  it("is discarded by a new term, and its retry takes effect once", async () => {
     const cluster = await VirtualCluster.start(schema, options);
     const { leader, follower } = cluster;
     const limit = leader.node.raft.currentStatus().lastIndex + 20;

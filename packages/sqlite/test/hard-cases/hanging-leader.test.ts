@@ -254,8 +254,8 @@ describe("A long write", () => {
     await cluster.clock.run(10);
     await cluster.settle(other.execute("insert into t values (0)", [], { timeoutMs: 3600 }));
     await cluster.clock.run(11_000);
-    const repeating = errorOf(other.execute(insert, [], options));
-    expect(await cluster.settle(repeating)).toMatchObject(abandoned);
+    const retrying = errorOf(other.execute(insert, [], options));
+    expect(await cluster.settle(retrying)).toMatchObject(abandoned);
     expect(slow.runs).toEqual([id]);
   });
 
@@ -263,7 +263,7 @@ describe("A long write", () => {
     ["a statement", (db) => db.execute(insert)],
     ["a migration", (db) => db.migrate(steps)],
     ["a transaction", (db) => db.transaction((tx) => tx.execute(insert))],
-    ["a write in slices", (db) => db.execute(`${insert}, (?)`, [new Uint8Array(600_000)])],
+    ["a write in chunks", (db) => db.execute(`${insert}, (?)`, [new Uint8Array(600_000)])],
   ])("costs one leader although all members send it: %s", async (_, write) => {
     const { slow, cluster, leader, follower, other, id } = await SlowCluster.start(strict);
     const errors = Promise.all([leader, follower, other].map((db) => errorOf(write(db))));
@@ -278,7 +278,7 @@ describe("A long write", () => {
     await expectEqualFiles(cluster);
   });
 
-  test("is not repeated if its leader is killed after a long time", async () => {
+  test("is not retried if its leader is killed after a long time", async () => {
     const { slow, cluster, follower, id } = await SlowCluster.start();
     const writing = errorOf(follower.migrate(steps));
     await cluster.clock.run(21_000);

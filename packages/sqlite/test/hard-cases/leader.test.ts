@@ -107,7 +107,7 @@ describe("Leader killed, paused or cut off", () => {
     },
   );
 
-  it.each(kinds)("%s: an open transaction has no effect, and is not repeated", async (_, fail) => {
+  it.each(kinds)("%s: an open transaction has no effect, and is not retried", async (_, fail) => {
     const cluster = await VirtualCluster.start(schema);
     const { leader, follower } = cluster;
     const held = await hold(cluster, follower, "insert into t values (1)");
@@ -180,9 +180,9 @@ describe("Record of calls", () => {
     for (const id of members) await cluster.crash(id);
     await cluster.settle(Promise.all(members.map((id) => cluster.start(id))));
 
-    const repeated = await cluster.settle(cluster.leader.execute(add, [], { idempotencyKey: "k" }));
+    const retried = await cluster.settle(cluster.leader.execute(add, [], { idempotencyKey: "k" }));
 
-    expect(repeated.rows).toEqual([{ n: 1 }]);
+    expect(retried.rows).toEqual([{ n: 1 }]);
     await expectEverywhere(cluster, "select n from counter", [{ n: 1 }]);
     const tables = "select name from sqlite_schema where type = 'table'";
     await expectEverywhere(cluster, tables, [{ name: "t" }, { name: "counter" }]);

@@ -61,7 +61,7 @@ test("a query does not see the writes of an open transaction", async () => {
   expect(result).toMatchObject({ rows: [["1"]] });
 });
 
-test("a query is repeated if a checkpoint begins while its process runs", async () => {
+test("a query is retried if a checkpoint begins while its process runs", async () => {
   const { db, run } = await served();
   await db.node.raft.takeSnapshot();
   const started = Promise.withResolvers<ChildProcess>();

@@ -17,7 +17,7 @@ import {
 import { type CallRequest, traceparentsOf } from "../protocol/request.ts";
 import { answerOf, type CallResult } from "../protocol/result.ts";
 
-/** A single call or a bundle. The sender repeats it until it has a result. */
+/** A single call or a bundle. The sender retries it until it has a result. */
 export type OutgoingRequest = {
   /** The command of the first call, for error messages. */
   readonly path: string;
@@ -50,7 +50,7 @@ const MAX_CALLS = 10_000;
  */
 const MAX_BYTES = 4 * 1024 * 1024;
 
-export class Bundler {
+export class CallBundler {
   readonly #send: (request: OutgoingRequest) => Promise<CallResult>;
   readonly #clock: Pick<Clock, "now">;
   /** The bundle that collects the calls of this turn. */

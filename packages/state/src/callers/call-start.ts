@@ -18,7 +18,7 @@ type LateDetails = {
 };
 
 export class CallStart {
-  /** See `RequestId.beganMs`. */
+  /** See `CallIdentity.beganMs`. */
   beganMs: number;
   readonly #clock: Pick<Clock, "now" | "wallTime">;
   readonly #monotonicMs: number;

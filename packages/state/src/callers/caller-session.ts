@@ -2,7 +2,7 @@
 // session, and acknowledges their answers so that the members can discard them. Thesis 6.3.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
-import type { NumberedCall, Request, SessionName } from "../protocol/request.ts";
+import type { RequestId, Request, SessionName } from "../protocol/request.ts";
 
 /** The leader's answer to the request `openSession`. */
 export type OpenedSession = SessionName & {
@@ -21,7 +21,7 @@ const openedSchema = schema.object<OpenedSession>({
 
 /**
  * An open session of a caller. Each call gets a number from `next`, and keeps that number when it
- * is repeated. Call `settle` when the call has ended.
+ * is retried. Call `settle` when the call has ended.
  */
 export class CallerSession {
   readonly timeoutMs: number;
@@ -47,7 +47,7 @@ export class CallerSession {
   /**
    * Returns the number of a new call, or undefined if it would be too far ahead of the oldest call.
    */
-  next(): NumberedCall | undefined {
+  next(): RequestId | undefined {
     const { session, secret, maxInFlight } = this.#opened;
     const sequence = this.#next;
     if (sequence - this.#oldest >= maxInFlight) return undefined;
@@ -57,14 +57,14 @@ export class CallerSession {
   }
 
   /**
-   * Returns the number of a repeated call with the latest acknowledgement.
+   * Returns the request id of a retried call with the latest acknowledgement.
    *
-   * The leader rejects calls while it stores too many answers. If the repetitions of those calls
+   * The leader rejects calls while it stores too many answers. If the retries of those calls
    * carried an old acknowledgement, the leader would never discard the answers.
    */
-  forRetry(numbered: NumberedCall): NumberedCall {
-    if (numbered.acknowledgedBelow === this.#oldest) return numbered;
-    return { ...numbered, acknowledgedBelow: this.#oldest };
+  forRetry(requestId: RequestId): RequestId {
+    if (requestId.acknowledgedBelow === this.#oldest) return requestId;
+    return { ...requestId, acknowledgedBelow: this.#oldest };
   }
 
   /**

@@ -9,7 +9,13 @@ import { storedNamesOf } from "../engine/release.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { formatCursor, revisionOf } from "./cursor.ts";
-import { changesPath, encodePage, type PageRequest, type Slice, type StoredPage } from "./page.ts";
+import {
+  changesPath,
+  encodePage,
+  type PageRequest,
+  type PageChunk,
+  type StoredPage,
+} from "./page.ts";
 
 type Reading = {
   readonly clusterId: string;
@@ -22,9 +28,9 @@ type Reading = {
 
 /** A page ends with the first item or record that reaches this size. */
 const PAGE_BYTES = 64 * 1024;
-const SLICE_BYTES = 1024 * 1024;
-/** The total size of the pages that are kept for further slices, not counting the latest page. */
-const MAX_KEPT_BYTES = 16 * SLICE_BYTES;
+const CHUNK_BYTES = 1024 * 1024;
+/** The total size of the pages that are kept for further chunks, not counting the latest page. */
+const MAX_KEPT_BYTES = 16 * CHUNK_BYTES;
 
 const { object, optional, string, text, wholeNumber } = schema;
 const requestSchema = object<PageRequest>({
@@ -40,8 +46,8 @@ export class ChangePages {
   /** The stored names of the tables, by the names that readers use. */
   readonly #tables: ReadonlyMap<string, string>;
   /**
-   * The recent pages that have several slices, by fingerprint. A page of a copy can change with
-   * every write. If it were built again for each slice, a reader might never get all its slices.
+   * The recent pages that have several chunks, by fingerprint. A page of a copy can change with
+   * every write. If it were built again for each chunk, a reader might never get all its chunks.
    */
   readonly #kept = new Map<string, Uint8Array>();
   #keptBytes = 0;
@@ -52,13 +58,13 @@ export class ChangePages {
   }
 
   /**
-   * Returns the next slice for a reader, or undefined if the reader has all writes of its table.
+   * Returns the next chunk for a reader, or undefined if the reader has all writes of its table.
    * The engine must have applied every acknowledged write.
    *
    * Throws `QUORATE_CURSOR_EXPIRED`, `QUORATE_INPUT_INVALID`, `QUORATE_NOT_DEFINED/query` or
    * `QUORATE_RELEASE_OUTDATED`.
    */
-  read(input: unknown, { clusterId, observer }: Reading): Slice | undefined {
+  read(input: unknown, { clusterId, observer }: Reading): PageChunk | undefined {
     const hint = "follow the change feed with `changes`";
     check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
     const request = input as PageRequest; // checked above
@@ -69,7 +75,7 @@ export class ChangePages {
 
     const { page: requestedPage = "", offset = 0 } = request;
     const kept = this.#kept.get(requestedPage);
-    if (kept !== undefined) return sliceOf(kept, requestedPage, offset);
+    if (kept !== undefined) return chunkOf(kept, requestedPage, offset);
 
     const page = this.#pageOf(table, request, clusterId);
     if (page === undefined) {
@@ -77,10 +83,10 @@ export class ChangePages {
       return undefined;
     }
     const bytes = encodePage(page);
-    if (bytes.length <= SLICE_BYTES) return { page: "", offset: 0, bytes, isLast: true };
+    if (bytes.length <= CHUNK_BYTES) return { page: "", offset: 0, bytes, isLast: true };
     const fingerprint = fingerprintOf(bytes);
     this.#keep(fingerprint, bytes);
-    return sliceOf(bytes, fingerprint, fingerprint === requestedPage ? offset : 0);
+    return chunkOf(bytes, fingerprint, fingerprint === requestedPage ? offset : 0);
   }
 
   #pageOf(
@@ -121,7 +127,7 @@ export class ChangePages {
   }
 }
 
-function sliceOf(bytes: Uint8Array, page: string, offset: number): Slice {
-  const end = offset + SLICE_BYTES;
+function chunkOf(bytes: Uint8Array, page: string, offset: number): PageChunk {
+  const end = offset + CHUNK_BYTES;
   return { page, offset, bytes: bytes.subarray(offset, end), isLast: end >= bytes.length };
 }

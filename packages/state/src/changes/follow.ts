@@ -13,14 +13,14 @@ import {
   type Page,
   type PageRequest,
   type Position,
-  type Slice,
+  type PageChunk,
 } from "./page.ts";
 
 /** Watches a query. The first answer must include every acknowledged write. */
 export type StartWatch = (call: Call, options: WatchOptions) => AsyncIterable<unknown>;
 
-/** Resolves with the requested slice as soon as it exists, or with undefined if the watch ends. */
-type FetchSlice = (request: Omit<PageRequest, "table">) => Promise<Slice | undefined>;
+/** Resolves with the requested chunk as soon as it exists, or with undefined if the watch ends. */
+type FetchChunk = (request: Omit<PageRequest, "table">) => Promise<PageChunk | undefined>;
 
 const optionsSchema = schema.exactObject<ChangesOptions>({
   after: schema.optional(schema.string),
@@ -58,17 +58,17 @@ export function followChanges(
   const watchOptions: { signal?: AbortSignal; timeoutMs?: number } = {};
   if (signal !== undefined) watchOptions.signal = signal;
   if (timeoutMs !== undefined) watchOptions.timeoutMs = timeoutMs;
-  const fetchSlice: FetchSlice = (request) => {
+  const fetchChunk: FetchChunk = (request) => {
     const answers = watch({ path: changesPath, input: { table, ...request } }, watchOptions);
-    return firstSlice(answers);
+    return firstChunk(answers);
   };
-  return itemsAfter({ cursor: after }, fetchSlice, signal);
+  return itemsAfter({ cursor: after }, fetchChunk, signal);
 }
 
-async function* itemsAfter(start: Position, fetchSlice: FetchSlice, signal?: AbortSignal) {
+async function* itemsAfter(start: Position, fetchChunk: FetchChunk, signal?: AbortSignal) {
   let position = start;
   for (;;) {
-    const page = await fetchPage(position, fetchSlice);
+    const page = await fetchPage(position, fetchChunk);
     if (page === undefined) return;
     for (const item of page.items) {
       // The next watch handles the abort. It returns or throws, depending on the signal's reason.
@@ -79,23 +79,23 @@ async function* itemsAfter(start: Position, fetchSlice: FetchSlice, signal?: Abo
   }
 }
 
-/** Joins the slices of the next page. Resolves with undefined if a watch has ended. */
-async function fetchPage(position: Position, fetchSlice: FetchSlice): Promise<Page | undefined> {
+/** Joins the chunks of the next page. Resolves with undefined if a watch has ended. */
+async function fetchPage(position: Position, fetchChunk: FetchChunk): Promise<Page | undefined> {
   let received: Uint8Array[] = [];
-  let slice = await fetchSlice(position);
-  while (slice !== undefined) {
-    const { page, offset, bytes, isLast } = slice;
+  let chunk = await fetchChunk(position);
+  while (chunk !== undefined) {
+    const { page, offset, bytes, isLast } = chunk;
     if (offset === 0) received = [];
     received.push(bytes);
     if (isLast) return decodePage(concatBytes(received));
-    slice = await fetchSlice({ ...position, page, offset: offset + bytes.length });
+    chunk = await fetchChunk({ ...position, page, offset: offset + bytes.length });
   }
   return undefined;
 }
 
-async function firstSlice(answers: AsyncIterable<unknown>): Promise<Slice | undefined> {
+async function firstChunk(answers: AsyncIterable<unknown>): Promise<PageChunk | undefined> {
   for await (const answer of answers) {
-    if (answer !== undefined) return answer as Slice; // the answer of `changesPath`
+    if (answer !== undefined) return answer as PageChunk; // the answer of `changesPath`
   }
   return undefined;
 }

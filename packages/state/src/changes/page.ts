@@ -13,7 +13,7 @@ import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
 import type { StoredChange } from "../engine/change-feed.ts";
 
-/** The built-in query for watches. Input: `PageRequest`. Answer: `Slice` or undefined. */
+/** The built-in query for watches. Input: `PageRequest`. Answer: `PageChunk` or undefined. */
 export const changesPath = "quorate.changes";
 
 /**
@@ -33,11 +33,11 @@ export type PageRequest = Position & {
   readonly offset?: number | undefined;
 };
 
-/** A page can be larger than a message, so it travels as slices of its bytes. */
-export type Slice = {
+/** A page can be larger than a message, so it travels as chunks of its bytes. */
+export type PageChunk = {
   readonly page: string;
   /**
-   * The offset in the page. It is 0 if the requested page is gone and this slice begins a new page.
+   * The offset in the page. It is 0 if the requested page is gone and this chunk begins a new page.
    */
   readonly offset: number;
   readonly bytes: Uint8Array;

@@ -1,5 +1,5 @@
 // Runs the steps of migrations. A step is a series of ordinary calls, each for one slice of its
-// table. Each call also writes the progress of the step. So a repeated or concurrent call continues
+// table. Each call also writes the progress of the step. So a retried or concurrent call continues
 // with the next slice, and no record is migrated twice.
 
 import { copyData, type Data } from "../data/plain-data.ts";

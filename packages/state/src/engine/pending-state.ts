@@ -3,7 +3,7 @@
 //
 //   #callWrites   while its command runs; `rollBackCall` can still take it back
 //   #unsealed     after `keepCall`
-//   #sealed       after `seal` has put it into a batch for the log, until `releaseOldest`
+//   #sealed       after `seal` has put it into an effect batch, until `releaseOldest`
 //
 // This class never changes the committed state. So the engine undoes all pending writes by dropping
 // the object, which is safe even if a time limit has interrupted one of its methods.

@@ -1,12 +1,12 @@
-// Writes and loads a snapshot of the committed state. A snapshot is a series of pieces in this
-// order, and the first byte of a piece is its kind:
+// Writes and loads a snapshot of the committed state. A snapshot is a series of chunks in this
+// order, and the first byte of a chunk is its kind:
 //
-//   records …   a piece of the record store
+//   records …   a chunk of the record store
 //   feed …      the header of a chunk of the change feed
 //   end         summary of the feed · checksum of all records
 //
-// Each feed header is followed by a piece with the items of its chunk. That piece has no kind, so
-// that the items need not be copied.
+// Each feed header is followed by a chunk with the items that it describes. That chunk has no kind,
+// so that the items need not be copied.
 
 import { fullCodeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { Decoder } from "../data/decoder.ts";
@@ -18,22 +18,22 @@ import { describeChecksum, readChecksum, writeChecksum } from "./effects.ts";
 
 const kinds = { records: 1, feed: 2, end: 3 } as const;
 
-/** Captures the current state. The pieces are built on demand, while writes continue. */
+/** Captures the current state. The chunks are built on demand, while writes continue. */
 export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Array> {
   const end = new Encoder();
   end.byte(kinds.end);
   feed.writeSummary(end);
   writeChecksum(end, store.checksum);
   const records = store.snapshot();
-  const pieces = piecesOf(records, feed.captureChunks(), end.take());
+  const chunks = chunksOf(records, feed.captureChunks(), end.take());
   const iterator: IterableIterator<Uint8Array> = {
     [Symbol.iterator]: () => iterator,
-    next: () => pieces.next(),
+    next: () => chunks.next(),
     // A generator that has not started runs no cleanup. So the store's snapshot is released here,
     // or the store would copy every changed record forever.
     return: () => {
       records.return?.();
-      return pieces.return(undefined);
+      return chunks.return(undefined);
     },
   };
   return iterator;
@@ -42,25 +42,25 @@ export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Ar
 /** Fills an empty state. Throws `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH/log`. */
 export async function loadSnapshot(
   state: CommittedTables,
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
 ): Promise<void> {
   const loader = new Loader(state);
-  for await (const piece of pieces) {
+  for await (const chunk of chunks) {
     try {
-      loader.load(piece);
+      loader.load(chunk);
     } catch (error) {
       throw fullCodeOf(error) === "QUORATE_INPUT_INVALID/malformedBytes"
         ? corrupt(messageOf(error))
         : error;
     }
   }
-  if (!loader.hasEnded) throw corrupt("its last piece is missing");
+  if (!loader.hasEnded) throw corrupt("its last chunk is missing");
 }
 
-function* piecesOf(
+function* chunksOf(
   records: Iterator<Uint8Array>,
-  chunks: readonly Chunk[],
-  lastPiece: Uint8Array,
+  feedChunks: readonly Chunk[],
+  lastChunk: Uint8Array,
 ): Generator<Uint8Array, undefined> {
   const writer = new Encoder();
   for (let next = records.next(); next.done !== true; next = records.next()) {
@@ -68,32 +68,32 @@ function* piecesOf(
     writer.raw(next.value);
     yield writer.take();
   }
-  for (const { bytes, start, end, lastRevision } of chunks) {
+  for (const { bytes, start, end, lastRevision } of feedChunks) {
     writer.values(kinds.feed, lastRevision, start);
     yield writer.take();
     yield bytes.subarray(start, end);
   }
-  yield lastPiece;
+  yield lastChunk;
 }
 
 class Loader {
   hasEnded = false;
   readonly #state: CommittedTables;
-  /** Present if the next piece holds the items of the chunk with this header. */
+  /** Present if the next chunk holds the items that this header describes. */
   #header: ChunkHeader | undefined;
 
   constructor(state: CommittedTables) {
     this.#state = state;
   }
 
-  load(piece: Uint8Array): void {
-    if (this.hasEnded) throw corrupt("a piece follows the last one");
+  load(chunk: Uint8Array): void {
+    if (this.hasEnded) throw corrupt("a chunk follows the last one");
     if (this.#header !== undefined) {
-      this.#state.feed.loadChunk(this.#header, piece);
+      this.#state.feed.loadChunk(this.#header, chunk);
       this.#header = undefined;
       return;
     }
-    const reader = new Decoder(piece);
+    const reader = new Decoder(chunk);
     const kind = reader.byte();
     switch (kind) {
       case kinds.records:
@@ -126,7 +126,7 @@ class Loader {
 }
 
 function unknownKind(kind: number): QuorateError {
-  const message = `the snapshot of the tables has a piece of the unknown kind ${kind}`;
+  const message = `the snapshot of the tables has a chunk of the unknown kind ${kind}`;
   return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 

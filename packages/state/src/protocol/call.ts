@@ -13,7 +13,7 @@ export type Call = {
   readonly path: string;
   /** Must be plain data. */
   readonly input?: unknown;
-  /** Set for a query that a client repeats, because it may have blocked another member. */
+  /** Set for a query that a client retries, because it may have blocked another member. */
   readonly isRetry?: true;
   /**
    * The span of the client that has sent this query.

@@ -1,5 +1,5 @@
 // The outcome of a call, which is an answer or a rejection, and its bytes. The log, the answers
-// that are stored for repetitions, and the messages to callers all contain the same bytes.
+// that are stored for retries, and the messages to callers all contain the same bytes.
 //
 //   answered   0 · answer
 //   rejected    1 · code · details · message

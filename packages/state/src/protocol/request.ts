@@ -17,16 +17,16 @@ import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 export type SessionName = { readonly session: number; readonly secret: string };
 
 /** The number of a call in its session. The answer is stored until the caller acknowledges it. */
-export type NumberedCall = SessionName & {
+export type RequestId = SessionName & {
   /** The first call of a session has the number 1. */
   readonly sequence: number;
   /** The first sequence number whose answer the caller still needs. */
   readonly acknowledgedBelow: number;
 };
 
-/** Identifies a call, so that a repetition gets the first answer and has no second effect. */
-export type RequestId = PoisonMarks & {
-  readonly numbered?: NumberedCall | undefined;
+/** Identifies a call, so that a retry gets the first answer and has no second effect. */
+export type CallIdentity = PoisonMarks & {
+  readonly requestId?: RequestId | undefined;
   /** An idempotency key of 1 to 128 bytes. Its answer is kept for the time `keyWindowMs`. */
   readonly key?: string | undefined;
   /** For a call with a key: the `elapsedMs` at which it began, or an earlier one. Default 0. */
@@ -53,7 +53,7 @@ export type PoisonMarks = {
 };
 
 /** A request to run a call. Only the engine with the number `engine` reads `body`. */
-export type CallRequest = RequestId & {
+export type CallRequest = CallIdentity & {
   readonly type: "call";
   readonly engine: number;
   readonly body: Uint8Array;
@@ -66,7 +66,7 @@ export type CallRequest = RequestId & {
   readonly traceparents?: readonly (string | undefined)[] | undefined;
   /**
    * For how many milliseconds the call may block the leader. Calls of tables have no such limit. It
-   * is not part of the body, because a repetition under the same key may have another limit.
+   * is not part of the body, because a retry under the same key may have another limit.
    */
   readonly limitMs?: number | undefined;
   /**
@@ -96,7 +96,7 @@ const TRACEPARENT_LENGTH = 55;
 const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
 /** The bits that are added to the kind of a call. */
 const flags = {
-  numbered: 1,
+  requestId: 1,
   keyed: 2,
   retry: 4,
   bundle: 8,
@@ -115,12 +115,12 @@ export const keySchema: schema.Schema = schema.is(
 );
 
 /**
- * Returns the bytes of a request for a call or a batch. Without a number or a key in `name`, a
- * repetition takes effect again. Throws `QUORATE_INPUT_INVALID/notPlainData`.
+ * Returns the bytes of a request for a call or a batch. Without a request id or a key in `name`, a
+ * retry takes effect again. Throws `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function encodeCall(
   call: Call | readonly Call[],
-  name: RequestId & Pick<CallRequest, "traceparents"> = {},
+  name: CallIdentity & Pick<CallRequest, "traceparents"> = {},
 ): Uint8Array {
   const plain = copyCallOrBatch(call);
   return bytesOf((writer) => {
@@ -216,11 +216,11 @@ function withHeader(call: Call, { isRetry, traceparents }: CallRequest): Call {
 function writeCallHeader(
   writer: Encoder,
   engine: number,
-  name: RequestId & Pick<CallRequest, "isBundle" | "limitMs" | "traceparents">,
+  name: CallIdentity & Pick<CallRequest, "isBundle" | "limitMs" | "traceparents">,
 ): void {
-  const { numbered, key, traceparents, isRetry = false, isBundle = false } = name;
+  const { requestId, key, traceparents, isRetry = false, isBundle = false } = name;
   let first: number = kinds.call;
-  if (numbered !== undefined) first |= flags.numbered;
+  if (requestId !== undefined) first |= flags.requestId;
   if (key !== undefined) first |= flags.keyed;
   if (isRetry) first |= flags.retry;
   if (isBundle) first |= flags.bundle;
@@ -228,8 +228,13 @@ function writeCallHeader(
   writeFlags(writer, first, name);
   writer.value(engine);
   if (engine !== TABLES) writer.value(name.limitMs);
-  if (numbered !== undefined) {
-    writer.values(numbered.session, numbered.secret, numbered.sequence, numbered.acknowledgedBelow);
+  if (requestId !== undefined) {
+    writer.values(
+      requestId.session,
+      requestId.secret,
+      requestId.sequence,
+      requestId.acknowledgedBelow,
+    );
   }
   if (key !== undefined) writer.values(key, name.beganMs ?? 0);
   if (traceparents !== undefined) {
@@ -254,7 +259,7 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
   const clearedStarts = (first & flags.cleared) === 0 ? 0 : reader.wholeNumber(1);
   const engine = reader.wholeNumber(0);
   const limit = engine === TABLES ? undefined : reader.value();
-  const numbered = (first & flags.numbered) === 0 ? undefined : readNumber(reader);
+  const requestId = (first & flags.requestId) === 0 ? undefined : readRequestId(reader);
   const key = (first & flags.keyed) === 0 ? undefined : reader.string();
   if (key !== undefined && !isKey(key)) {
     reader.fail(`expected a key of 1 to ${MAX_KEY_BYTES} bytes`);
@@ -268,7 +273,7 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
   return {
     type: "call",
     engine,
-    numbered,
+    requestId,
     key,
     beganMs,
     isRetry,
@@ -291,7 +296,7 @@ function readTraceparents(reader: Decoder): (string | undefined)[] {
   });
 }
 
-function readNumber(reader: Decoder): NumberedCall {
+function readRequestId(reader: Decoder): RequestId {
   return {
     session: reader.wholeNumber(1),
     secret: reader.string(),

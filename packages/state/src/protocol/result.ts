@@ -17,7 +17,7 @@ export type Place = { readonly index: number; readonly term: number };
 /** The committed outcome of a call. */
 export type CallResult = CallOutcome &
   Place & {
-    /** True if the call is a repetition, and this is the stored result of its first attempt. */
+    /** True if the call is a duplicate, and this is the stored result of its first attempt. */
     readonly replayed: boolean;
     /** True for a `lease` query that was answered as `linearizable`, for lack of a valid lease. */
     readonly wasLeaseMissing?: boolean;
@@ -75,7 +75,7 @@ export function decodeResult(bytes: Uint8Array): CallResult {
   } catch (cause) {
     // Unlike a malformed request, a malformed response may belong to a call that took effect.
     const message = `the response cannot be read: ${messageOf(cause)}`;
-    const hint = "read back before you repeat the call, and check the versions and any proxy";
+    const hint = "read back before you retry the call, and check the versions and any proxy";
     throw new QuorateError({
       code: "QUORATE_INPUT_INVALID",
       reason: "malformedBytes",

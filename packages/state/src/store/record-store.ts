@@ -4,7 +4,7 @@
 //   layout.ts, keys.ts, records.ts  the bytes of one record
 //   tree.ts, indexes.ts             records by key and by deadline
 //   recent-records.ts               a cache in front of the tree
-//   snapshot.ts, pieces.ts          the state of one moment, read while writes go on
+//   snapshot*.ts                    the state of one moment, read while writes go on
 //
 // The pages in use exceed `sizeBytes` by at most one page for each size of slot, about 4 MiB.
 
@@ -12,7 +12,7 @@ import { maxKeyLength } from "../definition/table.ts";
 import { type Checksum, recordChecksum } from "./checksum.ts";
 import { atStart, IndexedRecords, type TableIndex } from "./indexes.ts";
 import { BlockPool, NONE } from "./pages.ts";
-import { corruptSnapshot, readPiece } from "./pieces.ts";
+import { corruptSnapshot, readChunk } from "./snapshot-format.ts";
 import type { StoredRecord } from "./records.ts";
 import { Snapshot } from "./snapshot.ts";
 
@@ -97,8 +97,8 @@ export class RecordStore {
   }
 
   /**
-   * Returns the current state in pieces of about 64 KiB. A record is never split, and equal states
-   * give equal pieces.
+   * Returns the current state in chunks of about 64 KiB. A record is never split, and equal states
+   * give equal chunks.
    *
    * Writes may continue, and save copies of the old records for the snapshot. So read the iterator
    * to its end, or call `return`. `next` throws `QUORATE_STATE_CORRUPT` if a record is corrupted.
@@ -112,13 +112,13 @@ export class RecordStore {
   }
 
   /**
-   * Adds the next piece of a snapshot to a store that has had no other writes. The caller must
-   * compare `checksum` at the end, to detect a lost piece.
+   * Adds the next chunk of a snapshot to a store that has had no other writes. The caller must
+   * compare `checksum` at the end, to detect a lost chunk.
    *
    * Throws `QUORATE_SNAPSHOT_CORRUPT`. The store must then be discarded.
    */
-  load(piece: Uint8Array): void {
-    readPiece(piece, (table, record) => {
+  load(chunk: Uint8Array): void {
+    readChunk(chunk, (table, record) => {
       const { key } = record;
       const last = this.#lastLoaded;
       if (last !== undefined) {

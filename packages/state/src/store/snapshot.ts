@@ -9,7 +9,7 @@ import { QuorateError } from "@quorate/contracts";
 import { isSameChecksum, recordChecksum } from "./checksum.ts";
 import { IndexedRecords, type TableIndex } from "./indexes.ts";
 import { type Address, type BlockPool, NONE } from "./pages.ts";
-import { PieceWriter } from "./pieces.ts";
+import { ChunkWriter } from "./snapshot-format.ts";
 import type { RecordContent } from "./records.ts";
 
 export class Snapshot implements IterableIterator<Uint8Array> {
@@ -53,8 +53,8 @@ export class Snapshot implements IterableIterator<Uint8Array> {
 
   next(): IteratorResult<Uint8Array, undefined> {
     try {
-      const piece = this.#readPiece();
-      return piece.length === 0 ? this.return() : { done: false, value: piece };
+      const chunk = this.#readChunk();
+      return chunk.length === 0 ? this.return() : { done: false, value: chunk };
     } catch (error) {
       // A `for` loop does not call `return` when `next` throws.
       this.return();
@@ -75,17 +75,17 @@ export class Snapshot implements IterableIterator<Uint8Array> {
     return table === current ? key >= this.#firstUnreadKey : table.name > current.name;
   }
 
-  #readPiece(): Uint8Array {
-    const piece = new PieceWriter();
+  #readChunk(): Uint8Array {
+    const chunk = new ChunkWriter();
     for (;;) {
       const table = this.#tables[this.#tablePosition];
-      if (table === undefined) return piece.finish();
+      if (table === undefined) return chunk.finish();
       for (const record of this.#unreadRecords(table)) {
         verify(table.name, record);
-        piece.add(table.name, record);
-        if (piece.isFull) {
+        chunk.add(table.name, record);
+        if (chunk.isFull) {
           this.#firstUnreadKey = `${record.key}\0`;
-          return piece.finish();
+          return chunk.finish();
         }
       }
       this.#tablePosition += 1;
@@ -117,7 +117,7 @@ export class Snapshot implements IterableIterator<Uint8Array> {
     return first === NONE ? undefined : this.#saved.records.keyOf(first);
   }
 
-  /** Yields one record, and frees it after its use, even if the piece ends with it. */
+  /** Yields one record, and frees it after its use, even if the chunk ends with it. */
   *#takeFirstSaved(savedTable: TableIndex): Iterable<RecordContent> {
     const first = savedTable.byKey.first();
     try {

@@ -67,7 +67,9 @@ export class Watches {
     return end;
   }
 
-  /** Reports that an applied batch has set or deleted a key. No query runs during this call. */
+  /**
+   * Reports that an applied effect batch has set or deleted a key. No query runs during this call.
+   */
   written(table: string, key: string): void {
     this.#context.readers.written(table, key);
   }

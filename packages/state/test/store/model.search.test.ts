@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { RecordStore, recordChecksum, recordSize } from "../../src/store/record-store.ts";
 
 type Entry = { table: string; key: string; value: Uint8Array; deadlineMs: number | undefined };
-type Reading = { source: Iterator<Uint8Array>; pieces: Uint8Array[]; expected: Entry[] };
+type Reading = { source: Iterator<Uint8Array>; chunks: Uint8Array[]; expected: Entry[] };
 
 const tableNames = ["", "a", "b", "é😀"];
 const units = fc.constantFrom("a", "b", "\0", "é", "\uffff", "😀", "aaaa");
@@ -74,26 +74,26 @@ class StoreAndModel {
       case "snapshot":
         this.#readings.push({
           source: this.#store.snapshot(),
-          pieces: [],
+          chunks: [],
           expected: this.#sorted(),
         });
         return;
       case "read": {
         const reading = this.#readings[next.reading % this.#readings.length];
         const result = reading?.source.next();
-        if (result?.done === false) reading?.pieces.push(result.value);
+        if (result?.done === false) reading?.chunks.push(result.value);
       }
     }
   }
 
   finish(): void {
     expectContent(this.#store, this.#sorted());
-    for (const { source, pieces, expected } of this.#readings) {
-      pieces.push(...{ [Symbol.iterator]: () => source });
+    for (const { source, chunks, expected } of this.#readings) {
+      chunks.push(...{ [Symbol.iterator]: () => source });
       const loaded = new RecordStore();
-      for (const piece of pieces) loaded.load(piece);
+      for (const chunk of chunks) loaded.load(chunk);
       expectContent(loaded, expected);
-      assert.ok(areEqual(pieces, [...loaded.snapshot()]));
+      assert.ok(areEqual(chunks, [...loaded.snapshot()]));
     }
   }
 

@@ -65,23 +65,23 @@ test("a snapshot reports a record that was corrupted in memory", () => {
   );
 });
 
-test("loading reports a changed bit in any byte of a piece", () => {
+test("loading reports a changed bit in any byte of a chunk", () => {
   const store = filled(new RecordStore(), { count: 2, valueBytes: 5 });
   store.table("u").set("é", Uint8Array.of(1), 12.5);
-  const [piece = new Uint8Array()] = store.snapshot();
+  const [chunk = new Uint8Array()] = store.snapshot();
 
-  for (const offset of piece.keys()) {
-    const corrupted = piece.map((byte, index) => (index === offset ? byte ^ 1 : byte));
+  for (const offset of chunk.keys()) {
+    const corrupted = chunk.map((byte, index) => (index === offset ? byte ^ 1 : byte));
     expect(() => loaded([corrupted]), `byte ${offset}`).toThrow(snapshotCorrupt);
   }
 });
 
-test("loading reports pieces that are cut, repeated or swapped", () => {
-  const pieces = [...filled(new RecordStore(), { count: 200, valueBytes: 1000 }).snapshot()];
+test("loading reports chunks that are cut, repeated or swapped", () => {
+  const chunks = [...filled(new RecordStore(), { count: 200, valueBytes: 1000 }).snapshot()];
 
-  expect(() => loaded(pieces.map((piece) => piece.subarray(0, -1)))).toThrow(snapshotCorrupt);
-  expect(() => loaded([...pieces, ...pieces.slice(-1)])).toThrow(snapshotCorrupt);
-  expect(() => loaded(pieces.toReversed())).toThrow(snapshotCorrupt);
+  expect(() => loaded(chunks.map((chunk) => chunk.subarray(0, -1)))).toThrow(snapshotCorrupt);
+  expect(() => loaded([...chunks, ...chunks.slice(-1)])).toThrow(snapshotCorrupt);
+  expect(() => loaded(chunks.toReversed())).toThrow(snapshotCorrupt);
 });
 
 test("the pages in use follow the content when records shrink, grow and disappear", () => {
@@ -108,12 +108,12 @@ test("a snapshot saves each changed record once, and frees it when it is read", 
 
   for (let round = 0; round < 3; round++) filled(store, shape);
   expect(pageBytes()).toBe(2 * before);
-  for (let piece = 0; piece < 10; piece++) snapshot.next();
+  for (let chunk = 0; chunk < 10; chunk++) snapshot.next();
   filled(store, shape);
   expect(pageBytes()).toBeLessThan(1.5 * before);
 });
 
-test("a snapshot that is released before its first piece makes no more copies", () => {
+test("a snapshot that is released before its first chunk makes no more copies", () => {
   const shape = { count: 100, valueBytes: 100 };
   const store = filled(new RecordStore(), shape);
   const snapshot = store.snapshot();
@@ -147,9 +147,9 @@ function filled(store: RecordStore, shape: { count: number; valueBytes: number }
   return store;
 }
 
-function loaded(pieces: readonly Uint8Array[]): RecordStore {
+function loaded(chunks: readonly Uint8Array[]): RecordStore {
   const store = new RecordStore();
-  for (const piece of pieces) store.load(piece);
+  for (const chunk of chunks) store.load(chunk);
   return store;
 }
 

@@ -219,7 +219,7 @@ class FileLogStorage implements LogStorage {
     const parts = { place, settings: this.#settings, index, slots, onFailure, onCompacted };
     const writer = new LogWriter(parts, hardState, log);
     const metadata = new MetadataFile(place, writer.supply);
-    const noted = await metadata.read(names);
+    const storedMetadata = await metadata.read(names);
     // Make the recovered state durable before it is reported. The slot may lack the last vote, if
     // the process crashed between writing the log and writing the slot.
     await slots.persistAgain();
@@ -243,7 +243,7 @@ class FileLogStorage implements LogStorage {
       hardState,
       log: index.summary,
       configurations: kept,
-      metadata: noted,
+      metadata: storedMetadata,
     };
     return { stored, place, index, writer, metadata };
   }

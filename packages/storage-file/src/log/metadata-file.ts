@@ -42,7 +42,7 @@ export class MetadataFile {
   }
 
   /**
-   * Returns the metadata, or undefined if there are none.
+   * Returns the metadata, or undefined if there is none.
    *
    * Also writes both copies again. A crash may have left one copy torn or unsynced, and a second
    * crash during the next write would then destroy the only good copy.
@@ -94,7 +94,7 @@ export class MetadataFile {
   }
 }
 
-/** Returns the metadata of a directory, or undefined if there are none. Changes nothing. */
+/** Returns the metadata of a directory, or undefined if there is none. Changes nothing. */
 export async function readMetadata(
   { fileSystem, directory }: Place,
   names: readonly string[],

@@ -49,7 +49,7 @@ type Leftovers = { readonly hasLeftovers: boolean };
 /** Number of compacted rows that a transaction deletes in addition to its own changes. */
 const collectedAtOnce = 1000;
 /**
- * The row of the metadata in the table `state`. With a row of their own, the metadata is not
+ * The row of the metadata in the table `state`. With a row of its own, the metadata is not
  * rewritten by every transaction.
  */
 const metadataRow = 2;

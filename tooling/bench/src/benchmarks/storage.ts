@@ -94,9 +94,9 @@ async function openSnapshot(directory: string): Promise<Sampler> {
   const store = fileSnapshotStore({ directory });
   await store.load();
   const writer = await store.create({ clusterId: "c1", index: 1, term: 1, configuration });
-  const piece = new Uint8Array(2 ** 20).fill(7);
-  for (let written = 0; written < RECOVERED_BYTES; written += piece.length) {
-    await writer.write(piece);
+  const chunk = new Uint8Array(2 ** 20).fill(7);
+  for (let written = 0; written < RECOVERED_BYTES; written += chunk.length) {
+    await writer.write(chunk);
   }
   await writer.commit();
   await store.close();

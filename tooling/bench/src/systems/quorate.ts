@@ -81,7 +81,7 @@ export function quorate(
   };
 }
 
-/** The same servers with one HTTP connection for each caller. A failed write is not repeated. */
+/** The same servers with one HTTP connection for each caller. A failed write is not retried. */
 export function overHttp(system: System): System {
   return {
     ...system,

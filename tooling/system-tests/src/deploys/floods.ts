@@ -22,7 +22,7 @@ export type Flood = {
 
 const KiB = 1024;
 const patient = { timeoutMs: 60_000 };
-/** A short timeout. While the store of results is full, a call is repeated until its timeout. */
+/** A short timeout. While the store of results is full, a call is retried until its timeout. */
 const impatient = { timeoutMs: 2000 };
 
 /** Each function returns a value, and the number of keys under which one call stores that value. */

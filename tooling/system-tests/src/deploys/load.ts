@@ -13,7 +13,7 @@ const commands: Partial<Record<Release, readonly string[]>> = {
 const CALLERS_PER_MEMBER = 3;
 /** Leaves CPU for the members that are starting. */
 const PACE_MS = 10;
-/** A command that the leader lacks is repeated for this long. */
+/** A command that the leader lacks is retried for this long. */
 const TIMEOUT_MS = 300;
 
 export class Load {

@@ -84,7 +84,7 @@ const faulty = defineState({
     loop() {
       for (;;);
     },
-    /** Fills a small heap well within the time limit of a repeated call. */
+    /** Fills a small heap well within the time limit of a retried call. */
     exhaust() {
       const list = Array.from({ length: 100_000 }, () => 0.5);
       const copies = [];

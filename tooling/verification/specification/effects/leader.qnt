@@ -2,7 +2,7 @@
 module leader {
   import replica.* from "./replica"
 
-  type Answer = { attempt: Attempt, outcome: Outcome, isRepeated: bool }
+  type Answer = { attempt: Attempt, outcome: Outcome, isDuplicate: bool }
 
   // A barrier is an entry without effects. When it is applied, every earlier batch is applied or
   // lost. A leader that ran calls before that would mostly make batches that are skipped.
@@ -65,16 +65,16 @@ module leader {
     val earlier = state.effectsOf(call)
     // The outcome of an acknowledged call is no longer kept, so a late duplicate would run again.
     if (call.number < state.acknowledged.get(call.session))
-      m.hold({ attempt: attempt, outcome: Forgotten, isRepeated: false })
+      m.hold({ attempt: attempt, outcome: Forgotten, isDuplicate: false })
     else if (earlier != Set())
-      m.hold({ attempt: attempt, outcome: earlier.getOnlyElement().outcome, isRepeated: true })
+      m.hold({ attempt: attempt, outcome: earlier.getOnlyElement().outcome, isDuplicate: true })
     else
       val result = execute(state.values, call.command)
       val revision = if (result.writes == Map()) state.revision else state.revision + 1
       val effect =
         { attempt: attempt, outcome: result.outcome, writes: result.writes, revision: revision }
       val filled = { ...m, open: { ...m.open, effects: m.open.effects.append(effect) } }
-      filled.hold({ attempt: attempt, outcome: result.outcome, isRepeated: false })
+      filled.hold({ attempt: attempt, outcome: result.outcome, isDuplicate: false })
 
   // A name is never used again. With a mere count of applied batches, a batch that timed out could
   // commit in place of its replacement.
@@ -113,7 +113,7 @@ module leader {
     // A repeated answer includes the log position of the first answer. The member learns that
     // position only while the first answer is pending, so it now lacks it.
     pure def afterUndo(answer) =
-      val isFirstPending = answer.isRepeated and m.committed.effectsOf(answer.attempt.call) == Set()
+      val isFirstPending = answer.isDuplicate and m.committed.effectsOf(answer.attempt.call) == Set()
       if (isFirstPending) { ...answer, outcome: Unknown } else answer
     {
       ...m,
@@ -133,7 +133,7 @@ module leader {
     { ...m, awaited: m.awaited.exclude(ended), released: m.released.concat(answers) }
 
   pure def dropQueue(m: Member): Member =
-    val answers = m.queue.mapList(a => { attempt: a, outcome: Dropped, isRepeated: false })
+    val answers = m.queue.mapList(a => { attempt: a, outcome: Dropped, isDuplicate: false })
     { ...m, queue: [], released: m.released.concat(answers) }
 
   // Rule 3, apply: every member applies or skips a committed batch. The leader's pending writes

@@ -36,7 +36,7 @@ module replica {
     revision: int,             // counts the calls that wrote
     lastBatch: Name,
     acknowledged: str -> int,  // for each session
-    kept: Set[Effect],         // the outcomes that a repeated call may still ask for
+    kept: Set[Effect],         // the outcomes that a duplicate call may still ask for
     history: List[Attempt],    // all applied runs; only the properties read it
   }
 

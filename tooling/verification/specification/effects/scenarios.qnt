@@ -39,7 +39,7 @@ module scenarios {
     send(2, Add("y")), send(3, Add("y")), Log(2), ApplyEntry, Log(5), ApplyEntry,
   ])
 
-  // Call 3 is rejected because of call 2, whose batch is lost. Its repetition succeeds.
+  // Call 3 is rejected because of call 2, whose batch is lost. Its retry succeeds.
   action lostRejection = play([
     send(1, Add("x")), Log(2), ApplyEntry,
     send(2, Take("x")), send(3, Take("x")), Reject(3), Log(5), ApplyEntry,

@@ -10,7 +10,7 @@
 //
 // Properties:
 // - A batch takes effect only on the state from which it was computed.
-// - A call is decided at most once, however often it is repeated.
+// - A call is decided at most once, however often it is retried.
 // - A caller receives only the answer that is committed for its call.
 // - A call whose caller was told "no effect" never takes effect.
 //
@@ -19,7 +19,7 @@
 // - A batch is one entry. The barrier is left out, and so is the record that starts a retry: they
 //   only hold calls back, or reject them with an answer like any other.
 //
-// Bounds: MAX_CALLS calls, at most 3, with any number of repetitions. MAX_BATCHES batches of this
+// Bounds: MAX_CALLS calls, at most 3, with any number of duplicates. MAX_BATCHES batches of this
 // member, at most 5, and MAX_FOREIGN batches of other leaders.
 
 #include "common.h"
@@ -126,9 +126,9 @@ inline runCall() {
     batch[open].ran = batch[open].ran | only(call);
     when(!isEven(result) && planted(RELEASES_REJECTION_AT_ONCE), respond(call, result))
   :: else ->
-    printf("call %d is repeated in batch %d\n", call, open);
-    witness(a_repetition_finds_a_pending_answer, truth[call] == NONE);
-    when(planted(RELEASES_REPETITION_AT_ONCE), respond(call, result))
+    printf("call %d is retried in batch %d\n", call, open);
+    witness(a_duplicate_finds_a_pending_answer, truth[call] == NONE);
+    when(planted(RELEASES_DUPLICATE_AT_ONCE), respond(call, result))
   fi;
   batch[open].held = batch[open].held | only(call);
   batch[open].heldAnswer[call] = result

@@ -51,7 +51,7 @@ export const models: readonly Model[] = [
     },
   },
   {
-    name: "initialVoters",
+    name: "initial-voters",
     short: [{ MAX_SERVERS: 5 }],
     long: [{ MAX_SERVERS: 6 }],
     mistakes: {
@@ -107,8 +107,8 @@ export const models: readonly Model[] = [
       KEEPS_PENDING_WRITES: "the leader does not undo when it applies another batch",
       ANSWERS_AT_COMMIT: "the callers of a skipped batch receive their answers",
       RELEASES_REJECTION_AT_ONCE: "a rejection does not wait for its batch",
-      RELEASES_REPETITION_AT_ONCE: "the answer to a repetition does not wait for its batch",
-      IGNORES_PENDING_ANSWERS: "the leader looks a repetition up only in the committed answers",
+      RELEASES_DUPLICATE_AT_ONCE: "the answer to a duplicate does not wait for its batch",
+      IGNORES_PENDING_ANSWERS: "the leader looks a duplicate up only in the committed answers",
       FORGETS_REJECTIONS: "a rejection is not cached",
       RUNS_ACKNOWLEDGED_CALL: "a late duplicate runs after its answer was discarded",
       UNKNOWN_MEANS_NO_EFFECT: "a proposal with an unknown outcome is reported as without effect",

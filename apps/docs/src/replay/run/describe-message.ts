@@ -58,8 +58,8 @@ function describeContents(message: Message): string {
     case "callRequest":
     case "callResponse":
       return `${message.type} ${message.requestId}: ${message.data.byteLength} bytes`;
-    case "hello":
-      return "hello with the sender's cluster id, store and address";
+    case "announcement":
+      return "announcement with the sender's cluster id, store and address";
   }
 }
 

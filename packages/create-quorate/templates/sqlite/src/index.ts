@@ -26,7 +26,7 @@ export function findBooking(orm: LibSQLDatabase, seat: string) {
 
 /** Resolves when a majority of the nodes has the booking on disk. */
 export function book(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<Result> {
-  return repeatIfLost(() =>
+  return retryIfLost(() =>
     orm.transaction(async (tx) => {
       // No node can write between this read and the commit.
       const seatsOfGuest = await tx.$count(bookings, eq(bookings.guest, guest));
@@ -38,7 +38,7 @@ export function book(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<
 }
 
 /** A new leader rolls back the open transactions. They had no effect, so they can run again. */
-async function repeatIfLost<Value>(transaction: () => Promise<Value>): Promise<Value> {
+async function retryIfLost<Value>(transaction: () => Promise<Value>): Promise<Value> {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await transaction();

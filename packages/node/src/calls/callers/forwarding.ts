@@ -19,7 +19,7 @@ import {
   type TracedNode,
 } from "@quorate/state/internal";
 import type { CallLayer } from "../call-layer.ts";
-import { numberOf, type Submission } from "../submission.ts";
+import { requestIdOf, type Submission } from "../submission.ts";
 import { type CallNumber, KeepAlives } from "./keep-alives.ts";
 import { leaderSpans } from "./leader-spans.ts";
 import { type RemoteCallers, RemoteRequest, type Reply } from "./remote-callers.ts";
@@ -114,7 +114,7 @@ export class Forwarder {
 
   #waitingSessions(): Set<number> {
     const waiting = [...this.#inFlight].flat().filter(({ isCancelled }) => !isCancelled);
-    return new Set(waiting.flatMap((submission) => numberOf(submission)?.session ?? []));
+    return new Set(waiting.flatMap((submission) => requestIdOf(submission)?.session ?? []));
   }
 
   async #sendKeepAlive(message: Uint8Array): Promise<void> {
@@ -241,8 +241,8 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
   }
   const { index, term, replayed, outcome } = reply;
   // A transport would drop a response that is too large. The follower finds the omitted outcome in
-  // its own cache when it has applied the batch. A provisional outcome is in no batch, so its
-  // engine limits its size.
+  // its own cache when it has applied the effect batch. A provisional outcome is in no batch, so
+  // its engine limits its size.
   const canOmit = index > 0 && outcome.length > SHORT_OUTCOME_BYTES;
   if (canOmit && writer.length + outcome.length > payloadBytes) {
     writer.byte(kinds.readFromLog);

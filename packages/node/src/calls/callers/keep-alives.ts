@@ -7,9 +7,9 @@
 
 import type { Clock } from "@quorate/contracts";
 import { callTypes } from "@quorate/raft/internal";
-import { bytesOf, Decoder, type NumberedCall } from "@quorate/state/internal";
+import { bytesOf, Decoder, type RequestId } from "@quorate/state/internal";
 
-export type CallNumber = Pick<NumberedCall, "session" | "sequence">;
+export type CallNumber = Pick<RequestId, "session" | "sequence">;
 
 export type KeepAlive = {
   readonly sessions: ReadonlySet<number>;

@@ -2,8 +2,8 @@
 // call takes effect once" (thesis 6.3).
 //
 // Each call gets a sequence number in the member's session. It is submitted locally if this member
-// leads, and forwarded otherwise. It is repeated under the same number until it has an answer or
-// its deadline has passed.
+// leads, and forwarded otherwise. It is retried under the same sequence number until it has an
+// answer or its deadline has passed.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -31,7 +31,7 @@ import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
 import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
-import { pauseMsAfter } from "../../repeat.ts";
+import { pauseMsAfter } from "../../retry.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 export type MemberCallOptions = CallOptions & {
@@ -103,7 +103,7 @@ export class MemberCalls implements CallOwner {
     return call.promise;
   }
 
-  /** Repeats all calls at once, because the previous leader may never respond. */
+  /** Retries all calls at once, because the previous leader may never respond. */
   onNewLeader(): void {
     for (const call of this.#calls.all()) this.send(call);
   }
@@ -147,12 +147,12 @@ export class MemberCalls implements CallOwner {
       // The next leader may run a release that accepts the call. The rejection is cached under the
       // current number, so the next attempt needs a new number.
       call.dropNumber();
-      this.#repeatLater(call, errorOf(result));
+      this.#retryLater(call, errorOf(result));
     } else if (result.code === "QUORATE_SESSION_UNKNOWN") {
       this.#onSessionLost(call, errorOf(result));
     } else if (result.code === "QUORATE_BUSY") {
       // These rejections are not cached, so an earlier attempt may still run. Keep the number.
-      this.#repeatLater(call, errorOf(result));
+      this.#retryLater(call, errorOf(result));
     } else if (request.type === "call") {
       call.resolve(result);
     } else {
@@ -161,7 +161,7 @@ export class MemberCalls implements CallOwner {
   }
 
   onFailure(call: OutgoingCall, error: QuorateError): void {
-    if (error.retryable) this.#repeatLater(call, error);
+    if (error.retryable) this.#retryLater(call, error);
     else call.reject(error);
   }
 
@@ -174,8 +174,8 @@ export class MemberCalls implements CallOwner {
     else call.reject(outcomeUnknown(`the call was not committed within ${timeoutMs} ms`));
   }
 
-  onGivenUp({ numbered }: OutgoingCall): void {
-    if (numbered !== undefined) this.#dependencies.forwarder.cancel(numbered);
+  onGivenUp({ requestId }: OutgoingCall): void {
+    if (requestId !== undefined) this.#dependencies.forwarder.cancel(requestId);
   }
 
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void {
@@ -213,9 +213,10 @@ export class MemberCalls implements CallOwner {
     }
     call.session = session;
     if (task.type === "keepSession") return session.keepRequest();
-    const numbered = call.numbered === undefined ? session.next() : session.forRetry(call.numbered);
-    call.numbered = numbered;
-    if (numbered === undefined) {
+    const requestId =
+      call.requestId === undefined ? session.next() : session.forRetry(call.requestId);
+    call.requestId = requestId;
+    if (requestId === undefined) {
       this.#onWindowFull(call, session);
       return undefined;
     }
@@ -226,7 +227,7 @@ export class MemberCalls implements CallOwner {
       body,
       key,
       beganMs: call.start?.beganMs,
-      numbered,
+      requestId,
       isBundle,
       travelsAlone,
       holdsLock: task.holdsLock,
@@ -273,7 +274,7 @@ export class MemberCalls implements CallOwner {
       return;
     }
     call.dropNumber();
-    this.#repeatLater(call, error);
+    this.#retryLater(call, error);
   }
 
   #openSession(): void {
@@ -309,7 +310,7 @@ export class MemberCalls implements CallOwner {
     }
   }
 
-  #repeatLater(call: OutgoingCall, error: QuorateError): void {
+  #retryLater(call: OutgoingCall, error: QuorateError): void {
     const pauseMs = pauseMsAfter(call.failures);
     call.failures += 1;
     call.lastError = error;

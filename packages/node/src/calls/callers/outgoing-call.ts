@@ -1,5 +1,5 @@
 // One call of this member. The record of its attempts decides the `outcome` of its error.
-// member-calls.ts decides when to repeat it.
+// member-calls.ts decides when to retry it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted, copyError } from "@quorate/contracts/internal";
@@ -10,17 +10,17 @@ import {
   type CallRequest,
   type CallResult,
   type CallStart,
-  type NumberedCall,
+  type RequestId,
   type Request,
 } from "@quorate/state/internal";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
-import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../repeat.ts";
+import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../retry.ts";
 import type { Wakeable } from "./shared-timer.ts";
 
 /** The request of a call, before it has a session and a number. */
 export type Task =
-  | Omit<CallRequest, "numbered">
+  | Omit<CallRequest, "requestId">
   | { readonly type: "openSession" }
   | { readonly type: "keepSession" };
 
@@ -45,7 +45,7 @@ export class OutgoingCall implements Wakeable {
   key = 0;
   isOver = false;
   session: CallerSession | undefined;
-  numbered: NumberedCall | undefined;
+  requestId: RequestId | undefined;
   /** Only a call with an idempotency key has it. */
   start: CallStart | undefined;
   /** The number of failed attempts. */
@@ -103,9 +103,9 @@ export class OutgoingCall implements Wakeable {
    * number can take effect. Otherwise the call could take effect twice.
    */
   dropNumber(): void {
-    if (this.numbered !== undefined) this.session?.settle(this.numbered.sequence);
+    if (this.requestId !== undefined) this.session?.settle(this.requestId.sequence);
     this.session = undefined;
-    this.numbered = undefined;
+    this.requestId = undefined;
     this.#current = undefined;
     this.attempts.reset();
   }

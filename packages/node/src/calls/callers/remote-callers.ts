@@ -8,7 +8,7 @@ import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { outcomeUnknown } from "@quorate/raft/internal";
 import { decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
-import { type EncodedResult, numberOf, type Submission } from "../submission.ts";
+import { type EncodedResult, requestIdOf, type Submission } from "../submission.ts";
 import { type CallNumber, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
 import type { LeaderSpans } from "./leader-spans.ts";
 
@@ -78,7 +78,7 @@ export class RemoteCallers {
   *#calls(): Generator<[RemoteRequest, CallNumber]> {
     for (const requests of this.#messages.keys()) {
       for (const request of requests) {
-        const number = numberOf(request);
+        const number = requestIdOf(request);
         if (number !== undefined) yield [request, number];
       }
     }

@@ -1,9 +1,10 @@
 // The sessions and the committed answers, by sequence number and by idempotency key. This is the
-// servers' half of "each call takes effect once" (thesis 6.3): a repeated call gets its first
+// servers' half of "each call takes effect once" (thesis 6.3): a duplicate call gets its first
 // answer from here.
 //
 // The cache is replicated state. An answer leaves it only when its caller acknowledges it, its
-// session ends, or its key expires. leader/deduplicator.ts adds the answers of pending batches.
+// session ends, or its key expires. leader/deduplicator.ts adds the answers of pending effect
+// batches.
 
 import { RecentMap } from "@quorate/contracts/internal";
 import type { OpenedSession, Place } from "@quorate/state/internal";
@@ -65,7 +66,7 @@ export class AnswerCache {
     }
     // A call that was answered by its key had its effect in an earlier batch. Later duplicates must
     // report the index of that batch.
-    for (const { session, sequence, key } of changes.repetitions) {
+    for (const { session, sequence, key } of changes.duplicates) {
       const answer = changes.used.get(session)?.answers.get(sequence);
       const first = this.keys.get(key);
       if (answer !== undefined && first !== undefined) setPlace(answer, first);

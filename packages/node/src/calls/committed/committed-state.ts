@@ -1,9 +1,9 @@
 // The state that every member derives from the log: the engines, the cached answers, the revision
-// and the time. No user code runs here. A member applies a batch by copying its bytes.
+// and the time. No user code runs here. A member applies an effect batch by copying its bytes.
 
 import type { Engine } from "@quorate/contracts";
 import type { Place } from "@quorate/state/internal";
-import { type Batch, DATABASE } from "../format/batch.ts";
+import { type EffectBatch, DATABASE } from "../format/effect-batch.ts";
 import { type BatchName, databaseFound, isSameName, versionUnknown } from "../format/entries.ts";
 import { FragmentAssembler } from "../format/fragments.ts";
 import { AnswerCache } from "./answer-cache.ts";
@@ -34,7 +34,7 @@ export class CommittedState {
    * batch 1 is rejected, and batch 2 commits. Applying batch 2 would publish values that were
    * computed from writes that never took effect.
    */
-  accepts({ name, predecessor }: Batch, entry: Place): boolean {
+  accepts({ name, predecessor }: EffectBatch, entry: Place): boolean {
     // A delayed proposal can reach Raft after its member was elected again. The `elapsedMs` of that
     // batch would be outdated.
     if (name.term !== entry.term) return false;
@@ -42,13 +42,13 @@ export class CommittedState {
   }
 
   /** Commits a batch whose writes are pending in the engines of this member. */
-  confirm(batch: Batch, place: Place): void {
+  confirm(batch: EffectBatch, place: Place): void {
     this.#advance(batch, place);
     for (const engine of this.engines) engine.confirm();
   }
 
   /** Commits a batch by copying its effects. Returns a promise only if an engine does. */
-  apply(batch: Batch, place: Place): Promise<void> | undefined {
+  apply(batch: EffectBatch, place: Place): Promise<void> | undefined {
     this.#advance(batch, place);
     let applying: Promise<void> | undefined;
     for (const [number, section] of batch.sections.entries()) {
@@ -78,7 +78,7 @@ export class CommittedState {
     this.assembler.discard();
   }
 
-  #advance(batch: Batch, place: Place): void {
+  #advance(batch: EffectBatch, place: Place): void {
     this.lastBatch = batch.name;
     this.revision = batch.revision;
     this.elapsedMs = batch.elapsedMs;

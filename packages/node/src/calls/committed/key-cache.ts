@@ -1,6 +1,6 @@
 // The part of the answer cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
-// every member deletes a key at the same batch, and neither a wrong clock nor an outage shortens
-// its window.
+// every member deletes a key at the same effect batch, and neither a wrong clock nor an outage
+// shortens its window.
 //
 // A key is deleted half a window after its window has ended, because a retry that began in time may
 // still be on its way.

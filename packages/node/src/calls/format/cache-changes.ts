@@ -1,4 +1,4 @@
-// The changes that one batch makes to the sessions and the cached answers, and their bytes.
+// The changes that one effect batch makes to the sessions and the cached answers, and their bytes.
 // committed/answer-cache.ts applies them.
 
 import type { Decoder, Encoder, OpenedSession } from "@quorate/state/internal";
@@ -23,8 +23,8 @@ export type SessionUse = {
   readonly answers: Map<number, CachedAnswer>;
 };
 
-/** A numbered call that was answered by its key, with the answer of an earlier batch. */
-export type Repetition = {
+/** A call with a request id that was answered by its key, with the answer of an earlier batch. */
+export type Duplicate = {
   readonly session: number;
   readonly sequence: number;
   readonly key: string;
@@ -46,7 +46,7 @@ export class CacheChanges {
   readonly ended: Set<number> = new Set();
   /** The new answers by idempotency key. */
   readonly keys: Map<string, CachedAnswer> = new Map();
-  readonly repetitions: Repetition[] = [];
+  readonly duplicates: Duplicate[] = [];
   /**
    * How long the keys of this batch are kept. It is logged, so that a later leader with a shorter
    * window does not delete them early.
@@ -77,8 +77,8 @@ export class CacheChanges {
       const key = reader.string();
       changes.keys.set(key, readAnswer(reader));
     }
-    for (const repetition of reader.list(() => readRepetition(reader))) {
-      changes.repetitions.push(repetition);
+    for (const duplicate of reader.list(() => readDuplicate(reader))) {
+      changes.duplicates.push(duplicate);
     }
     return changes;
   }
@@ -101,8 +101,8 @@ export class CacheChanges {
       writer.value(key);
       writeAnswer(writer, answer);
     }
-    writer.value(this.repetitions.length);
-    for (const { session, sequence, key } of this.repetitions) {
+    writer.value(this.duplicates.length);
+    for (const { session, sequence, key } of this.duplicates) {
       writer.values(session, sequence, key);
     }
   }
@@ -152,6 +152,6 @@ export function readAnswer(reader: Decoder): CachedAnswer {
   return { requestHash, outcome, index: 0, term: 0 };
 }
 
-function readRepetition(reader: Decoder): Repetition {
+function readDuplicate(reader: Decoder): Duplicate {
   return { session: reader.wholeNumber(1), sequence: reader.wholeNumber(1), key: reader.string() };
 }

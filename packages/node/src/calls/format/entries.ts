@@ -5,7 +5,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { Decoder, Encoder } from "@quorate/state/internal";
 
 /**
- * The unique name of a batch: the term of its leader, and a counter within that term.
+ * The unique name of an effect batch: the term of its leader, and a counter within that term.
  *
  * A count of applied batches would not be unique. Suppose that the proposal of batch 5 times out,
  * and the leader makes another batch 5. If the first batch 5 commits after all, batch 6 would be
@@ -13,7 +13,7 @@ import { Decoder, Encoder } from "@quorate/state/internal";
  */
 export type BatchName = { readonly term: number; readonly counter: number };
 
-/** A piece of the bytes of a batch. A batch takes effect with its last fragment. */
+/** A range of the bytes of a batch. A batch takes effect with its last fragment. */
 export type Fragment = {
   readonly type: "fragment";
   readonly name: BatchName;

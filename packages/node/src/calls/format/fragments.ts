@@ -1,4 +1,4 @@
-// Splits a batch into fragments that each fit a log entry, and joins them again.
+// Splits an effect batch into fragments that each fit a log entry, and joins them again.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { type BatchName, type Fragment, isSameName } from "./entries.ts";

@@ -1,22 +1,22 @@
-// The framing of a snapshot. A snapshot is written in pieces, but a store returns its bytes in
-// chunks of any size. So each piece has a header:
+// The framing of a snapshot. A snapshot is written in chunks, but a store may split its bytes
+// at other offsets. So each chunk has a header:
 //
-//   section (one byte) · length (four bytes) · piece
+//   section (one byte) · length (four bytes) · chunk
 
 import { QuorateError } from "@quorate/contracts";
 
 const HEADER_BYTES = 5;
-/** Far above the largest real piece. It keeps a corrupted length from allocating gigabytes. */
-const MAX_PIECE_BYTES = 256 * 1024 * 1024;
+/** Far above the largest real chunk. It keeps a corrupted length from allocating gigabytes. */
+const MAX_CHUNK_BYTES = 256 * 1024 * 1024;
 
-/** Yields each piece after its header. */
-export function* framed(section: number, pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
-  for (const piece of pieces) {
+/** Yields each chunk after its header. */
+export function* framed(section: number, chunks: Iterable<Uint8Array>): Generator<Uint8Array> {
+  for (const chunk of chunks) {
     const header = new Uint8Array(HEADER_BYTES);
     header[0] = section;
-    new DataView(header.buffer).setUint32(1, piece.length);
+    new DataView(header.buffer).setUint32(1, chunk.length);
     yield header;
-    yield piece;
+    yield chunk;
   }
 }
 
@@ -31,16 +31,16 @@ export function snapshotCorrupt(problem: string, cause?: unknown): QuorateError 
 
 /** Reads the sections of a snapshot in order. */
 export class FrameReader {
-  readonly #chunks: AsyncIterator<Uint8Array>;
+  readonly #source: AsyncIterator<Uint8Array>;
   #unread: Uint8Array = new Uint8Array(0);
-  /** The header of the next piece, if it has already been read. */
+  /** The header of the next chunk, if it has already been read. */
   #header: Uint8Array | undefined;
 
-  constructor(chunks: AsyncIterable<Uint8Array>) {
-    this.#chunks = chunks[Symbol.asyncIterator]();
+  constructor(source: AsyncIterable<Uint8Array>) {
+    this.#source = source[Symbol.asyncIterator]();
   }
 
-  /** Returns the section of the next piece; undefined at the end. */
+  /** Returns the section of the next chunk; undefined at the end. */
   async nextSection(): Promise<number | undefined> {
     if (this.#header === undefined && (await this.#hasMore())) {
       this.#header = await this.#read(HEADER_BYTES);
@@ -54,25 +54,25 @@ export class FrameReader {
     return String.fromCodePoint(...(this.#header ?? [])).startsWith(prefix);
   }
 
-  /** Yields the next pieces as long as they belong to this section. */
-  async *pieces(section: number): AsyncGenerator<Uint8Array> {
+  /** Yields the next chunks as long as they belong to this section. */
+  async *chunks(section: number): AsyncGenerator<Uint8Array> {
     while ((await this.nextSection()) === section && this.#header !== undefined) {
       const length = new DataView(this.#header.buffer).getUint32(1);
-      if (length > MAX_PIECE_BYTES) throw snapshotCorrupt(`a piece has ${length} bytes`);
+      if (length > MAX_CHUNK_BYTES) throw snapshotCorrupt(`a chunk has ${length} bytes`);
       this.#header = undefined;
       yield await this.#read(length);
     }
   }
 
   async close(): Promise<void> {
-    await this.#chunks.return?.();
+    await this.#source.return?.();
   }
 
   async #read(length: number): Promise<Uint8Array> {
     const bytes = new Uint8Array(length);
     let filled = 0;
     while (filled < length) {
-      if (!(await this.#hasMore())) throw snapshotCorrupt("it ends within a piece");
+      if (!(await this.#hasMore())) throw snapshotCorrupt("it ends within a chunk");
       const taken = this.#unread.subarray(0, length - filled);
       bytes.set(taken, filled);
       filled += taken.length;
@@ -83,9 +83,9 @@ export class FrameReader {
 
   async #hasMore(): Promise<boolean> {
     while (this.#unread.length === 0) {
-      const chunk = await this.#chunks.next();
-      if (chunk.done === true) return false;
-      this.#unread = chunk.value;
+      const next = await this.#source.next();
+      if (next.done === true) return false;
+      this.#unread = next.value;
     }
     return true;
   }

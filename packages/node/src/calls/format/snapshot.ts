@@ -1,7 +1,7 @@
 // Writes and loads the snapshot of a `CommittedState`. Equal states give equal bytes. The sections
 // are, in this order:
 //
-//   position    the last batch, the revision and the time
+//   position    the last effect batch, the revision and the time
 //   fragments   the fragments of a batch that is not complete yet
 //   answers     the sessions and the cached answers
 //   engines     one section for each engine
@@ -31,18 +31,18 @@ import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
 const FORMAT = "quorate-calls-1";
 /** `@quorate/sqlite` puts its pages before the sections, and removes them before it loads those. */
 const DATABASE_PREFIX = "QSQL";
-const PIECE_BYTES = 16 * 1024;
+const CHUNK_BYTES = 16 * 1024;
 /** The section of an engine is `firstEngine` plus its number. */
 const sections = { position: 0, fragments: 1, answers: 2, firstEngine: 16 } as const;
 /** The kinds of records in the section `answers`. */
-const records = { session: 0, numberedAnswer: 1, keyedAnswer: 2 } as const;
+const records = { session: 0, sessionAnswer: 1, keyedAnswer: 2 } as const;
 
 type SessionView = Omit<Session, "answers"> & {
   readonly answers: readonly (readonly [sequence: number, CachedAnswer])[];
 };
 
 /**
- * Captures the current state, and returns an iterator over its pieces. The pieces are encoded on
+ * Captures the current state, and returns an iterator over its chunks. The chunks are encoded on
  * demand, and later changes of the state do not affect them.
  */
 export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array> {
@@ -51,26 +51,26 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
   const sessions = Array.from(state.answers.sessions.values(), viewOf);
   const keys = state.answers.keys.view();
   const engines = state.engines.map((engine) => engine.snapshot()[Symbol.iterator]());
-  const release = (): void => engines.forEach((pieces) => pieces.return?.());
-  function* allPieces(): Generator<Uint8Array, undefined> {
+  const release = (): void => engines.forEach((chunks) => chunks.return?.());
+  function* allChunks(): Generator<Uint8Array, undefined> {
     try {
       yield* framed(sections.position, [position]);
       for (const fragment of fragments) yield* framed(sections.fragments, [encodeEntry(fragment)]);
       yield* framed(sections.answers, encodeAnswers(sessions, keys));
-      for (const [number, pieces] of engines.entries()) {
-        yield* framed(sections.firstEngine + number, { [Symbol.iterator]: () => pieces });
+      for (const [number, chunks] of engines.entries()) {
+        yield* framed(sections.firstEngine + number, { [Symbol.iterator]: () => chunks });
       }
     } finally {
       release();
     }
   }
-  const pieces = allPieces();
+  const chunks = allChunks();
   const snapshot = {
-    next: () => pieces.next(),
+    next: () => chunks.next(),
     // A generator that has not started does not run its `finally`, so release the engines here too.
     return: () => {
       release();
-      return pieces.return(undefined);
+      return chunks.return(undefined);
     },
     [Symbol.iterator]: () => snapshot,
   };
@@ -102,13 +102,13 @@ async function loadSections(state: CommittedState, frames: FrameReader): Promise
   }
   state.answers = new AnswerCache();
   state.assembler.discard();
-  for await (const piece of frames.pieces(sections.position)) loadPosition(state, piece);
-  for await (const piece of frames.pieces(sections.fragments)) {
-    state.assembler.add(decodeFragment(piece));
+  for await (const chunk of frames.chunks(sections.position)) loadPosition(state, chunk);
+  for await (const chunk of frames.chunks(sections.fragments)) {
+    state.assembler.add(decodeFragment(chunk));
   }
-  for await (const piece of frames.pieces(sections.answers)) loadAnswers(state.answers, piece);
+  for await (const chunk of frames.chunks(sections.answers)) loadAnswers(state.answers, chunk);
   for (const [number, engine] of state.engines.entries()) {
-    await engine.restore(frames.pieces(sections.firstEngine + number));
+    await engine.restore(frames.chunks(sections.firstEngine + number));
   }
   const unknown = await frames.nextSection();
   if (unknown !== undefined) throw versionUnknown(`a snapshot with the section ${unknown}`);
@@ -122,8 +122,8 @@ function encodePosition(state: CommittedState): Uint8Array {
   return writer.take();
 }
 
-function loadPosition(state: CommittedState, piece: Uint8Array): void {
-  const reader = new Decoder(piece);
+function loadPosition(state: CommittedState, chunk: Uint8Array): void {
+  const reader = new Decoder(chunk);
   const format = reader.string();
   if (format !== FORMAT) throw versionUnknown(`a snapshot in the format "${format}"`);
   state.lastBatch = readName(reader);
@@ -135,8 +135,8 @@ function loadPosition(state: CommittedState, piece: Uint8Array): void {
   state.restoredAt = typeof restoredAt === "number" ? restoredAt : undefined;
 }
 
-function decodeFragment(piece: Uint8Array): Fragment {
-  const entry = decodeEntry(piece);
+function decodeFragment(chunk: Uint8Array): Fragment {
+  const entry = decodeEntry(chunk);
   if (entry?.type !== "fragment") throw snapshotCorrupt("a fragment of a batch is corrupted");
   return entry;
 }
@@ -155,22 +155,22 @@ function* encodeAnswers(
     writeOpened(writer, opened);
     writer.values(usedAtMs, acknowledgedBelow);
     for (const [sequence, answer] of answers) {
-      writer.values(records.numberedAnswer, opened.session, sequence);
+      writer.values(records.sessionAnswer, opened.session, sequence);
       writePlacedAnswer(writer, answer);
-      if (writer.length >= PIECE_BYTES) yield writer.take();
+      if (writer.length >= CHUNK_BYTES) yield writer.take();
     }
-    if (writer.length >= PIECE_BYTES) yield writer.take();
+    if (writer.length >= CHUNK_BYTES) yield writer.take();
   }
   for (const { key, windowMs, keptUntilMs, answer } of keys) {
     writer.values(records.keyedAnswer, key, windowMs, keptUntilMs);
     writePlacedAnswer(writer, answer);
-    if (writer.length >= PIECE_BYTES) yield writer.take();
+    if (writer.length >= CHUNK_BYTES) yield writer.take();
   }
   if (writer.length > 0) yield writer.take();
 }
 
-function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
-  const reader: Decoder = new Decoder(piece);
+function loadAnswers(answers: AnswerCache, chunk: Uint8Array): void {
+  const reader: Decoder = new Decoder(chunk);
   while (!reader.isAtEnd) {
     const kind = reader.byte();
     if (kind === records.session) {
@@ -178,7 +178,7 @@ function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
       const usedAtMs = reader.wholeNumber(0);
       const session = answers.open(opened, usedAtMs);
       session.acknowledgedBelow = reader.wholeNumber(1);
-    } else if (kind === records.numberedAnswer) {
+    } else if (kind === records.sessionAnswer) {
       const session = answers.sessions.get(reader.wholeNumber(1));
       if (session === undefined) reader.fail("an answer without its session");
       answers.save(session, reader.wholeNumber(1), readPlacedAnswer(reader));

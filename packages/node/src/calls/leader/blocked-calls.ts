@@ -3,7 +3,7 @@
 
 import type { Engine } from "@quorate/contracts";
 import { outcomeUnknown } from "@quorate/raft/internal";
-import { numberOf, sizeOf, type Submission } from "../submission.ts";
+import { requestIdOf, sizeOf, type Submission } from "../submission.ts";
 
 /** Under overload, a search for each rejected call would take quadratic time. */
 const SWEEP_EVERY_MS = 10;
@@ -32,7 +32,7 @@ export class BlockedCalls {
   }
 
   /**
-   * A follower repeats a call that waits for long, and then awaits only the latest attempt. That
+   * A follower retries a call that waits for long, and then awaits only the latest attempt. That
    * attempt takes the place of the earlier one.
    *
    * In a place of its own, it could wait for the lock that the earlier attempt has taken. And
@@ -92,8 +92,8 @@ export class BlockedCalls {
 }
 
 function identityOf(submission: Submission): unknown {
-  const numbered = numberOf(submission);
-  return numbered === undefined ? submission : `${numbered.session}/${numbered.sequence}`;
+  const requestId = requestIdOf(submission);
+  return requestId === undefined ? submission : `${requestId.session}/${requestId.sequence}`;
 }
 
 /** Keeps the earlier request. The later one is marked as a retry, but no leader was lost. */

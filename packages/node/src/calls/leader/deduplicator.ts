@@ -1,8 +1,8 @@
 // Decides on the leader whether a call is new or a duplicate, and opens and ends sessions (thesis
 // 6.3).
 //
-// It searches the pending batches before the committed cache, because a duplicate can arrive before
-// the batch of the first attempt has committed.
+// It searches the pending effect batches before the committed cache, because a duplicate can arrive
+// before the batch of the first attempt has committed.
 
 import type { Random } from "@quorate/contracts";
 import { randomId } from "@quorate/raft/internal";
@@ -10,7 +10,7 @@ import type { StateLimits } from "@quorate/state";
 import {
   type CallOutcome,
   type CallRequest,
-  type NumberedCall,
+  type RequestId,
   rejectedOutcome,
   type SessionName,
   tooLateForKey,
@@ -76,10 +76,9 @@ export class Deduplicator {
 
   /** Looks a call up by its number, and then by its key. */
   lookUp(request: CallRequest, requestHash: number, elapsedMs: number): Lookup {
-    const { numbered, key, beganMs = 0 } = request;
-    const byNumber =
-      numbered === undefined ? unknownCall : this.#lookUpNumber(numbered, requestHash);
-    if (byNumber.type !== "new") return byNumber;
+    const { requestId, key, beganMs = 0 } = request;
+    const byId = requestId === undefined ? unknownCall : this.#lookUpId(requestId, requestHash);
+    if (byId.type !== "new") return byId;
     const keyed = key === undefined ? undefined : this.#findKey(key);
     const byKey = compare(keyed, requestHash, true);
     if (byKey.type !== "new") return byKey;
@@ -90,14 +89,14 @@ export class Deduplicator {
     }
     // Evicting an answer would let its call run twice. So a full cache rejects new calls.
     const { maxAnswerBytes } = this.#limits;
-    if (this.#sizeBytes >= maxAnswerBytes && !this.#unblocksAcknowledgement(numbered)) {
-      const message = `the answers that are kept for repetitions fill ${maxAnswerBytes} bytes`;
+    if (this.#sizeBytes >= maxAnswerBytes && !this.#unblocksAcknowledgement(requestId)) {
+      const message = `the answers that are kept for retries fill ${maxAnswerBytes} bytes`;
       return rejected("QUORATE_BUSY", message, { maxAnswerBytes });
     }
-    return numbered === undefined ? byKey : byNumber;
+    return requestId === undefined ? byKey : byId;
   }
 
-  saveByNumber({ session, sequence, acknowledgedBelow }: NumberedCall, answer: CachedAnswer): void {
+  saveById({ session, sequence, acknowledgedBelow }: RequestId, answer: CachedAnswer): void {
     this.#open.use(session, acknowledgedBelow).answers.set(sequence, answer);
     this.#open.sizeBytes += sizeOf(answer);
   }
@@ -106,10 +105,10 @@ export class Deduplicator {
    * Saves the answer of a key under a sequence number too. A duplicate with that number then finds
    * the answer even after the key has expired.
    */
-  saveRepetition(numbered: NumberedCall, key: string, first: CachedAnswer): void {
-    this.saveByNumber(numbered, { ...first });
+  saveDuplicate(requestId: RequestId, key: string, first: CachedAnswer): void {
+    this.saveById(requestId, { ...first });
     if (this.#open.keys.get(key) === first) return;
-    this.#open.repetitions.push({ session: numbered.session, sequence: numbered.sequence, key });
+    this.#open.duplicates.push({ session: requestId.session, sequence: requestId.sequence, key });
   }
 
   saveByKey(key: string, answer: CachedAnswer): void {
@@ -175,26 +174,26 @@ export class Deduplicator {
    * Suppose that call 1 of a session is delayed, and the answers to calls 2 to 100 fill the cache.
    * The caller can acknowledge them only after call 1. Rejecting call 1 would block all sessions.
    */
-  #unblocksAcknowledgement(numbered: NumberedCall | undefined): boolean {
-    if (numbered === undefined || numbered.sequence !== numbered.acknowledgedBelow) return false;
+  #unblocksAcknowledgement(requestId: RequestId | undefined): boolean {
+    if (requestId === undefined || requestId.sequence !== requestId.acknowledgedBelow) return false;
     // If the keys alone fill the cache, an acknowledgement would not help.
     if (this.#committed.keys.sizeBytes >= this.#limits.maxAnswerBytes) return false;
-    const answers = this.#findSession(numbered)?.answers.entries() ?? [];
-    const later = answers.filter(([sequence]) => sequence > numbered.sequence);
+    const answers = this.#findSession(requestId)?.answers.entries() ?? [];
+    const later = answers.filter(([sequence]) => sequence > requestId.sequence);
     const laterBytes = later.reduce((sum, [, answer]) => sum + sizeOf(answer), 0);
     // Without this bound, each of 10,000 sessions could add one large answer to a full cache.
     return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxAnswerBytes;
   }
 
-  #lookUpNumber(numbered: NumberedCall, requestHash: number): Lookup {
-    const { sequence } = numbered;
-    const session = this.#findSession(numbered);
-    if (session === undefined) return { type: "rejected", outcome: sessionUnknown(numbered) };
-    this.#open.use(numbered.session, numbered.acknowledgedBelow);
+  #lookUpId(requestId: RequestId, requestHash: number): Lookup {
+    const { sequence } = requestId;
+    const session = this.#findSession(requestId);
+    if (session === undefined) return { type: "rejected", outcome: sessionUnknown(requestId) };
+    this.#open.use(requestId.session, requestId.acknowledgedBelow);
     let { acknowledgedBelow } = session;
     let answer: CachedAnswer | undefined;
     for (const { used } of this.#changes) {
-      const use = used.get(numbered.session);
+      const use = used.get(requestId.session);
       if (use === undefined) continue;
       acknowledgedBelow = Math.max(acknowledgedBelow, use.acknowledgedBelow);
       answer ??= use.answers.get(sequence);

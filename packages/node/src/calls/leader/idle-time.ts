@@ -1,4 +1,4 @@
-// Decides when an idle leader logs its time in an empty batch.
+// Decides when an idle leader logs its time in an empty effect batch.
 //
 // The next leader continues from the `elapsedMs` of the last batch. If an idle leader never logged
 // its time, each election would set the time back, and a record might never expire.

@@ -1,10 +1,10 @@
 // The call layer during one term of leadership. In each turn, the leader runs the queued
-// requests, seals their effects as one batch, and proposes that batch. If two batches are already
-// in flight, the batch stays open for the next turn. Start at `#turn`. These turns have their own
-// timer, and are separate from the turns of the driver.
+// requests, seals their effects as one effect batch, and proposes that batch. If two batches are
+// already in flight, the batch stays open for the next turn. Start at `#turn`. These turns have
+// their own timer, and are separate from the turns of the driver.
 //
 //   pipeline.ts         runs requests, and holds the pending batches
-//   deduplicator.ts     finds the first answer to a repeated call
+//   deduplicator.ts     finds the first answer to a duplicate call
 //   sealed-batches.ts   proposes batches, and answers their callers
 //   blocked-calls.ts    keeps the calls that wait for an engine, for example for its write lock
 //   ../poison-guard/    protects the leader from a call that may have stopped its predecessor
@@ -12,7 +12,7 @@
 import { type Clock, type Condition, messageOf, QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
 import { busy, failureOf } from "@quorate/raft/internal";
-import type { Batch } from "../format/batch.ts";
+import type { EffectBatch } from "../format/effect-batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";
 import { type Submission, SubmissionQueue } from "../submission.ts";
@@ -148,7 +148,7 @@ export class Leader {
   }
 
   /** Returns the oldest pending batch if it has this name. */
-  pendingBatch(name: BatchName): Batch | undefined {
+  pendingBatch(name: BatchName): EffectBatch | undefined {
     return this.#phase.type === "running" ? this.#phase.pipeline.oldestNamed(name) : undefined;
   }
 
@@ -161,7 +161,7 @@ export class Leader {
 
   /**
    * Drops all pending writes, and queues the unsealed requests again. A sealed batch is never
-   * proposed a second time: if it is lost, its callers repeat their calls.
+   * proposed a second time: if it is lost, its callers retry their calls.
    */
   undo(): void {
     const phase = this.#phase;
@@ -222,7 +222,7 @@ export class Leader {
       const submission =
         this.#poisonGuard.takeStarted() ?? this.#blocked.take() ?? this.#queue.take();
       if (submission === undefined) return;
-      // A timeout is recorded even if the caller has given up. Otherwise each repetition of the
+      // A timeout is recorded even if the caller has given up. Otherwise each retry of the
       // call would block the leader for another second.
       const hasTimedOut = submission === this.#timedOut;
       if (submission.isCancelled && !hasTimedOut) {

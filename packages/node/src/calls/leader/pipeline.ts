@@ -1,6 +1,6 @@
-// The pending batches of a leader. Requests run in the open batch, and see the writes of the sealed
-// batches that are still in flight. So the leader does not wait for a commit before it runs the
-// next call. An undo discards the whole pipeline, and the leader creates a new one.
+// The pending effect batches of a leader. Requests run in the open batch, and see the writes of the
+// sealed batches that are still in flight. So the leader does not wait for a commit before it runs
+// the next call. An undo discards the whole pipeline, and the leader creates a new one.
 
 import { type Engine, type EngineContext, messageOf, type Random } from "@quorate/contracts";
 import type { StateLimits } from "@quorate/state";
@@ -14,7 +14,7 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import type { CommittedState } from "../committed/committed-state.ts";
-import type { Batch } from "../format/batch.ts";
+import type { EffectBatch } from "../format/effect-batch.ts";
 import type { CachedAnswer } from "../format/cache-changes.ts";
 import { type BatchName, isSameName } from "../format/entries.ts";
 import { poisonOutcome, startOf, verdictOn } from "../poison-guard/poison-guard.ts";
@@ -44,7 +44,7 @@ export type PipelineDependencies = {
  */
 export type RunResult = "held" | "answered" | "blocked" | "needsStart" | "timedOut";
 
-type SealedBatch = { readonly batch: Batch; readonly callers: readonly WaitingCaller[] };
+type SealedBatch = { readonly batch: EffectBatch; readonly callers: readonly WaitingCaller[] };
 
 type CallTime = { readonly elapsedMs: number; readonly hasTimedOut: boolean };
 
@@ -68,7 +68,7 @@ export class Pipeline {
   mustSeal = false;
   readonly #dependencies: PipelineDependencies;
   readonly #term: number;
-  #inFlight: readonly Batch[] = [];
+  #inFlight: readonly EffectBatch[] = [];
   #callers: WaitingCaller[] = [];
   #callersBytes = 0;
   /** The calls that have begun and are not complete, oldest first. */
@@ -185,7 +185,7 @@ export class Pipeline {
     this.#finishComplete();
     const sections = committed.engines.map((engine) => engine.seal());
     if (!sections.every((section) => section !== undefined)) return undefined;
-    const batch: Batch = {
+    const batch: EffectBatch = {
       name: { term: this.#term, counter },
       predecessor: this.#inFlight.at(-1)?.name ?? committed.lastBatch,
       elapsedMs,
@@ -204,7 +204,7 @@ export class Pipeline {
   }
 
   /** Returns the oldest batch in flight if it has this name. */
-  oldestNamed(name: BatchName): Batch | undefined {
+  oldestNamed(name: BatchName): EffectBatch | undefined {
     const [oldest] = this.#inFlight;
     return oldest !== undefined && isSameName(oldest.name, name) ? oldest : undefined;
   }
@@ -302,7 +302,7 @@ export class Pipeline {
   #beginBundle(call: NewCall): RunResult {
     let bodies: readonly Uint8Array[];
     try {
-      // A retried bundle runs none of its calls. The caller then repeats each call alone, so that
+      // A retried bundle runs none of its calls. The caller then resends each call alone, so that
       // the leader can find a harmful call. See poison-guard.ts.
       bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
     } catch (error) {
@@ -341,12 +341,13 @@ export class Pipeline {
   /**
    * Caches an answer under the sequence number and the key of its call.
    *
-   * A numbered call saves only a final answer under its key. If this release lacks the command, the
-   * caller repeats the call under a new number and the same key, and must not find that rejection.
+   * A call with a request id saves only a final answer under its key. If this release lacks the
+   * command, the caller retries the call under a new request id and the same key, and must not find
+   * that rejection.
    */
-  #save({ numbered, key }: CallRequest, answer: CachedAnswer, isFinal: boolean): void {
-    if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, answer);
-    if (key !== undefined && (isFinal || numbered === undefined)) {
+  #save({ requestId, key }: CallRequest, answer: CachedAnswer, isFinal: boolean): void {
+    if (requestId !== undefined) this.deduplicator.saveById(requestId, answer);
+    if (key !== undefined && (isFinal || requestId === undefined)) {
       this.deduplicator.saveByKey(key, answer);
     }
   }
@@ -357,7 +358,7 @@ export class Pipeline {
    */
   #holdDuplicate(
     submission: Submission,
-    { numbered, key }: CallRequest,
+    { requestId, key }: CallRequest,
     lookup: Exclude<Lookup, { type: "new" }>,
   ): RunResult {
     if (lookup.type === "rejected") return this.#encodeAndHold(submission, lookup.outcome);
@@ -365,12 +366,12 @@ export class Pipeline {
       // Cache this rejection. Otherwise a late duplicate could run after the key has expired.
       const outcome = encodeOutcome(lookup.outcome).slice();
       const rejection = { requestHash: lookup.requestHash, outcome, index: 0, term: 0 };
-      if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, rejection);
+      if (requestId !== undefined) this.deduplicator.saveById(requestId, rejection);
       return this.#hold(submission, outcome);
     }
     const { answer, outcome, isByKey } = lookup;
-    if (isByKey && numbered !== undefined && key !== undefined) {
-      this.deduplicator.saveRepetition(numbered, key, answer);
+    if (isByKey && requestId !== undefined && key !== undefined) {
+      this.deduplicator.saveDuplicate(requestId, key, answer);
     }
     return this.#hold(submission, outcome, answer);
   }
@@ -394,8 +395,8 @@ export class Pipeline {
   }
 }
 
-function isAnonymous({ numbered, key }: CallRequest): boolean {
-  return numbered === undefined && key === undefined;
+function isAnonymous({ requestId, key }: CallRequest): boolean {
+  return requestId === undefined && key === undefined;
 }
 
 function engineUnknown({ engine }: CallRequest): CallOutcome {

@@ -1,5 +1,5 @@
-// A call from the moment at which the leader begins it, until its outcome is in a batch. Most calls
-// are complete at once. Two things take longer:
+// A call from the moment at which the leader begins it, until its outcome is in an effect batch.
+// Most calls are complete at once. Two things take longer:
 //
 // - A bundle has several bodies under one sequence number, and may need several turns.
 // - The effects of a large call need several batches.

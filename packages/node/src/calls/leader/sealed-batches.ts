@@ -1,11 +1,11 @@
-// A batch is sealed when it takes no further calls. `BatchProposer` splits sealed batches into
-// fragments, one for each log entry, and proposes them in order. `WaitingCallers` holds the answers
-// back until their batch is applied.
+// An effect batch is sealed when it takes no further calls. `BatchProposer` splits sealed batches
+// into fragments, one for each log entry, and proposes them in order. `WaitingCallers` holds the
+// answers back until their batch is applied.
 
 import { QuorateError } from "@quorate/contracts";
 import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
 import type { Place } from "@quorate/state/internal";
-import { type Batch, encodeBatch } from "../format/batch.ts";
+import { type EffectBatch, encodeEffectBatch } from "../format/effect-batch.ts";
 import type { CachedAnswer } from "../format/cache-changes.ts";
 import { type BatchName, FRAGMENT_HEADER_BYTES, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";
@@ -42,11 +42,11 @@ export class BatchProposer {
     this.#onFailure = onFailure;
   }
 
-  send(batch: Batch): void {
+  send(batch: EffectBatch): void {
     const { maxCommandBytes, maxUncommittedBytes } = this.#log;
     const roomBytes = Math.min(maxCommandBytes, maxUncommittedBytes) - FRAGMENT_HEADER_BYTES;
     const fragmentBytes = Math.max(1, Math.min(MAX_FRAGMENT_BYTES, roomBytes));
-    const entries = encodeBatch(batch, fragmentBytes);
+    const entries = encodeEffectBatch(batch, fragmentBytes);
     for (const entry of entries) {
       this.#waiting.push({ name: batch.name, entry, isLast: entry === entries.at(-1) });
     }
@@ -128,7 +128,7 @@ export class WaitingCallers {
       // decoded from the log instead, so only the decoded copy of `first` gets the index. The
       // caller's next attempt finds that copy in the cache.
       if (index === 0) {
-        submission.onFailure(outcomeUnknown("the leader changed before it repeated the answer"));
+        submission.onFailure(outcomeUnknown("the leader changed before it resent the answer"));
         continue;
       }
       submission.onResult({ index, term, outcome, replayed: first !== undefined });

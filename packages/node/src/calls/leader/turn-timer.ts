@@ -18,7 +18,7 @@ export class TurnTimer {
     this.#onError = onError;
   }
 
-  /** Runs a turn after the inputs that are waiting now, so that their requests share a batch. */
+  /** Runs a turn after the inputs that are waiting now, so that they share an effect batch. */
   runSoon(): void {
     if (this.#isDeferred || this.#isStopped) return;
     this.#isDeferred = true;

@@ -3,7 +3,7 @@
 //
 // - A response proves that the member can lead. See watchdog.ts.
 // - The receivers log the condition. The sender's application may never be able to do so.
-// - The receivers do not run the write that blocks the sender. Its caller repeats it, and every
+// - The receivers do not run the write that blocks the sender. Its caller retries it, and every
 //   member of a release sends the same migration. It would otherwise block each leader in turn.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
@@ -45,7 +45,7 @@ export class HangNotices {
 
   /** Records a notice. Calls `onCondition` unless it repeats the previous notice of its sender. */
   receive(data: Uint8Array, onCondition: (condition: ConditionEvent) => void): void {
-    // `decodeJson` checks the schema.
+    // `decodeJson` validates the value.
     const notice = decodeJson(data.subarray(1), noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
     const { peer, detail, hint } = notice;
@@ -66,7 +66,7 @@ export class HangNotices {
   /**
    * Returns the error for a write that must not run, because it blocks another member.
    *
-   * A call with a higher limit gets `QUORATE_BUSY`, which its member repeats. So that call runs
+   * A call with a higher limit gets `QUORATE_BUSY`, which its member retries. So that call runs
    * once the write has proved to end.
    */
   rejectionOf(write: Culprit): QuorateError | undefined {

@@ -53,7 +53,7 @@ type Evidence = {
 export function verdictOn(request: CallRequest, { started, term, hasTimedOut }: Evidence): Verdict {
   if (started === undefined) {
     // The start of an anonymous call could never be found again, so it would be started for ever.
-    const hasId = request.numbered !== undefined || request.key !== undefined;
+    const hasId = request.requestId !== undefined || request.key !== undefined;
     return request.isRetry === true && hasId ? "needsStart" : "run";
   }
   // The start is recorded, but not committed yet.
@@ -72,8 +72,8 @@ export function startOf({ clearedStarts = 0 }: CallRequest, requestHash: number)
 
 export function poisonOutcome(hasTimedOut: boolean): CallOutcome {
   const message = hasTimedOut
-    ? `the call was repeated after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
-    : "the call was repeated after its leader was lost, and the next leader was lost with it too";
+    ? `the call was retried after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
+    : "the call was retried after its leader was lost, and the next leader was lost with it too";
   return rejectedOutcome("QUORATE_POISON_COMMAND", message);
 }
 
@@ -81,7 +81,7 @@ export function poisonOutcome(hasTimedOut: boolean): CallOutcome {
 export class PoisonGuard {
   readonly #waiting = new SubmissionQueue();
   #waitingSinceMs = 0;
-  /** The calls whose start is in a pending batch, and the counter of that batch. */
+  /** The calls whose start is in a pending effect batch, and the counter of that batch. */
   #starting: { readonly calls: Submission[]; readonly counter: number } | undefined;
   readonly #started = new SubmissionQueue();
 

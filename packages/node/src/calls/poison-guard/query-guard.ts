@@ -53,7 +53,7 @@ export class QueryGuard {
     throw new QuorateError({
       code: "QUORATE_POISON_COMMAND",
       message:
-        `the query ${call.path} was repeated after a member did not respond, ` +
+        `the query ${call.path} was retried after a member did not respond, ` +
         `and did not end within ${TIME_LIMIT_MS} ms`,
       hint: "look for an endless loop in the query, or read fewer records",
     });

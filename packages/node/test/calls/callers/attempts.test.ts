@@ -1,4 +1,4 @@
-// When a member repeats one of its calls, what each attempt tells the leader, and which outcome the
+// When a member retries one of its calls, what each attempt tells the leader, and which outcome the
 // call reports in the end.
 import { getEventListeners } from "node:events";
 import { QuorateError } from "@quorate/contracts";
@@ -28,9 +28,9 @@ test("a first attempt carries the fields of its call, and no history", async () 
   const fields = { engine: 1, key: "k", isBundle: true, travelsAlone: true, holdsLock: true };
   const end = member.call(fields);
   await member.open();
-  const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
+  const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
   const history = { isRetry: false, wasLostTwice: false, clearedStarts: 0 };
-  expect(member.requests).toEqual([{ ...task, ...fields, numbered, beganMs: 0, ...history }]);
+  expect(member.requests).toEqual([{ ...task, ...fields, requestId, beganMs: 0, ...history }]);
   expect(member.attempts).toMatchObject([{ isOfMember: true, isCancelled: false }]);
   await member.answer();
   expect(end).toEqual({ result: { ...done, index: 7, term: 2, replayed: false } });
@@ -94,7 +94,7 @@ test.each([
     fates[fate](member);
     member.calls.onNewLeader();
   }
-  expect(member.requests).toMatchObject([{ ...history, numbered: { sequence: 1 } }]);
+  expect(member.requests).toMatchObject([{ ...history, requestId: { sequence: 1 } }]);
 });
 
 test("a call from a lost bundle begins with one lost attempt", async () => {
@@ -120,10 +120,10 @@ test("a new leader gets all calls at once, and their earlier attempts are abando
   member.call();
   member.calls.onNewLeader();
   expect(member.attempts).toMatchObject([
-    { isCancelled: true, request: { numbered: { sequence: 1 } } },
-    { isCancelled: true, request: { numbered: { sequence: 2 } } },
-    { isCancelled: false, request: { numbered: { sequence: 1 } } },
-    { isCancelled: false, request: { numbered: { sequence: 2 } } },
+    { isCancelled: true, request: { requestId: { sequence: 1 } } },
+    { isCancelled: true, request: { requestId: { sequence: 2 } } },
+    { isCancelled: false, request: { requestId: { sequence: 1 } } },
+    { isCancelled: false, request: { requestId: { sequence: 2 } } },
   ]);
 });
 
@@ -159,7 +159,7 @@ test.each(["QUORATE_BUSY", "QUORATE_BUSY/sessionWindow"])(
     await member.answer(rejected(code));
     clock.runSync(10);
     expect(member.requests).toMatchObject([
-      { isRetry: false, numbered: { sequence: 2, acknowledgedBelow: 2 } },
+      { isRetry: false, requestId: { sequence: 2, acknowledgedBelow: 2 } },
     ]);
   },
 );
@@ -174,7 +174,7 @@ test("a call that the leader lacks gets a new number, and ignores the old one", 
   await member.answer(rejected("QUORATE_NOT_DEFINED/command"), first);
   clock.runSync(100);
   expect(member.attempts).toMatchObject([
-    { isCancelled: false, request: { isRetry: false, numbered: { sequence: 2 } } },
+    { isCancelled: false, request: { isRetry: false, requestId: { sequence: 2 } } },
   ]);
   await member.answer();
   expect(end).toMatchObject({ result: done });

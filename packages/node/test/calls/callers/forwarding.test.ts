@@ -163,12 +163,12 @@ test("a message without requests has an empty response", async () => {
 
 test("each request gets its own reply, in whichever order the leader ends them", async () => {
   const first = committed(done);
-  const repeated = { ...first, index: 5, term: 1, replayed: true };
+  const retried = { ...first, index: 5, term: 1, replayed: true };
   const outcome = [...first.outcome];
-  expect(await new Link().exchange([first, silence, repeated])).toEqual([
+  expect(await new Link().exchange([first, silence, retried])).toEqual([
     { ...first, outcome },
     { failure: silence },
-    { ...repeated, outcome },
+    { ...retried, outcome },
   ]);
 });
 

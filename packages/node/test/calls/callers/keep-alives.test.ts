@@ -22,8 +22,8 @@ function linked() {
   });
   const replies: unknown[] = [];
   const forward = ({ session = 1, sequence = 1, from = "a" }) => {
-    const numbered = { session, sequence, secret: "s", acknowledgedBelow: 1 };
-    const call = new RemoteRequest({ ...task, numbered }, (reply) => void replies.push(reply));
+    const requestId = { session, sequence, secret: "s", acknowledgedBelow: 1 };
+    const call = new RemoteRequest({ ...task, requestId }, (reply) => void replies.push(reply));
     leader.add([call], from);
     follower.start();
     return call;

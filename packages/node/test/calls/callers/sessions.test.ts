@@ -21,8 +21,8 @@ function keep(acknowledgedBelow: number) {
   return { type: "keepSession", session: 1, secret: "s", acknowledgedBelow };
 }
 
-function numbered(session: number, sequence: number) {
-  return { numbered: { session, sequence } };
+function withId(session: number, sequence: number) {
+  return { requestId: { session, sequence } };
 }
 
 function close(member: ScriptedCaller): void {
@@ -37,8 +37,8 @@ describe("opening a session", () => {
     expect(member.requests).toEqual([opening]);
     await member.open();
     expect(member.requests).toMatchObject([
-      { key: "first", ...numbered(1, 1) },
-      { key: "second", ...numbered(1, 2) },
+      { key: "first", ...withId(1, 1) },
+      { key: "second", ...withId(1, 2) },
     ]);
   });
 
@@ -67,7 +67,7 @@ describe("opening a session", () => {
     expect(end.error).toBe(noLeader);
   });
 
-  test("the request is not repeated after the last call has given up", async () => {
+  test("the request is not retried after the last call has given up", async () => {
     const member = new ScriptedCaller();
     member.call({}, { timeoutMs: 5 });
     member.take().onFailure(noLeader);
@@ -122,7 +122,7 @@ describe("keeping a session", () => {
 
 describe("an idle session", () => {
   test.each([
-    { idleMs: 500, request: numbered(1, 2) },
+    { idleMs: 500, request: withId(1, 2) },
     { idleMs: 501, request: opening },
   ])("is replaced after half of its timeout: $idleMs of 1000 ms", async ({ idleMs, request }) => {
     const member = new ScriptedCaller();
@@ -144,7 +144,7 @@ describe("an idle session", () => {
       member.clock.skip(400);
       member.call();
     }
-    expect(member.requests).toMatchObject([numbered(1, 3)]);
+    expect(member.requests).toMatchObject([withId(1, 3)]);
   });
 
   /** Returns a member with a call in its first session, and one that has asked for a second. */
@@ -160,10 +160,10 @@ describe("an idle session", () => {
   test("keeps its calls, which the opening of the next session does not repeat", async () => {
     const { member } = await replacing();
     await member.open();
-    expect(member.requests).toMatchObject([numbered(2, 1)]);
+    expect(member.requests).toMatchObject([withId(2, 1)]);
     member.take();
     member.calls.onNewLeader();
-    expect(member.requests).toMatchObject([numbered(1, 1), numbered(2, 1)]);
+    expect(member.requests).toMatchObject([withId(1, 1), withId(2, 1)]);
   });
 
   test("does not report the errors of the next session", async () => {
@@ -180,7 +180,7 @@ describe("an idle session", () => {
     await member.open();
     await member.answer(sessionUnknown, old);
     member.call();
-    expect(member.requests).toMatchObject([numbered(2, 1), numbered(2, 2)]);
+    expect(member.requests).toMatchObject([withId(2, 1), withId(2, 2)]);
   });
 });
 
@@ -192,7 +192,7 @@ describe("a lost session", () => {
     member.clock.runSync(10);
     expect(member.clock.dueTimesMs, "only the deadline").toEqual([5000]);
     await member.open();
-    expect(member.requests).toMatchObject([numbered(2, 1)]);
+    expect(member.requests).toMatchObject([withId(2, 1)]);
   });
 
   test("ends a call that may have taken effect", async () => {
@@ -225,7 +225,7 @@ describe("a full window", () => {
     const { member } = await holding(oldCalls);
     member.call({ holdsLock });
     await member.open();
-    expect(member.requests).toMatchObject([numbered(2, 1)]);
+    expect(member.requests).toMatchObject([withId(2, 1)]);
   });
 
   test("rejects a call if it would make more than half a window of calls wait", async () => {

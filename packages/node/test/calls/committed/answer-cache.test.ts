@@ -119,13 +119,13 @@ test("a key is kept for 1.5 windows of its batch, and the next batch after that 
 test.each([
   ["the key's batch", { session: 1, sequence: 1, key: "k" }, place],
   ["its own batch if the key is unknown", { session: 1, sequence: 1, key: "x" }, laterPlace],
-  ["its own batch if another call repeats", { session: 1, sequence: 2, key: "k" }, laterPlace],
-  ["its own batch if another session repeats", { session: 2, sequence: 1, key: "k" }, laterPlace],
-])("in a batch with a repetition, an answer has the place of %s", (_, repetition, expected) => {
+  ["its own batch if another call retries", { session: 1, sequence: 2, key: "k" }, laterPlace],
+  ["its own batch if another session retries", { session: 2, sequence: 1, key: "k" }, laterPlace],
+])("in a batch with a duplicate, an answer has the place of %s", (_, duplicate, expected) => {
   const cache = cacheWith();
   commitKey(cache, 0);
   const changes = calls(1, [1]);
-  changes.repetitions.push(repetition);
+  changes.duplicates.push(duplicate);
   cache.commit(changes, laterPlace, WINDOW_MS + 1);
   expect(answerTo(cache, 1)).toEqual(answerOf(5, expected));
 });

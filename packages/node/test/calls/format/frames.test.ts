@@ -1,13 +1,13 @@
-// The frames of a snapshot restore its pieces from chunks of any size.
+// The frames of a snapshot restore its chunks from buffers of any size.
 import { expect, test } from "vitest";
 import { framed, FrameReader } from "../../../src/calls/format/frames.ts";
 import { streamOf } from "../../support/batch-parts.ts";
 
-const MAX_PIECE_BYTES = 256 * 1024 * 1024;
+const MAX_CHUNK_BYTES = 256 * 1024 * 1024;
 const twoSections = [3, 0, 0, 0, 2, 10, 11, 3, 0, 0, 0, 0, 4, 0, 0, 0, 1, 12];
 
-function readerOf(...chunks: readonly (readonly number[])[]): FrameReader {
-  return new FrameReader(streamOf(chunks.map((chunk) => Uint8Array.from(chunk))));
+function readerOf(...buffers: readonly (readonly number[])[]): FrameReader {
+  return new FrameReader(streamOf(buffers.map((buffer) => Uint8Array.from(buffer))));
 }
 
 function headerOf(length: number): readonly number[] {
@@ -16,41 +16,41 @@ function headerOf(length: number): readonly number[] {
   return [...header];
 }
 
-async function piecesOf(reader: FrameReader, section: number): Promise<number[][]> {
-  const pieces: number[][] = [];
-  for await (const piece of reader.pieces(section)) pieces.push([...piece]);
-  return pieces;
+async function chunksOf(reader: FrameReader, section: number): Promise<number[][]> {
+  const chunks: number[][] = [];
+  for await (const chunk of reader.chunks(section)) chunks.push([...chunk]);
+  return chunks;
 }
 
-test("each piece follows its section and its length", () => {
-  const chunks = [
+test("each chunk follows its section and its length", () => {
+  const buffers = [
     ...framed(3, [Uint8Array.of(10, 11), new Uint8Array(0)]),
     ...framed(4, [Uint8Array.of(12)]),
   ];
-  expect(chunks.flatMap((chunk) => [...chunk])).toEqual(twoSections);
+  expect(buffers.flatMap((buffer) => [...buffer])).toEqual(twoSections);
 });
 
 test.each([
-  ["one chunk", [twoSections]],
+  ["one buffer", [twoSections]],
   ["single bytes", twoSections.map((byte) => [byte])],
-  ["chunks that end within a piece", [twoSections.slice(0, 6), twoSections.slice(6)]],
-  ["empty chunks too", [[], [], twoSections, [], []]],
-])("the pieces are read section by section from %s", async (_, chunks) => {
-  const reader = readerOf(...chunks);
-  expect(await piecesOf(reader, 2)).toEqual([]);
-  expect(await piecesOf(reader, 3)).toEqual([[10, 11], []]);
+  ["buffers that end within a chunk", [twoSections.slice(0, 6), twoSections.slice(6)]],
+  ["empty buffers too", [[], [], twoSections, [], []]],
+])("the chunks are read section by section from %s", async (_, buffers) => {
+  const reader = readerOf(...buffers);
+  expect(await chunksOf(reader, 2)).toEqual([]);
+  expect(await chunksOf(reader, 3)).toEqual([[10, 11], []]);
   expect(await reader.nextSection()).toBe(4);
-  expect(await piecesOf(reader, 4)).toEqual([[12]]);
+  expect(await chunksOf(reader, 4)).toEqual([[12]]);
   expect(await reader.nextSection()).toBeUndefined();
 });
 
 test.each([
-  ["a short header", [3, 0, 0, 0], "it ends within a piece"],
-  ["a short piece", [...headerOf(2), 10], "it ends within a piece"],
-  ["a length at the limit and no piece", headerOf(MAX_PIECE_BYTES), "it ends within a piece"],
-  ["a length above the limit", headerOf(MAX_PIECE_BYTES + 1), "a piece has 268435457 bytes"],
+  ["a short header", [3, 0, 0, 0], "it ends within a chunk"],
+  ["a short chunk", [...headerOf(2), 10], "it ends within a chunk"],
+  ["a length at the limit and no chunk", headerOf(MAX_CHUNK_BYTES), "it ends within a chunk"],
+  ["a length above the limit", headerOf(MAX_CHUNK_BYTES + 1), "a chunk has 268435457 bytes"],
 ])("a snapshot with %s is corrupt", async (_, bytes, problem) => {
-  await expect(piecesOf(readerOf(bytes), 3)).rejects.toMatchObject({
+  await expect(chunksOf(readerOf(bytes), 3)).rejects.toMatchObject({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `the snapshot of the state cannot be read: ${problem}`,
     hint: "move the data directory aside, and let the other servers bring this one up to date",

@@ -1,4 +1,4 @@
-// The snapshot of the committed state: its bytes, its pieces, and what corrupted bytes cause.
+// The snapshot of the committed state: its bytes, its chunks, and what corrupted bytes cause.
 import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import type { CachedAnswer } from "../../../src/calls/format/cache-changes.ts";
@@ -8,11 +8,11 @@ import { loadSnapshot, takeSnapshot } from "../../../src/calls/format/snapshot.t
 import { answerOf, encoded, fragmentOf, sessionOf, streamOf } from "../../support/batch-parts.ts";
 import { Tape } from "../../support/tape.ts";
 
-const PIECE_BYTES = 16 * 1024;
+const CHUNK_BYTES = 16 * 1024;
 const emptySnapshot = frame(0, encoded("quorate-calls-1", 0, 0, 0, 0, 0, 0, undefined));
 
-function frame(section: number, piece: Uint8Array): Uint8Array[] {
-  return [...framed(section, [piece])];
+function frame(section: number, chunk: Uint8Array): Uint8Array[] {
+  return [...framed(section, [chunk])];
 }
 
 function placed(outcomeBytes: number): CachedAnswer {
@@ -46,13 +46,13 @@ function fullState(): CommittedState {
 
 function fullSnapshot(): Uint8Array[] {
   const session = [0, 8, "s", 4, 90, 1, 14];
-  const numbered = [15, 16, 17].flatMap((number) => [1, 8, number, 7, new Uint8Array(1), 20, 2]);
+  const ofSession = [15, 16, 17].flatMap((number) => [1, 8, number, 7, new Uint8Array(1), 20, 2]);
   const keyed = [2, "k", 100, 105, 7, new Uint8Array(2), 20, 2];
   return [
     ...frame(0, encoded("quorate-calls-1", 2, 3, 4, 5, 9, 8, 6)),
     ...frame(1, encodeEntry(fragmentOf(0))),
     ...frame(1, encodeEntry(fragmentOf(1))),
-    ...frame(2, encoded(...session, ...numbered, ...keyed)),
+    ...frame(2, encoded(...session, ...ofSession, ...keyed)),
     ...frame(16, Uint8Array.of(30)),
     ...frame(16, Uint8Array.of(31)),
     ...frame(17, Uint8Array.of(32)),
@@ -78,10 +78,10 @@ describe("taking a snapshot", () => {
 });
 
 describe.each([
-  ["stays open one byte below 16 KiB", PIECE_BYTES - 1, 1],
-  ["ends at 16 KiB", PIECE_BYTES, 2],
-])("a piece of answers %s", (_, sizeBytes, pieceCount) => {
-  function countAnswerPieces(state: CommittedState): number {
+  ["stays open one byte below 16 KiB", CHUNK_BYTES - 1, 1],
+  ["ends at 16 KiB", CHUNK_BYTES, 2],
+])("a chunk of answers %s", (_, sizeBytes, chunkCount) => {
+  function countAnswerChunks(state: CommittedState): number {
     const chunks = [...takeSnapshot(state)];
     return (chunks.length - emptySnapshot.length) / 2;
   }
@@ -91,16 +91,16 @@ describe.each([
     const otherBytes = 9;
     state.answers.open(sessionOf(1, "s".repeat(sizeBytes - otherBytes)), 0);
     state.answers.open(sessionOf(2), 0);
-    expect(countAnswerPieces(state)).toBe(pieceCount);
+    expect(countAnswerChunks(state)).toBe(chunkCount);
   });
 
-  test("after a numbered answer", () => {
+  test("after a session's answer", () => {
     const state = new CommittedState([]);
     const otherBytes = 19;
     const session = state.answers.open(sessionOf(1), 0);
     state.answers.save(session, 1, placed(sizeBytes - otherBytes));
     state.answers.save(session, 2, placed(1));
-    expect(countAnswerPieces(state)).toBe(pieceCount);
+    expect(countAnswerChunks(state)).toBe(chunkCount);
   });
 
   test("after a key", () => {
@@ -108,7 +108,7 @@ describe.each([
     const otherBytes = 13;
     addKey(state, "a", placed(sizeBytes - otherBytes));
     addKey(state, "b", placed(1));
-    expect(countAnswerPieces(state)).toBe(pieceCount);
+    expect(countAnswerChunks(state)).toBe(chunkCount);
   });
 });
 
@@ -117,15 +117,15 @@ describe("the snapshots of the engines", () => {
     for (;;) yield Uint8Array.of(1);
   }
 
-  function engineWith(pieces: Iterable<Uint8Array>): Tape {
-    return Object.assign(new Tape(), { snapshot: () => pieces });
+  function engineWith(chunks: Iterable<Uint8Array>): Tape {
+    return Object.assign(new Tape(), { snapshot: () => chunks });
   }
 
-  test("are released if the snapshot is abandoned before its first piece", () => {
-    const pieces = endless();
-    const snapshot = takeSnapshot(new CommittedState([tapeOf(1), engineWith(pieces)]));
+  test("are released if the snapshot is abandoned before its first chunk", () => {
+    const chunks = endless();
+    const snapshot = takeSnapshot(new CommittedState([tapeOf(1), engineWith(chunks)]));
     expect(snapshot.return?.()).toEqual({ done: true, value: undefined });
-    expect([pieces.next().done, snapshot.next().done]).toEqual([true, true]);
+    expect([chunks.next().done, snapshot.next().done]).toEqual([true, true]);
   });
 
   test("are released if an earlier engine fails", () => {
@@ -133,10 +133,10 @@ describe("the snapshots of the engines", () => {
       throw new Error("a page is corrupted");
     };
     const failing = engineWith({ [Symbol.iterator]: () => ({ next }) });
-    const pieces = endless();
-    const snapshot = takeSnapshot(new CommittedState([failing, engineWith(pieces)]));
+    const chunks = endless();
+    const snapshot = takeSnapshot(new CommittedState([failing, engineWith(chunks)]));
     expect(() => [...snapshot]).toThrow("a page is corrupted");
-    expect(pieces.next().done).toBe(true);
+    expect(chunks.next().done).toBe(true);
   });
 });
 
@@ -145,8 +145,8 @@ describe("loading a snapshot", () => {
     return loadSnapshot(new CommittedState([]), streamOf(chunks));
   }
 
-  function withSection(section: number, piece: Uint8Array): Uint8Array[] {
-    return [...emptySnapshot, ...frame(section, piece)];
+  function withSection(section: number, chunk: Uint8Array): Uint8Array[] {
+    return [...emptySnapshot, ...frame(section, chunk)];
   }
 
   test("restores every part of the state", async () => {
@@ -187,8 +187,8 @@ describe("loading a snapshot", () => {
   test.each([
     [encoded(1, 8), "byte 2 of 2: an answer without its session"],
     [encoded(3), "byte 1 of 1: unknown kind of record 3"],
-  ])("fails for the malformed answers %j, and names the cause", async (piece, problem) => {
-    await expect(load(withSection(2, piece))).rejects.toMatchObject({
+  ])("fails for the malformed answers %j, and names the cause", async (chunk, problem) => {
+    await expect(load(withSection(2, chunk))).rejects.toMatchObject({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: `the snapshot of the state cannot be read: ${problem}`,
       cause: { code: "QUORATE_INPUT_INVALID", details: { reason: "malformedBytes" } },

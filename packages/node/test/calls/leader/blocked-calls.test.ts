@@ -4,7 +4,7 @@ import { BlockedCalls } from "../../../src/calls/leader/blocked-calls.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
 
 const engines = [new RecordedEngine(), new RecordedEngine()];
-const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
+const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
 
 test("a call counts until it is taken", () => {
   const blocked = new BlockedCalls(engines);
@@ -17,8 +17,8 @@ test("a call counts until it is taken", () => {
 
 test("a later attempt takes over the waiting request, and the earlier attempt ends", () => {
   const blocked = new BlockedCalls(engines);
-  const earlier = new RecordedSubmission(callOf(1, { numbered }));
-  const later = new RecordedSubmission(callOf(1, { numbered, isRetry: true }));
+  const earlier = new RecordedSubmission(callOf(1, { requestId }));
+  const later = new RecordedSubmission(callOf(1, { requestId, isRetry: true }));
   blocked.add(earlier);
   blocked.add(later);
 

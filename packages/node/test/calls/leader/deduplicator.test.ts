@@ -1,6 +1,6 @@
 // How a leader tells new calls from duplicates, and when it opens and ends sessions.
 import type { StateLimits } from "@quorate/state";
-import { type NumberedCall, rejectedOutcome, resolveLimits } from "@quorate/state/internal";
+import { type RequestId, rejectedOutcome, resolveLimits } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { AnswerCache } from "../../../src/calls/committed/answer-cache.ts";
 import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";
@@ -17,7 +17,7 @@ const unknown = rejectedOutcome(
   { session: 1 },
 );
 
-function numberOf(sequence: number, acknowledgedBelow = 1): NumberedCall {
+function requestIdOf(sequence: number, acknowledgedBelow = 1): RequestId {
   return { ...name, sequence, acknowledgedBelow };
 }
 
@@ -34,8 +34,8 @@ function started(limits: Partial<StateLimits> = {}) {
   return {
     cache,
     deduplicator,
-    lookUp: (numbered: NumberedCall, hash = 7) =>
-      deduplicator.lookUp(callOf(1, { numbered }), hash, 0),
+    lookUp: (requestId: RequestId, hash = 7) =>
+      deduplicator.lookUp(callOf(1, { requestId }), hash, 0),
     open: (elapsedMs = 0) => deduplicator.openSession(seededRandom(1), elapsedMs, true),
     commit: () => {
       cache.commit(deduplicator.seal(), { index: 1, term: 1 }, 0);
@@ -48,19 +48,19 @@ function rejected(...reason: Parameters<typeof rejectedOutcome>) {
   return { type: "rejected", outcome: rejectedOutcome(...reason) };
 }
 
-describe("a numbered call", () => {
-  test("gets its first answer when it is repeated", () => {
+describe("a call with a request id", () => {
+  test("gets its first answer when it is retried", () => {
     const { deduplicator, lookUp } = started();
     const answer = answerOf(1);
-    deduplicator.saveByNumber(numberOf(1), answer);
+    deduplicator.saveById(requestIdOf(1), answer);
     const { outcome } = answer;
-    expect(lookUp(numberOf(1))).toEqual({ type: "answered", answer, outcome, isByKey: false });
+    expect(lookUp(requestIdOf(1))).toEqual({ type: "answered", answer, outcome, isByKey: false });
   });
 
   test("is rejected if another request has its number", () => {
     const { deduplicator, lookUp } = started();
-    deduplicator.saveByNumber(numberOf(1), answerOf(1));
-    expect(lookUp(numberOf(1), 8)).toEqual(
+    deduplicator.saveById(requestIdOf(1), answerOf(1));
+    expect(lookUp(requestIdOf(1), 8)).toEqual(
       rejected("QUORATE_KEY_REUSED", "the number in the session belongs to another request"),
     );
   });
@@ -69,7 +69,7 @@ describe("a numbered call", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.keepSession(name, 3)).toEqual(done);
     const message = "the answer to call 2 was acknowledged and is no longer kept";
-    expect(lookUp(numberOf(2))).toEqual(
+    expect(lookUp(requestIdOf(2))).toEqual(
       rejected("QUORATE_RESULT_DISCARDED", message, { sequence: 2 }),
     );
   });
@@ -77,7 +77,7 @@ describe("a numbered call", () => {
   test("must be within the window of its session", () => {
     const { lookUp } = started();
     const message = "call 5 is 4 or more ahead of the oldest open call";
-    expect([lookUp(numberOf(4)), lookUp(numberOf(5))]).toEqual([
+    expect([lookUp(requestIdOf(4)), lookUp(requestIdOf(5))]).toEqual([
       isNew,
       rejected("QUORATE_BUSY", message, { reason: "sessionWindow", maxInFlight: 4 }),
     ]);
@@ -98,20 +98,20 @@ describe("a call with a key", () => {
     });
   });
 
-  test("is logged as a repetition only if its first answer is in an earlier batch", () => {
+  test("is logged as a duplicate only if its first answer is in an earlier batch", () => {
     const { deduplicator } = started();
     const first = answerOf(1);
     deduplicator.saveByKey("k", first);
-    deduplicator.saveRepetition(numberOf(1), "k", first);
-    expect(deduplicator.seal().repetitions).toEqual([]);
-    deduplicator.saveRepetition(numberOf(2), "k", first);
-    expect(deduplicator.seal().repetitions).toEqual([{ session: 1, sequence: 2, key: "k" }]);
+    deduplicator.saveDuplicate(requestIdOf(1), "k", first);
+    expect(deduplicator.seal().duplicates).toEqual([]);
+    deduplicator.saveDuplicate(requestIdOf(2), "k", first);
+    expect(deduplicator.seal().duplicates).toEqual([{ session: 1, sequence: 2, key: "k" }]);
   });
 });
 
 describe("a full cache", () => {
   const limits = { maxAnswerBytes: 1000 };
-  const message = "the answers that are kept for repetitions fill 1000 bytes";
+  const message = "the answers that are kept for retries fill 1000 bytes";
   const isFull = rejected("QUORATE_BUSY", message, limits);
 
   test.each([
@@ -119,31 +119,31 @@ describe("a full cache", () => {
     [1000, isFull],
   ])("counts pending answers by number and by key: %i bytes", (sizeBytes, expected) => {
     const { deduplicator, lookUp } = started(limits);
-    deduplicator.saveByNumber(numberOf(1), answerOfSize(500));
+    deduplicator.saveById(requestIdOf(1), answerOfSize(500));
     deduplicator.seal();
     deduplicator.saveByKey("k", answerOfSize(sizeBytes - 500));
-    expect(lookUp(numberOf(2))).toEqual(expected);
+    expect(lookUp(requestIdOf(2))).toEqual(expected);
   });
 
   test("still answers a duplicate", () => {
     const { deduplicator, lookUp } = started(limits);
-    deduplicator.saveByNumber(numberOf(2), answerOfSize(1000));
-    expect(lookUp(numberOf(2)).type).toBe("answered");
+    deduplicator.saveById(requestIdOf(2), answerOfSize(1000));
+    expect(lookUp(requestIdOf(2)).type).toBe("answered");
   });
 
   test("takes only the oldest open call, which lets the caller acknowledge later answers", () => {
     const { deduplicator, lookUp, commit } = started(limits);
-    deduplicator.saveByNumber(numberOf(3), answerOfSize(1000));
+    deduplicator.saveById(requestIdOf(3), answerOfSize(1000));
     commit();
-    expect([lookUp(numberOf(1)), lookUp(numberOf(2))]).toEqual([isNew, isFull]);
+    expect([lookUp(requestIdOf(1)), lookUp(requestIdOf(2))]).toEqual([isNew, isFull]);
   });
 
   test("rejects the oldest open call if no later answer waits for it", () => {
     const { deduplicator, lookUp, commit } = started(limits);
-    deduplicator.saveByNumber(numberOf(1), answerOfSize(1000));
-    deduplicator.saveByNumber(numberOf(2), answerOf(0, { outcome: undefined }));
+    deduplicator.saveById(requestIdOf(1), answerOfSize(1000));
+    deduplicator.saveById(requestIdOf(2), answerOf(0, { outcome: undefined }));
     commit();
-    expect(lookUp(numberOf(2, 2))).toEqual(isFull);
+    expect(lookUp(requestIdOf(2, 2))).toEqual(isFull);
   });
 
   test.each([
@@ -151,11 +151,11 @@ describe("a full cache", () => {
     [1000, isFull],
   ])("takes the oldest open call unless the keys alone fill it: %i bytes", (bytes, expected) => {
     const { deduplicator, lookUp, commit } = started(limits);
-    deduplicator.saveByNumber(numberOf(2), answerOfSize(500));
+    deduplicator.saveById(requestIdOf(2), answerOfSize(500));
     // The key itself takes two bytes.
     deduplicator.saveByKey("k", answerOfSize(bytes - 2));
     commit();
-    expect(lookUp(numberOf(1))).toEqual(expected);
+    expect(lookUp(requestIdOf(1))).toEqual(expected);
   });
 
   test.each([
@@ -164,9 +164,9 @@ describe("a full cache", () => {
   ])("takes the oldest open call unless others fill it twice: %i bytes", (bytes, expected) => {
     const { cache, deduplicator, lookUp, commit } = started(limits);
     cache.save(cache.open(sessionOf(2), 0), 1, answerOfSize(bytes));
-    deduplicator.saveByNumber(numberOf(2), answerOfSize(500));
+    deduplicator.saveById(requestIdOf(2), answerOfSize(500));
     commit();
-    expect(lookUp(numberOf(1))).toEqual(expected);
+    expect(lookUp(requestIdOf(1))).toEqual(expected);
   });
 });
 
@@ -185,7 +185,7 @@ describe("a session", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.closeSession(name)).toEqual(done);
     expect([...deduplicator.seal().ended]).toEqual([1]);
-    expect(lookUp(numberOf(1))).toEqual({ type: "rejected", outcome: unknown });
+    expect(lookUp(requestIdOf(1))).toEqual({ type: "rejected", outcome: unknown });
     expect(deduplicator.keepSession(name, 1)).toEqual(unknown);
     expect(deduplicator.closeSession(name)).toEqual(unknown);
   });

@@ -16,7 +16,7 @@ import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader
 import { seededRandom } from "../../support/seeded-random.ts";
 
 const KiB = 1024;
-const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
+const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
 const retry = callOf(1, { key: "k", isRetry: true, wasLostTwice: true });
 /** Two calls of one byte each: 5 and 6. */
 const bundle = callOf(0, { isBundle: true, body: bundleOf(5, 6) });
@@ -88,8 +88,8 @@ describe("a call", () => {
 
   test("runs once if its duplicate is in the same batch", () => {
     const { engine, run } = started();
-    run(callOf(1, { numbered }));
-    run(callOf(1, { numbered }));
+    run(callOf(1, { requestId }));
+    run(callOf(1, { requestId }));
     expect(engine.runs).toEqual([1]);
   });
 
@@ -131,7 +131,7 @@ describe("the cache", () => {
 
   test("keeps the rejection of a taken key under the number of the call, in its own buffer", () => {
     const { run, seal } = started();
-    const request = callOf(2, { key: "k", numbered });
+    const request = callOf(2, { key: "k", requestId });
     run(callOf(1, { key: "k" }));
     run(request);
     const { batch, callers } = seal();
@@ -246,7 +246,7 @@ describe("a retry", () => {
 
   test("with a number does not take its key before it has an answer", () => {
     const { pipeline, seal } = started();
-    pipeline.start(new RecordedSubmission({ ...retry, numbered }), 0);
+    pipeline.start(new RecordedSubmission({ ...retry, requestId }), 0);
     expect(seal().batch.answers.keys.size).toBe(0);
   });
 
@@ -256,7 +256,7 @@ describe("a retry", () => {
     expect(run(retry)).toBe("timedOut");
     pipeline.run(new RecordedSubmission(retry), 0, true);
     const message =
-      "the call was repeated after its leader was lost, and did not end within 1000 ms";
+      "the call was retried after its leader was lost, and did not end within 1000 ms";
     expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_POISON_COMMAND", message)]);
   });
 
@@ -265,7 +265,7 @@ describe("a retry", () => {
     commitStart(0);
     run(retry);
     const message =
-      "the call was repeated after its leader was lost, and the next leader was lost with it too";
+      "the call was retried after its leader was lost, and the next leader was lost with it too";
     expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_POISON_COMMAND", message)]);
   });
 });

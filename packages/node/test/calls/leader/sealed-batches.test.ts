@@ -2,7 +2,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { busy, outcomeUnknown } from "@quorate/raft/internal";
 import { describe, expect, test, vi } from "vitest";
-import { encodeBatch } from "../../../src/calls/format/batch.ts";
+import { encodeEffectBatch } from "../../../src/calls/format/effect-batch.ts";
 import { FRAGMENT_HEADER_BYTES } from "../../../src/calls/format/entries.ts";
 import { BatchProposer, WaitingCallers } from "../../../src/calls/leader/sealed-batches.ts";
 import type { Log } from "../../../src/calls/log.ts";
@@ -13,7 +13,7 @@ const outcome = Uint8Array.of(7);
 const place = { index: 5, term: 1 };
 /** A batch of three fragments. The first two have the same size. */
 const batch = batchOf({ sections: [new Uint8Array(250)] });
-const entryBytes = encodeBatch(batch, 100)[0]?.length ?? 0;
+const entryBytes = encodeEffectBatch(batch, 100)[0]?.length ?? 0;
 const dropped = {
   code: "QUORATE_PROPOSAL_DROPPED",
   message: "the call has run on writes that the log did not take, so it has no effect",
@@ -102,7 +102,7 @@ describe("the callers of a batch", () => {
     expect(makeError).not.toHaveBeenCalled();
   });
 
-  test("must repeat a duplicate if the index of its first answer is unknown", () => {
+  test("must retry a duplicate if the index of its first answer is unknown", () => {
     const submission = new RecordedSubmission();
     const callers = new WaitingCallers();
     callers.add(batch.name, [{ submission, outcome, first: answerOf(1) }]);
@@ -110,7 +110,7 @@ describe("the callers of a batch", () => {
     expect(submission).toMatchObject({
       results: [],
       errors: [
-        { message: "the leader changed before it repeated the answer; the outcome is unknown" },
+        { message: "the leader changed before it resent the answer; the outcome is unknown" },
       ],
     });
   });

@@ -11,9 +11,9 @@
 
 import type { NodeId } from "@quorate/core";
 import { hasSameStorage, type StorageKind } from "../ephemeral.ts";
-import type { Contact } from "../hellos/contacts.ts";
-import { initialVotersOf, isSameList } from "../hellos/hello.ts";
-import { isRecent } from "../hellos/hello-timer.ts";
+import type { Contact } from "../announcements/contacts.ts";
+import { initialVotersOf, isSameList } from "../announcements/announcement.ts";
+import { isRecent } from "../announcements/timer.ts";
 import type { Permission } from "./bootstrap-until.ts";
 import {
   chooseInitialVoters,
@@ -22,7 +22,9 @@ import {
   waitReasonOfInstances,
 } from "./initial-voters.ts";
 
-/** The input of the rules: the state of an empty node, and the hellos that it has received. */
+/**
+ * The input of the rules: the state of an empty node, and the announcements that it has received.
+ */
 export type EmptyNode = StorageKind & {
   readonly id: NodeId;
   readonly incarnation: string;
@@ -71,7 +73,7 @@ export function clusterIdToAdopt(node: EmptyNode): string | undefined {
   // A cluster that records this store has had its vote in the first election, or has readmitted it.
   // That cluster may need this vote to elect a leader, so this store must not wait for a leader.
   const recording = sourcesOf(node).filter(
-    ({ hello }) => hello.recordedIncarnation === node.incarnation,
+    ({ announcement }) => announcement.recordedIncarnation === node.incarnation,
   );
   // The first leader that replies may belong to another cluster of the same name.
   const hasWaited = haveAllReplied(node) || node.nowMs >= waitEndMs(node);
@@ -88,7 +90,8 @@ export function clusterIdToAdopt(node: EmptyNode): string | undefined {
 export function isLeftOut(node: EmptyNode): boolean {
   const adopted = clusterIdToAdopt(node);
   return leadersOf(node).some(
-    ({ hello }) => hello.clusterId === adopted && hello.excludedAtIndex !== undefined,
+    ({ announcement }) =>
+      announcement.clusterId === adopted && announcement.excludedAtIndex !== undefined,
   );
 }
 
@@ -113,7 +116,9 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   // exists.
   const holders = holdersOf(node);
   const running = node.contacts.filter((contact) => isCurrent(contact, node));
-  const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact.hello, node));
+  const unlike = [...holders, ...running].find(
+    (contact) => !hasSameStorage(contact.announcement, node),
+  );
   if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
   const holder = holders[0] ?? node.metHolder;
   if (holder !== undefined) return { type: "dataExists", holder };
@@ -146,14 +151,14 @@ function waitReasonOfPermission(node: EmptyNode): WaitReason | undefined {
 /** Returns why the other initial voters are not ready for a first election. */
 export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefined {
   for (const contact of node.contacts) {
-    const { nodeId: peer, hello } = contact;
+    const { nodeId: peer, announcement } = contact;
     // With `peers`, every instance counts. An instance that is not an initial voter in this node's
     // choice may be an initial voter in the choice of another instance.
     const isOtherInstance = node.instances !== undefined && isCurrent(contact, node);
     if (!node.initialVoters.includes(peer) && !isOtherInstance) continue;
-    if (hello.stage !== "bootstrap") return { type: "peerWaits", peer };
+    if (announcement.stage !== "bootstrap") return { type: "peerWaits", peer };
     // With different lists, one initial voter could vote in the first elections of two clusters.
-    const initialVoters = initialVotersOf(hello);
+    const initialVoters = initialVotersOf(announcement);
     if (!areSameInitialVoters(initialVoters, node.initialVoters)) {
       return { type: "otherInitialVoters", peer, initialVoters };
     }
@@ -168,18 +173,18 @@ export function areSameInitialVoters(one: readonly NodeId[], other: readonly Nod
 
 /** Returns the nodes that have reported data. */
 function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
-  return contacts.filter(({ hello }) => hello.stage === "member");
+  return contacts.filter(({ announcement }) => announcement.stage === "member");
 }
 
 /** Returns the running nodes whose cluster this node could join. */
 function sourcesOf(node: EmptyNode): readonly Contact[] {
   return holdersOf(node).filter(
-    (each) => isCurrent(each, node) && hasSameStorage(each.hello, node),
+    (each) => isCurrent(each, node) && hasSameStorage(each.announcement, node),
   );
 }
 
 function leadersOf(node: EmptyNode): readonly Contact[] {
-  return sourcesOf(node).filter(({ hello }) => hello.isLeader);
+  return sourcesOf(node).filter(({ announcement }) => announcement.isLeader);
 }
 
 function haveAllReplied(node: EmptyNode): boolean {
@@ -199,6 +204,6 @@ function isCurrent({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean {
 
 /** Returns the cluster id of the contacts; undefined if they have none or several. */
 function onlyClusterId(contacts: readonly Contact[]): string | undefined {
-  const [first, second] = new Set(contacts.map(({ hello }) => hello.clusterId));
+  const [first, second] = new Set(contacts.map(({ announcement }) => announcement.clusterId));
   return second === undefined ? first : undefined;
 }

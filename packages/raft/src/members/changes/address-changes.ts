@@ -1,10 +1,10 @@
 // Keeps the addresses in the log current. A member announces the address from its own options, and
 // the leader writes that address to the log. From there it reaches clients, and members that have
-// not received the hello.
+// not received the announcement.
 
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import { addressOf, incarnationOf, membersOf } from "@quorate/core/internal";
-import type { Contacts } from "../hellos/contacts.ts";
+import type { Contacts } from "../announcements/contacts.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 
 export type Leader = {
@@ -39,9 +39,10 @@ function confirmedAddress({ raft, clusterId, contacts, peers }: Leader, id: Node
   const [contact] = contacts.of(id);
   const peer = peers.get(id);
   if (contact === undefined || peer === undefined) return undefined;
-  const { hello, incarnation, repliedAtMs } = contact;
+  const { announcement, incarnation, repliedAtMs } = contact;
   const recorded = incarnationOf(raft.latestConfiguration.configuration, id) ?? incarnation;
-  const isMember = hello.clusterId === clusterId && incarnation === recorded;
-  const hasReplied = Number.isFinite(repliedAtMs) && peer.helloTimer.waitingSinceMs === undefined;
-  return isMember && hasReplied ? hello.address : undefined;
+  const isMember = announcement.clusterId === clusterId && incarnation === recorded;
+  const hasReplied =
+    Number.isFinite(repliedAtMs) && peer.announcementTimer.waitingSinceMs === undefined;
+  return isMember && hasReplied ? announcement.address : undefined;
 }

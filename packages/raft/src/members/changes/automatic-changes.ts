@@ -5,8 +5,14 @@
 
 import type { NodeId } from "@quorate/core";
 import { isJoint } from "@quorate/core/internal";
-import { type Introduction, isSameList, type Leaving } from "../hellos/hello.ts";
-import { checkPeers, clusterView, contactOf, leaderHello, type LocalNode } from "./cluster-view.ts";
+import { type Introduction, isSameList, type Leaving } from "../announcements/announcement.ts";
+import {
+  checkPeers,
+  clusterView,
+  contactOf,
+  leaderAnnouncement,
+  type LocalNode,
+} from "./cluster-view.ts";
 import type { Departure } from "./departure.ts";
 import { areVotersHealthy, isNeeded, lacksVoters, learnerChanges, voteChanges } from "./policy.ts";
 import { ReadyLearners } from "./ready-learners.ts";
@@ -40,21 +46,23 @@ export class AutomaticChanges {
     if (voters === undefined || !learners.includes(raft.options.id)) {
       return false;
     }
-    const hello = leaderHello(this.#node);
-    const isConfirmed = hello?.readyRuns?.includes(run) === true;
-    return hello === undefined || (hello.voters !== undefined && !isConfirmed);
+    const announcement = leaderAnnouncement(this.#node);
+    const isConfirmed = announcement?.readyRuns?.includes(run) === true;
+    return announcement === undefined || (announcement.voters !== undefined && !isConfirmed);
   }
 
-  /** The part of this node's hellos that concerns the policy. */
+  /** The part of this node's announcements that concerns the policy. */
   introduction(): Pick<Introduction, "voters" | "leaving" | "readyRuns"> {
     const { voters } = this.#node;
     return { voters, leaving: this.#departure.leaving, readyRuns: this.#readyLearners.runs };
   }
 
-  /** Returns the step of a peer's departure if that step is complete. See `Hello.released`. */
+  /**
+   * Returns the step of a peer's departure if that step is complete. See `Announcement.released`.
+   */
   released(id: NodeId, nowMs: number): Leaving | undefined {
     const { raft, voters } = this.#node;
-    const leaving = contactOf(this.#node, id)?.hello.leaving;
+    const leaving = contactOf(this.#node, id)?.announcement.leaving;
     if (leaving === undefined || !raft.isLeader) {
       return undefined;
     }
@@ -75,7 +83,10 @@ export class AutomaticChanges {
     this.#dueAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** Proposes the change that is due. Returns true if the hellos or the conditions are outdated. */
+  /**
+   * Proposes the change that is due. Returns true if the announcements or the conditions are
+   * outdated.
+   */
   tick(nowMs: number): boolean {
     if (this.#node.voters === undefined || nowMs < this.#dueAtMs) {
       return false;
@@ -104,7 +115,9 @@ export class AutomaticChanges {
   /** Checks all peers when a departure begins, so that no vote goes to a crashed learner. */
   #noteDepartures(nowMs: number): void {
     const known = this.#leavingIds;
-    const leaving = this.#node.contacts.filter(({ hello }) => hello.leaving !== undefined);
+    const leaving = this.#node.contacts.filter(
+      ({ announcement }) => announcement.leaving !== undefined,
+    );
     this.#leavingIds = leaving.map(({ nodeId }) => nodeId);
     if (this.#leavingIds.some((id) => !known.includes(id))) {
       checkPeers(this.#node, nowMs);

@@ -1,10 +1,10 @@
-// Combines a leader's status and the hellos of its peers into the input of policy.ts.
+// Combines a leader's status and the announcements of its peers into the input of policy.ts.
 
 import type { NodeId, PeerStatus, Raft } from "@quorate/core";
 import { incarnationOf, membersOf } from "@quorate/core/internal";
-import type { Contact, Contacts } from "../hellos/contacts.ts";
-import type { Hello, Leaving } from "../hellos/hello.ts";
-import { isRecent } from "../hellos/hello-timer.ts";
+import type { Contact, Contacts } from "../announcements/contacts.ts";
+import type { Announcement, Leaving } from "../announcements/announcement.ts";
+import { isRecent } from "../announcements/timer.ts";
 import type { ClusterView, MemberView } from "./policy.ts";
 
 /** The parts of this node from which a view is computed. */
@@ -42,14 +42,14 @@ export function clusterView(
   const { id, configuration, configurationIndex, lastIndex, contactTimeoutMs } = status;
   const minIndex = Math.max(configurationIndex, lastIndex - raft.options.limits.maxPromotionLag);
   const viewOf = (peer: PeerStatus): MemberView => {
-    const hello = contactOf(node, peer.id)?.hello;
+    const announcement = contactOf(node, peer.id)?.announcement;
     const isChecked = peer.lastContactMs <= nowMs - checkedAtMs;
     const responds = peer.matchIndex > 0 && peer.silentMs < contactTimeoutMs;
     return {
       id: peer.id,
       isVoter: configuration.voters.includes(peer.id),
-      voters: hello?.voters,
-      leaving: hello?.leaving,
+      voters: announcement?.voters,
+      leaving: announcement?.leaving,
       silentMs: peer.silentMs,
       lastContactMs: peer.lastContactMs,
       responds,
@@ -72,34 +72,36 @@ export function clusterView(
  * records, or else the latest. A late farewell of an earlier store must not remove its successor.
  */
 export function contactOf(node: LocalNode, id: NodeId): Contact | undefined {
-  const own = node.contacts.of(id).filter(({ hello }) => hello.clusterId === node.clusterId());
+  const own = node.contacts
+    .of(id)
+    .filter(({ announcement }) => announcement.clusterId === node.clusterId());
   const recorded = incarnationOf(node.raft.latestConfiguration.configuration, id);
   return own.find(({ incarnation }) => incarnation === recorded) ?? own[0];
 }
 
-/** Returns the latest hello of the leader that this node follows. */
-export function leaderHello(node: LocalNode): Hello | undefined {
+/** Returns the latest announcement of the leader that this node follows. */
+export function leaderAnnouncement(node: LocalNode): Announcement | undefined {
   const { leaderId } = node.raft.status();
-  return leaderId === undefined ? undefined : contactOf(node, leaderId)?.hello;
+  return leaderId === undefined ? undefined : contactOf(node, leaderId)?.announcement;
 }
 
 /**
- * Returns the running nodes that wait to be added. Such a node has no leader and sends a hello
- * every second, so a node without a recent hello has stopped.
+ * Returns the running nodes that wait to be added. Such a node has no leader and sends an
+ * announcement every second, so a node without a recent announcement has stopped.
  */
 export function joinersOf(node: LocalNode, nowMs: number): ClusterView["joiners"] {
   const members = membersOf(node.raft.latestConfiguration.configuration);
   const joining = node.contacts
     .latest()
     .filter(
-      ({ nodeId, hello, receivedAtMs, repliedAtMs }) =>
+      ({ nodeId, announcement, receivedAtMs, repliedAtMs }) =>
         !members.includes(nodeId) &&
-        hello.clusterId === node.clusterId() &&
-        hello.leaving === undefined &&
+        announcement.clusterId === node.clusterId() &&
+        announcement.leaving === undefined &&
         Number.isFinite(repliedAtMs) &&
         isRecent(receivedAtMs, nowMs),
     );
-  return joining.map(({ nodeId: id, hello: { address } }) =>
+  return joining.map(({ nodeId: id, announcement: { address } }) =>
     address === undefined ? { id } : { id, address },
   );
 }

@@ -1,20 +1,20 @@
 // Lets a node leave without costing the cluster its majority or a long election.
 //
-// The node announces its departure in its hellos, and transfers its leadership. With the option
-// `voters`, it then waits until the leader reports that its vote is no longer needed. It does not
-// wait if no successor can exist, such as when all members are leaving. The caller sets the
-// timeout.
+// The node reports its departure in its announcements, and transfers its leadership. With the
+// option `voters`, it then waits until the leader reports that its vote is no longer needed. It
+// does not wait if no successor can exist, such as when all members are leaving. The caller sets
+// the timeout.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
-import type { Leaving } from "../hellos/hello.ts";
+import type { Leaving } from "../announcements/announcement.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import {
   checkPeers,
   clusterView,
   contactOf,
   joinersOf,
-  leaderHello,
+  leaderAnnouncement,
   type LocalNode,
 } from "./cluster-view.ts";
 import { isNeeded } from "./policy.ts";
@@ -139,18 +139,19 @@ export class Departure {
       const timeoutMs = TIMEOUTS_WITHOUT_LEADER * (contactTimeoutMs + electionBackoffMs);
       return (needsRelease || awaitsCommit) && time.leaderlessMs < timeoutMs;
     }
-    if (!needsRelease || leaderHello(this.#node)?.released === this.#leaving) {
+    if (!needsRelease || leaderAnnouncement(this.#node)?.released === this.#leaving) {
       return awaitsCommit;
     }
     if (this.isWaiting) {
-      this.#peers.get(leaderId)?.helloTimer.sendSoon(time.nowMs);
+      this.#peers.get(leaderId)?.announcementTimer.sendSoon(time.nowMs);
     }
     return true;
   }
 
   #areAllLeaving({ id, configuration }: RaftStatus, nowMs: number): boolean {
     const others = membersOf(configuration).filter((member) => member !== id);
-    const leaves = (other: NodeId) => contactOf(this.#node, other)?.hello.leaving !== undefined;
+    const leaves = (other: NodeId) =>
+      contactOf(this.#node, other)?.announcement.leaving !== undefined;
     return others.every(leaves) && joinersOf(this.#node, nowMs).length === 0;
   }
 }

@@ -1,11 +1,11 @@
 // The rules by which a leader with the option `voters` adds, promotes, demotes and removes members.
 //
-// The rules are pure functions of the leader's status and of the hellos. So a node joins or leaves
-// without sending a request, and a new leader continues where its predecessor stopped. The core
-// still checks that each change is safe (thesis chapter 4).
+// The rules are pure functions of the leader's status and of the announcements. So a node joins or
+// leaves without sending a request, and a new leader continues where its predecessor stopped. The
+// core still checks that each change is safe (thesis chapter 4).
 
 import type { MembershipChange, NodeId } from "@quorate/core";
-import type { Leaving } from "../hellos/hello.ts";
+import type { Leaving } from "../announcements/announcement.ts";
 
 /** A leader's view of one member, which may be the leader itself. */
 export type MemberView = {
@@ -98,8 +98,8 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
   if (staying.length + view.joiners.length === 0) {
     return false;
   }
-  // A learner stays until it is removed. Otherwise a new leader that has missed its hello could
-  // promote it after it has stopped.
+  // A learner stays until it is removed. Otherwise a new leader that has missed its announcement
+  // could promote it after it has stopped.
   if (!member.isVoter) {
     return member.leaving === "cluster";
   }

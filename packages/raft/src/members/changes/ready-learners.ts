@@ -28,11 +28,11 @@ export class ReadyLearners {
   update({ followers }: ClusterView, nowMs: number): void {
     const checks = new Map<number, number>();
     for (const { id, isVoter, isCaughtUp } of followers) {
-      const hello = contactOf(this.#node, id)?.hello;
-      if (isVoter || hello === undefined) {
+      const announcement = contactOf(this.#node, id)?.announcement;
+      if (isVoter || announcement === undefined) {
         continue;
       }
-      const run = currentRun(hello.history);
+      const run = currentRun(announcement.history);
       const checkedAtMs = this.#checkedAtMs.get(run);
       if (checkedAtMs !== undefined || isCaughtUp) {
         checks.set(run, checkedAtMs ?? nowMs);

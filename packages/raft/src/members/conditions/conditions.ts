@@ -8,8 +8,8 @@ import type { Loop } from "../../driver/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
 import { clusterLost, hasSameStorage, LeaderlessLimit, otherStorage } from "../ephemeral.ts";
 import type { Suspension } from "../forks/suspension.ts";
-import type { Contacts } from "../hellos/contacts.ts";
-import { isRecent } from "../hellos/hello-timer.ts";
+import type { Contacts } from "../announcements/contacts.ts";
+import { isRecent } from "../announcements/timer.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
@@ -93,8 +93,8 @@ export class Conditions {
       return [];
     }
     const unlike = contacts.filter(
-      ({ hello, receivedAtMs }) =>
-        !hasSameStorage(hello, identity) && isRecent(receivedAtMs, nowMs),
+      ({ announcement, receivedAtMs }) =>
+        !hasSameStorage(announcement, identity) && isRecent(receivedAtMs, nowMs),
     );
     const own = { id: loop.raft.options.id, isEphemeral };
     return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
@@ -124,7 +124,7 @@ export class Conditions {
       ({ nodeId, receivedAtMs }) => isInPlace(nodeId) && isRecent(receivedAtMs, nowMs),
     );
     const hasOwnDisk = found.some(
-      ({ nodeId, hello }) => nodeId === voter && hello.stage === "member",
+      ({ nodeId, announcement }) => nodeId === voter && announcement.stage === "member",
     );
     return found.length > 0 && !hasOwnDisk;
   }
@@ -151,11 +151,11 @@ export class Conditions {
     const others = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     // A cluster with the other kind of storage does not count, because this node could never join
     // it.
-    const isJoinable = others?.every(({ hello }) => hasSameStorage(hello, identity));
+    const isJoinable = others?.every(({ announcement }) => hasSameStorage(announcement, identity));
     const majority = isJoinable === true ? others : undefined;
     this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
-    for (const { nodeId } of foreignNodes) peers.get(nodeId)?.helloTimer.poll(nowMs);
+    for (const { nodeId } of foreignNodes) peers.get(nodeId)?.announcementTimer.poll(nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
       // An ephemeral node has no disk that an operator could correct.
       if (identity.isEphemeral) throw clusterLost("most of its peers are in another cluster");
@@ -174,7 +174,9 @@ export class Conditions {
     const { identity, contacts, deployment } = this.#dependencies;
     const { instances } = deployment;
     if (instances === undefined) return identity.listed;
-    const ofOwnCluster = contacts.filter(({ hello }) => hello.clusterId === clusterId);
+    const ofOwnCluster = contacts.filter(
+      ({ announcement }) => announcement.clusterId === clusterId,
+    );
     return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
   }
 

@@ -1,16 +1,16 @@
 // Finds two processes that run with one node id at the same time, for example after a machine was
 // cloned. Only one of them counts as the member, so an operator must stop the other.
 //
-// `Contacts` cannot show a clone. It stores one accepted hello for each store, but a clone has the
-// same store as the member, and its hellos are not accepted.
+// `Contacts` cannot show a clone. It stores one accepted announcement for each store, but a clone
+// has the same store as the member, and its announcements are not accepted.
 
 import type { NodeId } from "@quorate/core";
-import { isRecent } from "../hellos/hello-timer.ts";
+import { isRecent } from "../announcements/timer.ts";
 
-/** The times of the first and the latest hello of one run. */
+/** The times of the first and the latest announcement of one run. */
 type SeenRun = { readonly run: number; readonly firstMs: number; lastMs: number };
 
-/** The hellos of a stopped process can arrive late, so a short overlap proves nothing. */
+/** The announcements of a stopped process can arrive late, so a short overlap proves nothing. */
 const MIN_OVERLAP_MS = 3000;
 const MAX_RUNS_PER_ID = 4;
 
@@ -18,7 +18,7 @@ const MAX_RUNS_PER_ID = 4;
 export class Duplicates {
   readonly #seenRuns = new Map<NodeId, SeenRun[]>();
 
-  onHello(id: NodeId, run: number, nowMs: number): void {
+  onAnnouncement(id: NodeId, run: number, nowMs: number): void {
     const seenRuns = this.#seenRuns.get(id) ?? [];
     const known = seenRuns.find((seen) => seen.run === run);
     if (known !== undefined) known.lastMs = nowMs;

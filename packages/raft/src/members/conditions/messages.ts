@@ -4,14 +4,14 @@ import { QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../../api.ts";
-import type { Contact } from "../hellos/contacts.ts";
+import type { Contact } from "../announcements/contacts.ts";
 
 export function list(ids: readonly NodeId[]): string {
   return printable(ids.toSorted().join(", "));
 }
 
-export function clusterOf({ nodeId, hello }: Contact): string {
-  return printable(`${nodeId} has the data of cluster ${hello.clusterId}`);
+export function clusterOf({ nodeId, announcement }: Contact): string {
+  return printable(`${nodeId} has the data of cluster ${announcement.clusterId}`);
 }
 
 export function otherCluster(
@@ -34,7 +34,7 @@ export function wrongDisk(
   majority: readonly Contact[],
 ): QuorateError {
   const peers = majority.map(({ nodeId }) => nodeId);
-  const otherClusterId = printable(majority[0]?.hello.clusterId ?? "");
+  const otherClusterId = printable(majority[0]?.announcement.clusterId ?? "");
   return new QuorateError({
     code: "QUORATE_CLUSTER_MISMATCH",
     message:

@@ -5,9 +5,9 @@
 // so no message of Raft may pass between them.
 
 import type { NodeId } from "@quorate/core";
-import type { Contact, Contacts } from "../hellos/contacts.ts";
-import type { Hello } from "../hellos/hello.ts";
-import { isRecent } from "../hellos/hello-timer.ts";
+import type { Contact, Contacts } from "../announcements/contacts.ts";
+import type { Announcement } from "../announcements/announcement.ts";
+import { isRecent } from "../announcements/timer.ts";
 
 export type NodeWithData = {
   readonly clusterId: string;
@@ -17,15 +17,15 @@ export type NodeWithData = {
   readonly nowMs: number;
 };
 
-export function isOfOtherCluster(hello: Hello, clusterId: string): boolean {
-  return hello.stage === "member" && hello.clusterId !== clusterId;
+export function isOfOtherCluster(announcement: Announcement, clusterId: string): boolean {
+  return announcement.stage === "member" && announcement.clusterId !== clusterId;
 }
 
 /** Returns the running processes that have the data of another cluster. */
 export function foreignNodesOf({ clusterId, contacts, nowMs }: NodeWithData): readonly Contact[] {
   return contacts.filter(
-    ({ hello, receivedAtMs }) =>
-      isOfOtherCluster(hello, clusterId) && isRecent(receivedAtMs, nowMs),
+    ({ announcement, receivedAtMs }) =>
+      isOfOtherCluster(announcement, clusterId) && isRecent(receivedAtMs, nowMs),
   );
 }
 
@@ -40,9 +40,11 @@ export function majorityOfOtherCluster(node: NodeWithData): readonly Contact[] |
   const isReplying = ({ repliedAtMs }: Contact) => isRecent(repliedAtMs, nowMs);
   const others = listed.flatMap((id) => {
     const replying = contacts.of(id).filter(isReplying);
-    const hasOwnMember = replying.some(({ hello }) => !isOfOtherCluster(hello, clusterId));
+    const hasOwnMember = replying.some(
+      ({ announcement }) => !isOfOtherCluster(announcement, clusterId),
+    );
     return hasOwnMember ? [] : replying.slice(0, 1);
   });
-  const clusters = Map.groupBy(others, ({ hello }) => hello.clusterId);
+  const clusters = Map.groupBy(others, ({ announcement }) => announcement.clusterId);
   return [...clusters.values()].find((members) => 2 * members.length > listed.length);
 }

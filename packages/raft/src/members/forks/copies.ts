@@ -1,8 +1,9 @@
 // Finds other processes that run with this node's store, such as on a cloned disk.
 //
-// The peers reject a copy, but cannot tell it so: their hellos go to the original. And the copies
-// of two followers would be a majority of their own. So a node looks for itself, at the addresses
-// of `peers` and at its "home", the address that its log recorded for it before this start.
+// The peers reject a copy, but cannot tell it so: their announcements go to the original. And the
+// copies of two followers would be a majority of their own. So a node looks for itself, at the
+// addresses of `peers` and at its "home", the address that its log recorded for it before this
+// start.
 //
 // The process at home is the member. A process elsewhere is the member once all other voters reply
 // to it. Until then, it yields to any other process with its store.
@@ -12,7 +13,7 @@
 import type { FoundServer } from "@quorate/contracts";
 import { addressOf, votersOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
-import { isRecent, RETRY_MS } from "../hellos/hello-timer.ts";
+import { isRecent, RETRY_MS } from "../announcements/timer.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";

@@ -6,8 +6,8 @@
 
 import type { NodeId } from "@quorate/core";
 import { hasSameStorage } from "../ephemeral.ts";
-import type { Contact } from "../hellos/contacts.ts";
-import { isRecent } from "../hellos/hello-timer.ts";
+import type { Contact } from "../announcements/contacts.ts";
+import { isRecent } from "../announcements/timer.ts";
 import { isOfOtherCluster, type NodeWithData } from "../conditions/other-clusters.ts";
 
 export type Contender = NodeWithData & {
@@ -23,7 +23,7 @@ export function rivalsOf(node: Contender): readonly Contact[] {
   const ids = new Set([...node.listed, ...node.rivals.map(({ nodeId }) => nodeId)]);
   const foreign = [...ids].flatMap((id) => foreignNodeWith(id, node) ?? []);
   const voters = foreign.filter((contact) => yieldsTo(contact, node));
-  const clusters = Map.groupBy(voters, ({ hello }) => hello.clusterId);
+  const clusters = Map.groupBy(voters, ({ announcement }) => announcement.clusterId);
   return [...clusters.values()].filter(isMajority).flat();
 }
 
@@ -31,26 +31,29 @@ export function rivalsOf(node: Contender): readonly Contact[] {
 function foreignNodeWith(id: NodeId, node: Contender): Contact | undefined {
   const { clusterId, contacts, listed, rivals, nowMs } = node;
   const replying = contacts.of(id).filter(({ repliedAtMs }) => isRecent(repliedAtMs, nowMs));
-  if (replying.some(({ hello }) => !isOfOtherCluster(hello, clusterId))) return undefined;
+  if (replying.some(({ announcement }) => !isOfOtherCluster(announcement, clusterId)))
+    return undefined;
   // Silence does not end a rivalry. After a partition, both sides would serve again.
   const silent = listed.includes(id) ? rivals.find(({ nodeId }) => nodeId === id) : undefined;
-  const hasLeft = contacts.of(id)[0]?.hello.leaving !== undefined;
+  const hasLeft = contacts.of(id)[0]?.announcement.leaving !== undefined;
   return hasLeft ? undefined : (replying[0] ?? silent);
 }
 
-function yieldsTo({ hello }: Contact, node: Contender): boolean {
-  if (hello.voterCount === undefined || !hasSameStorage(hello, node)) return false;
+function yieldsTo({ announcement }: Contact, node: Contender): boolean {
+  if (announcement.voterCount === undefined || !hasSameStorage(announcement, node)) return false;
   // A stray directory is a single voter, and must not stop a cluster that tolerates faults.
-  const hasSeveralVoters = hello.voterCount > 1;
+  const hasSeveralVoters = announcement.voterCount > 1;
   if (hasSeveralVoters !== node.hasSeveralVoters) return hasSeveralVoters;
   // Only an operator knows which disks have the right data, so both sides yield.
   if (!node.isEphemeral) return true;
   // An ephemeral node without a leader loses its data, so one side must continue. The side with
   // the later configuration has probably run longer.
-  const lead = hello.configurationIndex - node.configurationIndex;
-  return lead === 0 ? hello.clusterId < node.clusterId : lead > 0;
+  const lead = announcement.configurationIndex - node.configurationIndex;
+  return lead === 0 ? announcement.clusterId < node.clusterId : lead > 0;
 }
 
 function isMajority(voters: readonly Contact[]): boolean {
-  return voters.some(({ hello }) => 2 * voters.length > (hello.voterCount ?? Infinity));
+  return voters.some(
+    ({ announcement }) => 2 * voters.length > (announcement.voterCount ?? Infinity),
+  );
 }

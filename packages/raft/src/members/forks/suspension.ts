@@ -7,7 +7,7 @@
 import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
-import type { Contact, Contacts } from "../hellos/contacts.ts";
+import type { Contact, Contacts } from "../announcements/contacts.ts";
 import type { Notebook } from "../identity/metadata.ts";
 import { copies, forked } from "../conditions/messages.ts";
 import { Copies, type CopiesDependencies } from "./copies.ts";
@@ -18,7 +18,7 @@ type Dependencies = CopiesDependencies & {
   readonly notebook: Notebook;
 };
 
-/** How long a starting node waits for addresses that neither answer nor reject. */
+/** How long a starting node waits for addresses that neither answer nor refuse the connection. */
 const FIRST_LOOK_MS = 2000;
 /** A longer time between two reviews is a pause of this process, in which no answer arrives. */
 const MAX_STEP_MS = 300;
@@ -29,7 +29,7 @@ export class Suspension {
   #rivals: readonly Contact[] = [];
   #isSuspended = false;
   #isMuted: boolean;
-  /** True once this process may have sent a hello. */
+  /** True once this process may have sent an announcement. */
   #hasSpoken = false;
   /** The rest of {@link FIRST_LOOK_MS}. */
   #firstLookMs: number;
@@ -47,7 +47,10 @@ export class Suspension {
     return this.#isSuspended;
   }
 
-  /** True while this node may be a copy. It sends no hello, so no peer takes it for the member. */
+  /**
+   * True while this node may be a copy. It sends no announcement, so no peer takes it for the
+   * member.
+   */
   get isMuted(): boolean {
     return this.#isMuted;
   }

@@ -19,8 +19,8 @@ import {
   waitEndMs,
 } from "../bootstrap/bootstrap.ts";
 import { FIRST_START_MS, LatestVote } from "../bootstrap/initial-voters.ts";
-import type { Contact, Contacts } from "../hellos/contacts.ts";
-import { type Introduction, isSameList, type Stage } from "../hellos/hello.ts";
+import type { Contact, Contacts } from "../announcements/contacts.ts";
+import { type Introduction, isSameList, type Stage } from "../announcements/announcement.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { notBootstrapped } from "../conditions/not-ready.ts";
@@ -191,9 +191,9 @@ export class Identity {
 
   /** Remembers that data exists. Only the data of an ephemeral node ends with its process. */
   onContact(contact: Contact): void {
-    const { stage, mayHaveCommitted, isEphemeral } = contact.hello;
+    const { stage, mayHaveCommitted, isEphemeral } = contact.announcement;
     if (isEphemeral || this.isEphemeral) return;
-    // Any other hello may be a late one from a cluster that was given up on purpose.
+    // Any other announcement may be a late one from a cluster that was given up on purpose.
     const hasReplied = Number.isFinite(contact.repliedAtMs);
     if (stage === "member" && mayHaveCommitted && hasReplied) this.#metHolder = contact;
   }
@@ -286,7 +286,7 @@ export class Identity {
     const { loop, contacts, deployment } = this.#dependencies;
     const records = this.listed.map((id) => {
       const isOwn = id === loop.raft.options.id;
-      const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.hello.address;
+      const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.announcement.address;
       return address === undefined ? { id } : { id, address };
     });
     const initialVoters: Configuration = { voters: this.listed, learners: [], records };

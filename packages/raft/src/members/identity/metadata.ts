@@ -5,13 +5,13 @@ import { type LogStorage, maxMetadataBytes, type StoredState } from "@quorate/co
 import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../../errors.ts";
 import { encodeJson } from "../../driver/json.ts";
-import { isSameList } from "../hellos/hello.ts";
+import { isSameList } from "../announcements/announcement.ts";
 import type { StoreHistory, StoreVersion } from "./store-history.ts";
 
 /** The latest report of a peer's store. */
 export type KnownStore = StoreVersion & {
   readonly nodeId: NodeId;
-  /** See `Hello.initialVoters`. A leader needs them even while that peer is down. */
+  /** See `Announcement.initialVoters`. A leader needs them even while that peer is down. */
   readonly initialVoters?: readonly NodeId[] | undefined;
 };
 
@@ -22,7 +22,7 @@ export type Metadata = {
    */
   readonly clusterId: string;
   /**
-   * The store that the metadata belongs to. Metadata that were copied to another store are invalid.
+   * The store that the metadata belongs to. Metadata that was copied to another store is invalid.
    */
   readonly incarnation: string;
   readonly history: StoreHistory;
@@ -45,7 +45,7 @@ export type Metadata = {
 const MAX_KNOWN_STORES = 64;
 /** A peer that restarts on empty disks again and again must not displace the other peers. */
 const MAX_STORES_PER_PEER = 8;
-/** Leaves room for the other metadata. */
+/** Leaves room for the rest of the metadata. */
 const MAX_KNOWN_STORES_BYTES = maxMetadataBytes - 8 * 1024;
 
 export function parseMetadata(text: string | undefined): Metadata | undefined {
@@ -115,24 +115,24 @@ export class Notebook {
   #durable: Metadata;
   #isWriting = false;
 
-  /** `metadata` are already on disk. */
+  /** `metadata` is already on disk. */
   constructor(loop: Loop, metadata: Metadata) {
     this.#loop = loop;
     this.#latest = metadata;
     this.#durable = metadata;
   }
 
-  /** The metadata with all changes. They may not be durable yet. */
+  /** The metadata with all changes. It may not be durable yet. */
   get latest(): Metadata {
     return this.#latest;
   }
 
-  /** The metadata on disk. Only these may be reported to peers. */
+  /** The metadata on disk. Only this version may be reported to peers. */
   get durable(): Metadata {
     return this.#durable;
   }
 
-  /** Does nothing if `metadata` are the latest metadata. */
+  /** Does nothing if `metadata` is the latest metadata. */
   change(metadata: Metadata): void {
     if (metadata === this.#latest) return;
     this.#latest = metadata;

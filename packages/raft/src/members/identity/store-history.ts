@@ -8,7 +8,7 @@
 //
 // Peers store the last generation that a node has reported to them, with its run and its mark.
 // Suppose that peer B has seen generation 7 of A, and A is restored from a backup of generation 5.
-// B's next hello names generation 7, which A's history lacks, so A stops. If A has meanwhile
+// B's next announcement names generation 7, which A's history lacks, so A stops. If A has meanwhile
 // counted up to 7 again, the run differs. If A was set back with its memory, the run is equal, but
 // the mark differs.
 //

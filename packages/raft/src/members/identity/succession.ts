@@ -1,25 +1,27 @@
 // Decides whether a new run of a peer's store replaces the run that this node knows.
 //
-// A restart and a fresh copy of the directory send the same hello. If this node stored the run of a
-// copy, the healthy original would look like an older copy, and would stop for good. So:
+// A restart and a fresh copy of the directory send the same announcement. If this node stored the
+// run of a copy, the healthy original would look like an older copy, and would stop for good. So:
 //
-// 1. A new run counts only when it replies. Hellos go to the address of the original for as long as
-//    the original answers there.
-// 2. Meanwhile, those hellos "contest" the known generation. An original that still runs begins a
-//    new generation, which turns the copy into an older copy.
-// 3. A broker delivers each hello to both processes, so the original gets time for step 2.
+// 1. A new run counts only when it replies. Announcements go to the address of the original for as
+//    long as the original answers there.
+// 2. Meanwhile, those announcements "contest" the known generation. An original that still runs
+//    begins a new generation, which turns the copy into an older copy.
+// 3. A broker delivers each announcement to both processes, so the original gets time for step 2.
 // 4. A copy that stops before it has promised anything is forgotten, so its original can return.
 
 import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { Contacts, ReceivedHello } from "../hellos/contacts.ts";
+import type { Contacts, ReceivedAnnouncement } from "../announcements/contacts.ts";
 import { findKnownStore, type KnownStore, type Notebook, withKnownStore } from "./metadata.ts";
 import { continues, currentRun } from "./store-history.ts";
 
 /**
  * - `accepted`: the sender speaks for its store.
- * - `contested`: the hello is the first of a new run, and a hello to the peer is due at once.
- * - `rejected`: the hello was delayed, comes from an older copy, or its run does not count yet.
+ * - `contested`: the announcement is the first of a new run, and an announcement to the peer is due
+ *   at once.
+ * - `rejected`: the announcement was delayed, comes from an older copy, or its run does not count
+ *   yet.
  */
 type Verdict = "accepted" | "contested" | "rejected";
 
@@ -41,12 +43,12 @@ export class Succession {
     this.#contacts = contacts;
   }
 
-  judge(received: ReceivedHello, nowMs: number): Verdict {
-    const { nodeId, hello, isReply } = received;
+  judge(received: ReceivedAnnouncement, nowMs: number): Verdict {
+    const { nodeId, announcement, isReply } = received;
     const known = findKnownStore(this.#notebook.latest, received);
     if (known === undefined) return "accepted";
-    if (!continues(hello.history, known)) return "rejected";
-    const run = currentRun(hello.history);
+    if (!continues(announcement.history, known)) return "rejected";
+    const run = currentRun(announcement.history);
     if (run === known.run) return "accepted";
 
     const earlier = this.#claims.get(nodeId);
@@ -59,20 +61,20 @@ export class Succession {
     return isRepeated ? "rejected" : "contested";
   }
 
-  /** Returns the field `contestedMark` of a hello to this peer. */
+  /** Returns the field `contestedMark` of an announcement to this peer. */
   contestedMark(id: NodeId): number | undefined {
     const predecessor = this.#claims.get(id)?.predecessor;
     return this.#notebook.latest.peers.find((known) => known === predecessor)?.mark;
   }
 
-  /** Handles the last hello of an older copy. */
-  onCopyStopped(received: ReceivedHello): void {
-    const { nodeId, hello } = received;
+  /** Handles the last announcement of an older copy. */
+  onCopyStopped(received: ReceivedAnnouncement): void {
+    const { nodeId, announcement } = received;
     const metadata = this.#notebook.latest;
     const claim = this.#claims.get(nodeId);
-    const run = currentRun(hello.history);
+    const run = currentRun(announcement.history);
     const wasAccepted = claim?.run === run && findKnownStore(metadata, received)?.run === run;
-    if (!wasAccepted || hello.hasPromised) return;
+    if (!wasAccepted || announcement.hasPromised) return;
     this.#claims.delete(nodeId);
     this.#notebook.change(withKnownStore(metadata, claim.predecessor));
   }
@@ -80,8 +82,8 @@ export class Succession {
   #hasLeft({ nodeId, run }: KnownStore): boolean {
     const contact = this.#contacts
       .of(nodeId)
-      .find(({ hello }) => currentRun(hello.history) === run);
-    return contact?.hello.leaving !== undefined;
+      .find(({ announcement }) => currentRun(announcement.history) === run);
+    return contact?.announcement.leaving !== undefined;
   }
 
   #forgetUnknownNodes(): void {

@@ -11,7 +11,7 @@ import {
 } from "@quorate/contracts";
 import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { RETRY_MS } from "../hellos/hello-timer.ts";
+import { RETRY_MS } from "../announcements/timer.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
 
 /** The reason why an instance may exist that this node has not found. */
@@ -78,7 +78,7 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
   idle: 30_000,
 };
 
-/** The pause before a round that the hello of an unknown instance has caused. */
+/** The pause before a round that the announcement of an unknown instance has caused. */
 const MIN_PAUSE_MS = 100;
 const MAX_ADDRESSES = 256;
 
@@ -192,7 +192,10 @@ export class PeerDiscovery {
     }
   }
 
-  /** Probes an address unless its node still replies to hellos there. A probe costs a handshake. */
+  /**
+   * Probes an address unless its node still replies to announcements there. A probe costs a
+   * handshake.
+   */
   #visit(address: string): void {
     const { peers, clock } = this.#dependencies;
     const probe = this.#probes.get(address) ?? { isProbing: false };
@@ -228,7 +231,7 @@ export class PeerDiscovery {
 
   /**
    * Prefers the address in use, if the node is found there too. Otherwise a copy that replies to no
-   * hello could take the route from its original in every round.
+   * announcement could take the route from its original in every round.
    */
   #addressToUse(id: NodeId, foundAt: string): string {
     const inUse = this.#dependencies.peers.get(id)?.route.address ?? foundAt;

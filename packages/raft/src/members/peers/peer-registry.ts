@@ -1,14 +1,14 @@
 // The servers that a node sends to, and their addresses.
 //
 // These are the members of the configurations in use, the servers in the node's options, and for a
-// while every server that sends a hello. Those senders are needed because a lagging node's log may
-// lack the newest members, and one of them may be the leader (thesis 4.1).
+// while every server that sends an announcement. Those senders are needed because a lagging node's
+// log may lack the newest members, and one of them may be the leader (thesis 4.1).
 
 import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { addressOf, membersOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
-import { HelloTimer } from "../hellos/hello-timer.ts";
+import { AnnouncementTimer } from "../announcements/timer.ts";
 import { Route } from "./route.ts";
 
 /**
@@ -20,7 +20,7 @@ type PeerAddress = (address: string) => string | undefined;
 export type Peer = {
   readonly id: NodeId;
   readonly route: Route;
-  readonly helloTimer: HelloTimer;
+  readonly announcementTimer: AnnouncementTimer;
   /** When the server is removed from the registry, unless it is a member. */
   keptUntilMs: number;
   /** Why the transport could not reach the server, if it has not connected since. */
@@ -82,7 +82,7 @@ export class PeerRegistry {
   /** True if a server has replied at the address in use, and no reply is overdue. */
   isReplying(id: NodeId, nowMs: number): boolean {
     const peer = this.#peers.get(id);
-    return peer !== undefined && peer.route.isConfirmed && !peer.helloTimer.isOverdue(nowMs);
+    return peer !== undefined && peer.route.isConfirmed && !peer.announcementTimer.isOverdue(nowMs);
   }
 
   /**
@@ -92,7 +92,7 @@ export class PeerRegistry {
     const peer = this.keep(id, nowMs);
     if (peer === undefined || this.isReplying(id, nowMs)) return;
     peer.route.onFound(address, nowMs);
-    peer.helloTimer.sendNow(nowMs);
+    peer.announcementTimer.sendNow(nowMs);
   }
 
   /** Records the cause of a failed connection, for the conditions. */
@@ -172,10 +172,15 @@ export class PeerRegistry {
   #add(id: NodeId, nowMs: number): Peer {
     const known = this.#peers.get(id);
     if (known !== undefined) return known;
-    const peer = { id, route: new Route(), helloTimer: new HelloTimer(), keptUntilMs: nowMs };
+    const peer = {
+      id,
+      route: new Route(),
+      announcementTimer: new AnnouncementTimer(),
+      keptUntilMs: nowMs,
+    };
     const { configuration } = this.#loop.raft.options;
     peer.route.learn("configured", this.peerAddressOf(addressOf(configuration, id)));
-    peer.helloTimer.sendNow(nowMs);
+    peer.announcementTimer.sendNow(nowMs);
     this.#peers.set(id, peer);
     return peer;
   }

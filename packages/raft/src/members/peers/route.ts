@@ -8,10 +8,10 @@
  * The sources of an address, in the order in which they are tried:
  *
  * - `found`: the discovery of `peers`
- * - `announced`: the peer's own hello
+ * - `announced`: the peer's own announcement
  * - `configured`: the options of this node
  * - `logged`: the configuration in the log
- * - `reported`: the hello of another peer
+ * - `reported`: the announcement of another peer
  */
 const sources = ["found", "announced", "configured", "logged", "reported"] as const;
 

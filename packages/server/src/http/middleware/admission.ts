@@ -35,7 +35,8 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
     caller.countRequest();
 
     rejectOtherSites(c, service, siteRules);
-    // The route of `@quorate/client` checks the cluster itself, and rejects in its own protocol.
+    // The route of `@quorate/client` checks the cluster itself, and rejects requests in its own
+    // protocol.
     if (c.req.path !== clientPath) checkCluster(service.node.raft, expectedClusterOf(c.req.raw));
     checkDefaultRole(c, routes);
 

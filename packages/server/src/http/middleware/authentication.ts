@@ -11,7 +11,7 @@ export function tokenOf({ headers }: Request): string | undefined {
   return /^Bearer +(.*)$/i.exec(headers.get("authorization") ?? "")?.[1];
 }
 
-/** Responds with 401, except to health checks. No response has details about the cluster. */
+/** Responds with 401, except to health checks. No response has information about the cluster. */
 export async function answerUnauthenticated(
   c: Context,
   { code, detail }: ClientRejection,

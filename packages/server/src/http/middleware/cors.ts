@@ -70,7 +70,7 @@ export function originReporter(
 }
 
 /**
- * Returns a rejection that every page may read. It has no details about the cluster.
+ * Returns a rejection that every page may read. It has no information about the cluster.
  *
  * A browser hides the reason of a failed preflight, so a developer would suspect the network. The
  * client therefore sends GET after such a failure, and reports this response.

@@ -3,7 +3,7 @@
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/raft";
 import { maxPageEntries } from "@quorate/state";
-import type { RequestId } from "@quorate/state/internal";
+import type { CallIdentity } from "@quorate/state/internal";
 import type { Context } from "hono";
 import * as v from "valibot";
 import { requestError } from "../responses/problem.ts";
@@ -90,10 +90,10 @@ export const changesQuery: { after: Field<string>; prefix: Field<string> } = {
 };
 
 /**
- * Returns the name that makes a write safe to repeat, if the request has an idempotency key.
+ * Returns the name that makes a write safe to retry, if the request has an idempotency key.
  * Throws `QUORATE_REQUEST_INVALID/idempotencyKey` or `QUORATE_REQUEST_INVALID`.
  */
-export function requestIdOf(c: Context): RequestId | undefined {
+export function callIdentityOf(c: Context): CallIdentity | undefined {
   const key = c.req.header("idempotency-key");
   if (key !== undefined && !v.is(idempotencyKey, key)) {
     const message = "The Idempotency-Key must be 1 to 128 visible ASCII characters.";

@@ -1,5 +1,5 @@
 // Problems for requests that are rejected before authentication, or before they reach the Hono app.
-// They have no details about the cluster: `leader`, `term` and `node` are null.
+// They have no information about the cluster: `leader`, `term` and `node` are null.
 //
 // These problems do not pass `settleOutcome`. A route throws `requestError` instead, because a
 // middleware may already have written.

@@ -25,7 +25,7 @@ const errorHeader = /^(?:location|raft-leader|retry-after|content-(?:type|length
 export function errorResponse(c: Context, service: Service, error: unknown): Response {
   if (c.finalized) discardResponse(c);
   if (isHttpException(error)) return exceptionResponse(c, error);
-  // After a write, a redirect would make the client repeat that write.
+  // After a write, a redirect would make the client retry that write.
   const mayRedirect = findScope(c)?.writes.mayHaveEffect === false;
   if (mayRedirect && codeOf(error) === "QUORATE_NOT_LEADER") {
     return redirectToLeader(c, service, error);
@@ -40,7 +40,7 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
 export function settleOutcome(c: Context, service: Service): void {
   const scope = findScope(c);
   if (scope === undefined) return;
-  // The application's own `onError` may have answered with a status that invites a repetition.
+  // The application's own `onError` may have answered with a status that invites a retry.
   if (c.error !== undefined) noteStatus(c, c.res.status);
   if (scope.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
   if (!scope.writes.mayHaveEffect) {

@@ -56,7 +56,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_NOT_READY: entry(503, "The node is not ready", "See the reasons."),
   // The route responds with 422 if the target is not a voter, or if there is no other voter.
   QUORATE_TRANSFER_REJECTED: known(409),
-  // Not 503, after which clients repeat the request: the leader rejects writes during each attempt.
+  // Not 503, after which clients retry the request: the leader rejects writes during each attempt.
   QUORATE_TRANSFER_ABORTED: known(504),
   "QUORATE_CHANGE_REJECTED/wouldLoseQuorum": known(422),
   "QUORATE_CHANGE_REJECTED/listsTooFew": known(422),
@@ -73,7 +73,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_PRECONDITION: entry(
     412,
     "A precondition does not hold",
-    "Read the current state, then decide whether to repeat the request.",
+    "Read the current state, then decide whether to retry the request.",
   ),
   QUORATE_CLUSTER_CHANGED: known(412),
   QUORATE_LOCK_LOST: known(412),

@@ -26,8 +26,8 @@ export const problemHeaders = {
   "cache-control": "no-store",
 } as const;
 
-/** Browsers, proxies and HTTP libraries repeat a request after these statuses. */
-const repeatedStatuses: ReadonlySet<number> = new Set([307, 308, 408, 421, 429, 503]);
+/** Browsers, proxies and HTTP libraries retry a request after these statuses. */
+const retriedStatuses: ReadonlySet<number> = new Set([307, 308, 408, 421, 429, 503]);
 
 /** Returns the problem for any error. An error without a code is reported as a defect. */
 export function problemResponse(
@@ -79,11 +79,11 @@ export function problemResponse(
   return textResponse(c, { status, headers, text: body });
 }
 
-/** Returns true if a client concludes from this status alone that it may repeat its request. */
+/** Returns true if a client concludes from this status alone that it may retry its request. */
 export function impliesNoEffect(c: Context, status: number): boolean {
   // `@quorate/client` treats every 4xx as a rejection of its request.
   if (c.req.path === clientPath && status >= 400 && status < 500) return true;
-  return repeatedStatuses.has(status);
+  return retriedStatuses.has(status);
 }
 
 /** Returns the members of a problem that describe one rejected command of a batch. */

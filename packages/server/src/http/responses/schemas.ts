@@ -25,7 +25,7 @@ export const changeMembers: v.ObjectEntries = {
   cursor: optional(v.string(), "Continues after this event. Absent until a copy is complete."),
 };
 
-/** Problems from before routing and authentication have no details about the cluster. */
+/** Problems from before routing and authentication have no information about the cluster. */
 export const problem: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["type", "title", "detail", "code", "hint"], text),
   status: whole,

@@ -35,7 +35,7 @@ export function leadershipRoutes(service: Service): Hono {
     operation({ summary: "Transfer the leadership", responses: { 200: schemas.newLeader } }),
     validateJson({ to: optional(nodeId, "Default: the voter with the most complete log.") }),
     async (c) => {
-      // The cluster stores no key for a transfer, so a repetition would move the leadership again.
+      // The cluster stores no key for a transfer, so a retry would move the leadership again.
       rejectHeaders(c, ["idempotency-key", "if-match", "if-none-match"]);
       try {
         return await transfer(c, service, c.req.valid("json").to);
@@ -64,7 +64,7 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
 /** Returns the status and hint for errors that mean something special in a transfer. */
 function problemOptionsOf(service: Service, error: unknown): ProblemOptions | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-    return { hint: "Check the current leader before you repeat the request." };
+    return { hint: "Check the current leader before you retry the request." };
   }
   if (codeOf(error) !== "QUORATE_TRANSFER_REJECTED") return undefined;
   const reason = detailOf(error, "reason");

@@ -95,8 +95,7 @@ function withCluster(tags: Tags, clusterId: string | undefined): Tags {
 /** Returns the problem for errors that mean something special in a change of the members. */
 function changeProblem(c: Context, service: Service, error: unknown): Response | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-    const hint =
-      "List the members before you repeat the request: the change may have taken effect.";
+    const hint = "List the members before you retry the request: the change may have taken effect.";
     return problemResponse(c, service, error, { hint });
   }
   if (reasonOf(error) !== "configurationChanged") return undefined;
@@ -104,7 +103,7 @@ function changeProblem(c: Context, service: Service, error: unknown): Response |
   const message = `The members are not as expected: the configuration index is ${index}.`;
   const failure = requestError("QUORATE_PRECONDITION", message, { configurationIndex: index });
   return problemResponse(c, service, failure, {
-    hint: "List the members again, then decide whether to repeat the request.",
+    hint: "List the members again, then decide whether to retry the request.",
     headers: { etag: memberListEtag(service) },
   });
 }

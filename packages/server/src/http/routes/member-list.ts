@@ -107,7 +107,7 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
   });
 }
 
-/** Returns the details that only a leader has. */
+/** Returns the fields that only a leader has. */
 function progressOf(service: Service, status: NodeStatus, id: string) {
   const peer = status.peers.find((each) => each.id === id);
   const isSelf = id === status.id;

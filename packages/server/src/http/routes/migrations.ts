@@ -9,7 +9,7 @@ import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { validateJson } from "../requests/validators.ts";
 
-/** The request fails if no slice succeeds for this long. A repetition continues the step. */
+/** The request fails if no slice succeeds for this long. A retry continues the step. */
 const PROGRESS_TIMEOUT_MS = 10_000;
 
 export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machine">): Hono {

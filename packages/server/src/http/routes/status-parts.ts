@@ -1,4 +1,4 @@
-// `GET /v1/status/leader` and `GET /v1/status/minute`: the details that a node's own status lacks.
+// `GET /v1/status/leader` and `GET /v1/status/minute`: the fields that a node's own status lacks.
 // They are separate routes, so that `GET /v1/status` stays small and never waits for a peer.
 
 import type { StateNode } from "@quorate/node";

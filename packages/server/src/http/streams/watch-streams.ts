@@ -4,12 +4,12 @@
 import { hash } from "node:crypto";
 import {
   decodeRequest,
-  encodeWatchPiece,
+  encodeWatchFrame,
   maxContentBytes,
   maxSilenceMs,
   maxStreamWatches,
   type StreamedWatch,
-  streamPiece,
+  streamFrame,
   type StreamRequest,
   watchKind,
 } from "@quorate/client/internal";
@@ -24,7 +24,7 @@ import type { Watch } from "../../node/watches.ts";
 /** The sender of a request, and the cluster that it requires. */
 export type Sender = { readonly caller: Caller; readonly expectedClusterId: string | undefined };
 
-const emptyPieces = { bytes: streamPiece(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
+const emptyFrames = { bytes: streamFrame(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
 const unchanged = new Uint8Array(0);
 
 /** The streams of one node. */
@@ -45,7 +45,7 @@ export class WatchStreams {
     if (request.replacedId !== undefined) {
       this.#open.get(keyOf(sender, request.replacedId))?.close();
     }
-    return liveStream(this.#clock, emptyPieces, (writer) => {
+    return liveStream(this.#clock, emptyFrames, (writer) => {
       const stream = new WatchStream(this.#answers, writer, () => this.#open.delete(key));
       this.#open.set(key, stream);
       stream.change(request, sender);
@@ -66,7 +66,7 @@ class WatchStream implements Watch {
   /** The id in the header of the response. The client attributes all answers to this cluster. */
   readonly #clusterId: string | undefined;
   readonly #watches = new Map<number, Watch>();
-  /** The watches that have a piece to send, in order. So a busy watch cannot delay the others. */
+  /** The watches that have a frame to send, in order. So a busy watch cannot delay the others. */
   readonly #waiting = new Set<number>();
   #isOver = false;
 
@@ -135,7 +135,7 @@ class WatchStream implements Watch {
       const digest = digestOf(bytes);
       const answer = digest === sentDigest ? unchanged : bytes;
       sentDigest = digest;
-      this.#writer.send(streamPiece(encodeWatchPiece({ id, digest, answer })));
+      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest, answer })));
     };
     try {
       // Without the copy, a small watch would keep the whole request in memory.
@@ -156,7 +156,7 @@ class WatchStream implements Watch {
     this.#remove(id);
     const resume = (): void => {
       this.#watches.delete(id);
-      this.#writer.send(streamPiece(encodeWatchPiece({ id, digest: undefined, answer })));
+      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest: undefined, answer })));
     };
     this.#watches.set(id, { resume, end: () => {} });
     this.#waiting.add(id);

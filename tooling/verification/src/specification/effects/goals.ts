@@ -25,12 +25,14 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
   "a commit leaves a newer pending write of the same key": (change) =>
     isApplied(change) && isOldestInFlight(change) && hasNewerWrite(change),
   "a batch has several calls": ({ logged }) => (logged?.batch.effects.length ?? 0) > 1,
-  "a pending call is repeated": ({ step, was }) =>
+  "a pending call is retried": ({ step, was }) =>
     step.tag === "Submit" && isAmong(step.value.attempt, pendingRuns(was)),
-  "a committed call is repeated": ({ step, was, is }) =>
+  "a committed call is retried": ({ step, was, is }) =>
     step.tag === "Submit" &&
     isAmong(step.value.attempt, was.committed.history) &&
-    held(is).some(({ attempt, isRepeated }) => isRepeated && attempt.id === step.value.attempt.id),
+    held(is).some(
+      ({ attempt, isDuplicate }) => isDuplicate && attempt.id === step.value.attempt.id,
+    ),
   "a duplicate acknowledges further answers": ({ is }) =>
     is.proposed.some(
       ({ content }) =>
@@ -41,7 +43,7 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
         ),
     ),
   "a rejection is repeated": ({ is }) =>
-    is.released.some(({ outcome, isRepeated }) => isRepeated && outcome.tag === "Rejected"),
+    is.released.some(({ outcome, isDuplicate }) => isDuplicate && outcome.tag === "Rejected"),
   "a late duplicate is below the acknowledged number": ({ is }) =>
     is.released.some(
       ({ attempt, outcome }) =>

@@ -94,8 +94,8 @@ class RealCluster implements System<State> {
     const { session, secret } = required(this.#sessions.get(call.session), "session");
     const { tag, value } = call.command;
     const body = encodeBody({ path: `app.${tag}`, input: tag === "Missing" ? undefined : value });
-    const numbered = { session, secret, sequence: call.number, acknowledgedBelow: acknowledged };
-    return { type: "call", engine: TABLES, body, numbered };
+    const requestId = { session, secret, sequence: call.number, acknowledgedBelow: acknowledged };
+    return { type: "call", engine: TABLES, body, requestId };
   }
 
   #commit(name: string): void {

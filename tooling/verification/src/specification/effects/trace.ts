@@ -20,7 +20,7 @@ type Effect = {
 export type Answer = {
   readonly attempt: Attempt;
   readonly outcome: Outcome;
-  readonly isRepeated: boolean;
+  readonly isDuplicate: boolean;
 };
 
 export type Batch = {

@@ -35,7 +35,7 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
     correct: "answer ??= use.answers.get(sequence);",
     wrong: "",
   },
-  "the repetition of a pending call is not held": {
+  "the duplicate of a pending call is not held": {
     file: `${CALLS}/leader/pipeline.ts`,
     correct: "return this.#hold(submission, outcome, answer);",
     wrong: `if (answer.index === 0) ${ANSWER_AT_ONCE}
@@ -48,8 +48,8 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
   },
   "an unknown command is not recorded": {
     file: `${CALLS}/leader/pipeline.ts`,
-    correct: "if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, answer);",
-    wrong: "if (isFinal) this.deduplicator.saveByNumber(numbered, answer);",
+    correct: "if (requestId !== undefined) this.deduplicator.saveById(requestId, answer);",
+    wrong: "if (isFinal) this.deduplicator.saveById(requestId, answer);",
   },
   "an acknowledged number runs again": {
     file: `${CALLS}/leader/deduplicator.ts`,

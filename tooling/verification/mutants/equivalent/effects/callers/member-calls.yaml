@@ -1,5 +1,5 @@
 - reason: >-
-    A request about a session has no `numbered`, so `committedResult` returns undefined for it. The
+    A request about a session has no `requestId`, so `committedResult` returns undefined for it. The
     condition narrows the type.
   mutants:
     - 'const committed = ⟦request.type === "call" → true⟧ ? layer.committedResult(request) : undefined;'

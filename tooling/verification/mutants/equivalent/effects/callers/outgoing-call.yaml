@@ -1,7 +1,7 @@
 - reason: >-
     A call gets its number after its session, and loses both together.
   mutants:
-    - "if (this.numbered !== undefined) ⟦this.session?.settle → this.session.settle⟧(this.numbered.sequence);"
+    - "if (this.requestId !== undefined) ⟦this.session?.settle → this.session.settle⟧(this.requestId.sequence);"
 - reason: >-
     Only the signal calls `handleEvent`, so there is a signal.
   mutants:

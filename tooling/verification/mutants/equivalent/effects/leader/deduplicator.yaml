@@ -3,10 +3,10 @@
   mutants:
     - "const keyed = ⟦key === undefined → false⟧ ? undefined : this.#findKey(key, elapsedMs);"
 - reason: >-
-    `lookUp` gets this far only if `#lookUpNumber` has just found the same session.
+    `lookUp` gets this far only if `#lookUpId` has just found the same session.
   mutants:
-    - "const answers = ⟦this.#findSession(numbered)?.answers → this.#findSession(numbered).answers⟧.entries() ?? [];"
-    - 'const answers = this.#findSession(numbered)?.answers.entries() ?? ⟦[] → ["Stryker was here"]⟧;'
+    - "const answers = ⟦this.#findSession(requestId)?.answers → this.#findSession(requestId).answers⟧.entries() ?? [];"
+    - 'const answers = this.#findSession(requestId)?.answers.entries() ?? ⟦[] → ["Stryker was here"]⟧;'
 - reason: >-
     Beyond the end of `known`, the further step adds a difference only if `given` is longer. Then
     the lengths already differ.

@@ -12,4 +12,4 @@
     `isByKey` is true only for an answer that was found under the key of this request, so it has
     one.
   mutants:
-    - "if (isByKey && numbered !== undefined && ⟦key !== undefined → true⟧) {"
+    - "if (isByKey && requestId !== undefined && ⟦key !== undefined → true⟧) {"

@@ -1,5 +1,5 @@
-// Sends the hellos of a node, and handles the hellos that it receives. hello.ts defines their
-// content, and hello-timer.ts decides when they are due.
+// Sends the announcements of a node, and handles the announcements that it receives.
+// announcement.ts defines their content, and timer.ts decides when they are due.
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -17,15 +17,15 @@ import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "../conditions/duplicates.ts";
 import { isOfOtherCluster } from "../conditions/other-clusters.ts";
 import { peerWasOlderCopy } from "../conditions/messages.ts";
-import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
+import type { Contact, Contacts, ReceivedAnnouncement } from "./contacts.ts";
 import {
-  decodeHello,
-  type Hello,
+  decodeAnnouncement,
+  type Announcement,
   type Introduction,
   isSameIntroduction,
   MAX_LISTED,
-} from "./hello.ts";
-import { RETRY_MS } from "./hello-timer.ts";
+} from "./announcement.ts";
+import { RETRY_MS } from "./timer.ts";
 import type { Received } from "./waiting-messages.ts";
 
 type Dependencies = {
@@ -46,18 +46,18 @@ type Dependencies = {
   readonly sentTerm: () => number;
   /** Returns true if this process has admitted a message. */
   readonly hasTakenPart: () => boolean;
-  /** See `Hello.hasPromised`. */
+  /** See `Announcement.hasPromised`. */
   readonly hasPromised: () => boolean;
 };
 
-export class HelloExchange {
+export class AnnouncementExchange {
   readonly #dependencies: Dependencies;
   /**
    * Random, so that a reply to an earlier process of this node is not taken for a current reply.
    */
   readonly #firstSequence: number;
   #nextSequence: number;
-  /** For each peer that wants a reply, the sequence number of its latest hello. */
+  /** For each peer that wants a reply, the sequence number of its latest announcement. */
   readonly #owedReplies = new Map<NodeId, number>();
   /** The introduction that was last sent to the peers. */
   #announced: Introduction | undefined;
@@ -70,39 +70,41 @@ export class HelloExchange {
   }
 
   /**
-   * Handles a hello. Throws `QUORATE_STORE_OUTDATED` if it proves that this store is an older copy.
+   * Handles an announcement. Throws `QUORATE_STORE_OUTDATED` if it proves that this store is an
+   * older copy.
    */
-  receive(message: Received & { readonly type: "hello" }, nowMs: number): void {
+  receive(message: Received & { readonly type: "announcement" }, nowMs: number): void {
     const { loop, identity, notebook, peers } = this.#dependencies;
     const { from: nodeId, incarnation } = message;
-    const hello = decodeHello(message.data);
-    if (hello === undefined) {
-      const detail = "its hello is malformed, so it probably runs an incompatible version";
+    const announcement = decodeAnnouncement(message.data);
+    if (announcement === undefined) {
+      const detail = "its announcement is malformed, so it probably runs an incompatible version";
       const code = "QUORATE_DECODE_FAILED";
       loop.publish({ type: "garbageReceived", from: nodeId, code, detail });
       return;
     }
     const peer = peers.keep(nodeId, nowMs);
     if (peer === undefined) return;
-    const { replyTo = -1 } = hello;
+    const { replyTo = -1 } = announcement;
     const isReply = replyTo >= this.#firstSequence && replyTo < this.#nextSequence;
-    if (hello.wantsReply) this.#owedReplies.set(nodeId, hello.sequence);
+    if (announcement.wantsReply) this.#owedReplies.set(nodeId, announcement.sequence);
     if (isReply) {
-      peer.helloTimer.onReply(replyTo, nowMs);
+      peer.announcementTimer.onReply(replyTo, nowMs);
       peer.route.onReply();
     }
-    const received = { nodeId, incarnation, hello, isReply };
-    if (identity.hasData && isOfOtherCluster(hello, notebook.durable.clusterId)) {
+    const received = { nodeId, incarnation, announcement, isReply };
+    if (identity.hasData && isOfOtherCluster(announcement, notebook.durable.clusterId)) {
       this.#onForeignNode(peer, received, nowMs);
       return;
     }
-    identity.onContest(hello.contestedMark);
+    identity.onContest(announcement.contestedMark);
     // The sender is checked first. A copy knows of other copies, and must not stop their originals.
     if (!this.#checkSender(peer, received, nowMs)) return;
-    if (!this.#namesForgottenVersion(hello)) this.#onPeer(peer, received, nowMs);
+    if (!this.#namesForgottenVersion(announcement)) this.#onPeer(peer, received, nowMs);
     else if (isReply) this.#stopAsOlderCopy(message, nowMs);
-    // Any process can send a hello. Only a reply comes from the peer that this node has asked.
-    else peer.helloTimer.sendSoon(nowMs);
+    // Any process can send an announcement. Only a reply comes from the peer that this node has
+    // asked.
+    else peer.announcementTimer.sendSoon(nowMs);
   }
 
   /** Tells all peers that this node stops, because its store lacks what it had promised. */
@@ -112,7 +114,7 @@ export class HelloExchange {
     for (const peer of peers.all()) this.#sendTo(peer, identity.introduction(), nowMs);
   }
 
-  /** Sends the hellos that are due: replies, repetitions, and changes of this node. */
+  /** Sends the announcements that are due: replies, retries, and changes of this node. */
   send(nowMs: number): void {
     const { identity, peers, changes, suspension } = this.#dependencies;
     if (suspension.isMuted) return;
@@ -120,15 +122,15 @@ export class HelloExchange {
     const hasNews =
       this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
     this.#announced = introduction;
-    for (const { helloTimer, route } of peers.all()) {
-      if (hasNews) helloTimer.sendNow(nowMs);
-      if (helloTimer.waitingSinceMs !== undefined) {
-        route.onSilence(helloTimer.waitingSinceMs, nowMs);
+    for (const { announcementTimer, route } of peers.all()) {
+      if (hasNews) announcementTimer.sendNow(nowMs);
+      if (announcementTimer.waitingSinceMs !== undefined) {
+        route.onSilence(announcementTimer.waitingSinceMs, nowMs);
       }
     }
     peers.updateTransport();
     for (const peer of peers.all()) {
-      const isDue = nowMs >= peer.helloTimer.dueAtMs || this.#owedReplies.has(peer.id);
+      const isDue = nowMs >= peer.announcementTimer.dueAtMs || this.#owedReplies.has(peer.id);
       if (isDue) this.#sendTo(peer, introduction, nowMs);
     }
     this.#owedReplies.clear();
@@ -138,8 +140,8 @@ export class HelloExchange {
   nextDeadline(): number {
     let deadlineMs = Number.POSITIVE_INFINITY;
     if (this.#dependencies.suspension.isMuted) return deadlineMs;
-    for (const { helloTimer } of this.#dependencies.peers.all()) {
-      deadlineMs = Math.min(deadlineMs, helloTimer.dueAtMs);
+    for (const { announcementTimer } of this.#dependencies.peers.all()) {
+      deadlineMs = Math.min(deadlineMs, announcementTimer.dueAtMs);
     }
     return deadlineMs;
   }
@@ -148,15 +150,15 @@ export class HelloExchange {
    * Records a node of another cluster, so that it gets a reply and causes a condition. Its reports
    * about stores and members are ignored.
    */
-  #onForeignNode({ route }: Peer, received: ReceivedHello, nowMs: number): void {
+  #onForeignNode({ route }: Peer, received: ReceivedAnnouncement, nowMs: number): void {
     const { contacts, peers } = this.#dependencies;
     contacts.record(received, nowMs);
     if (peers.isMember(received.nodeId)) return;
-    route.learn("announced", peers.peerAddressOf(received.hello.address));
+    route.learn("announced", peers.peerAddressOf(received.announcement.address));
   }
 
   /** True if the sender has seen a version of this store that the store has forgotten. */
-  #namesForgottenVersion({ known }: Hello): boolean {
+  #namesForgottenVersion({ known }: Announcement): boolean {
     const { incarnation, notebook } = this.#dependencies;
     const version = known.find((each) => each.incarnation === incarnation);
     return version !== undefined && !continues(notebook.latest.history, version);
@@ -176,56 +178,57 @@ export class HelloExchange {
   }
 
   /**
-   * Returns true if the sender speaks for its store. Otherwise its hello is not recorded, so no
-   * message with its stamp is admitted. The next hello names the known generation, which stops an
-   * older copy.
+   * Returns true if the sender speaks for its store. Otherwise its announcement is not recorded, so
+   * no message with its stamp is admitted. The next announcement names the known generation, which
+   * stops an older copy.
    */
-  #checkSender(peer: Peer, received: ReceivedHello, nowMs: number): boolean {
+  #checkSender(peer: Peer, received: ReceivedAnnouncement, nowMs: number): boolean {
     const { loop, duplicates, succession } = this.#dependencies;
-    const { nodeId, hello } = received;
-    if (hello.isOlderCopy) {
+    const { nodeId, announcement } = received;
+    if (announcement.isOlderCopy) {
       succession.onCopyStopped(received);
       loop.publish({ type: "condition", ...peerWasOlderCopy(nodeId) });
       return false;
     }
-    duplicates.onHello(nodeId, currentRun(hello.history), nowMs);
+    duplicates.onAnnouncement(nodeId, currentRun(announcement.history), nowMs);
     this.#learnAddress(peer, received, nowMs);
     const verdict = succession.judge(received, nowMs);
-    if (verdict === "contested") peer.helloTimer.sendNow(nowMs);
-    if (verdict === "rejected") peer.helloTimer.sendSoon(nowMs);
+    if (verdict === "contested") peer.announcementTimer.sendNow(nowMs);
+    if (verdict === "rejected") peer.announcementTimer.sendSoon(nowMs);
     return verdict === "accepted";
   }
 
-  #onPeer(peer: Peer, received: ReceivedHello, nowMs: number): void {
+  #onPeer(peer: Peer, received: ReceivedAnnouncement, nowMs: number): void {
     const { identity, notebook, contacts } = this.#dependencies;
-    const { nodeId, incarnation, hello } = received;
-    const { history, initialVoters } = hello;
+    const { nodeId, incarnation, announcement } = received;
+    const { history, initialVoters } = announcement;
     const isFirst = !contacts.of(nodeId).some((each) => each.incarnation === incarnation);
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
     identity.onContact(contact);
     const hasReplied = Number.isFinite(contact.repliedAtMs);
-    if (isFirst && !hasReplied) peer.helloTimer.sendNow(nowMs);
+    if (isFirst && !hasReplied) peer.announcementTimer.sendNow(nowMs);
     // Only a reply shows that the sender is at the address in use, and an empty node needs recent
-    // replies. It requests at most one a second. Otherwise two empty nodes would exchange hellos
-    // without a pause.
+    // replies. It requests at most one a second. Otherwise two empty nodes would exchange
+    // announcements without a pause.
     const needsReply = identity.hasData ? !hasReplied : nowMs - contact.repliedAtMs >= RETRY_MS;
-    if (needsReply) peer.helloTimer.sendSoon(nowMs);
+    if (needsReply) peer.announcementTimer.sendSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), initialVoters };
     // The first run that is stored must have replied too, or a copy could come before its original.
     const isVerified = hasReplied || findKnownStore(notebook.latest, received) !== undefined;
     if (isVerified) notebook.change(withKnownStore(notebook.latest, store));
-    if (hello.stage === "member" || this.#dependencies.hasPeers) this.#learnMembers(hello, nowMs);
+    if (announcement.stage === "member" || this.#dependencies.hasPeers)
+      this.#learnMembers(announcement, nowMs);
   }
 
-  #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
+  #learnAddress(peer: Peer, { nodeId, announcement }: ReceivedAnnouncement, nowMs: number): void {
     const { contacts, peers } = this.#dependencies;
-    const run = currentRun(hello.history);
+    const run = currentRun(announcement.history);
     // Compare the address too. With `peers`, a process finds its own address only after its start.
-    const isRepeated = ({ hello: earlier }: Contact) =>
-      currentRun(earlier.history) === run && earlier.address === hello.address;
+    const isRepeated = ({ announcement: earlier }: Contact) =>
+      currentRun(earlier.history) === run && earlier.address === announcement.address;
     if (peer.route.address !== undefined && contacts.of(nodeId).some(isRepeated)) return;
-    peer.route.onStarted(peers.peerAddressOf(hello.address), nowMs);
+    peer.route.onStarted(peers.peerAddressOf(announcement.address), nowMs);
   }
 
   /**
@@ -234,7 +237,10 @@ export class HelloExchange {
    * Unknown servers are added only if the peer has a newer configuration. An empty node with
    * `peers` adds all of them, because its own DNS answer may omit the instances that have data.
    */
-  #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
+  #learnMembers(
+    { configurationIndex, routes, excludedAtIndex }: Announcement,
+    nowMs: number,
+  ): void {
     const { loop, identity, peers, hasPeers } = this.#dependencies;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
     const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
@@ -245,16 +251,16 @@ export class HelloExchange {
     }
   }
 
-  #sendTo({ id: to, helloTimer }: Peer, introduction: Introduction, nowMs: number): void {
+  #sendTo({ id: to, announcementTimer }: Peer, introduction: Introduction, nowMs: number): void {
     const { loop, identity, succession, peers, changes, sentTerm } = this.#dependencies;
     const { raft, transport } = loop;
     const { id } = raft.options;
     const sequence = this.#nextSequence;
     this.#nextSequence += 1;
-    const hello: Hello = {
+    const announcement: Announcement = {
       ...introduction,
       sequence,
-      wantsReply: nowMs >= helloTimer.dueAtMs,
+      wantsReply: nowMs >= announcementTimer.dueAtMs,
       replyTo: this.#owedReplies.get(to),
       isLeader: raft.isLeader,
       voterCount: identity.voterCount,
@@ -268,13 +274,19 @@ export class HelloExchange {
       excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
       released: changes.released(to, nowMs),
     };
-    if (hello.wantsReply) helloTimer.onSent(hello.sequence, nowMs);
-    transport.send({ type: "hello", from: id, to, term: sentTerm(), data: encodeJson(hello) });
+    if (announcement.wantsReply) announcementTimer.onSent(announcement.sequence, nowMs);
+    transport.send({
+      type: "announcement",
+      from: id,
+      to,
+      term: sentTerm(),
+      data: encodeJson(announcement),
+    });
   }
 
-  #routesFor(receiver: NodeId, nowMs: number): Hello["routes"] {
+  #routesFor(receiver: NodeId, nowMs: number): Announcement["routes"] {
     const { peers, hasPeers } = this.#dependencies;
-    const routes: Hello["routes"][number][] = [];
+    const routes: Announcement["routes"][number][] = [];
     for (const { id, route } of peers.all()) {
       const { address } = route;
       const isReported = peers.isMember(id) || (hasPeers && peers.isReplying(id, nowMs));
@@ -283,7 +295,7 @@ export class HelloExchange {
     return routes.slice(0, MAX_LISTED);
   }
 
-  #storesOf(receiver: NodeId): Hello["known"] {
+  #storesOf(receiver: NodeId): Announcement["known"] {
     const { peers } = this.#dependencies.notebook.latest;
     const stores = peers.filter(({ nodeId }) => nodeId === receiver);
     const latest = stores.slice(-MAX_LISTED);

@@ -3,35 +3,35 @@ import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 
-test("a repetition of a pending call waits for the commit and gets the first result", async () => {
+test("a duplicate of a pending call waits for the commit and gets the first result", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  const numbered = (await leader.openSession()).next();
-  const first = await leader.send(add(1), { numbered });
-  const second = await leader.send(add(1), { numbered });
+  const requestId = (await leader.openSession()).next();
+  const first = await leader.send(add(1), { requestId });
+  const second = await leader.send(add(1), { requestId });
   expect(second).toEqual({});
   await log.commitAll();
   expect(second.result).toEqual({ ...first.result, replayed: true });
   expect(leader.read()).toBe(1);
 });
 
-test("a repetition gets no answer from a batch that is lost", async () => {
+test("a retry gets no answer from a batch that is lost", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   await leader.send(add(1), { key: "k" });
-  const repetition = await leader.send(add(1), { key: "k" });
+  const retry = await leader.send(add(1), { key: "k" });
   await log.reject("none");
   await log.commitAll();
-  expect(repetition).toEqual({ error: expect.objectContaining({ retryable: true }) });
+  expect(retry).toEqual({ error: expect.objectContaining({ retryable: true }) });
 });
 
 test("a rejection is recorded, so a late duplicate cannot succeed", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  const numbered = (await leader.openSession()).next();
-  await leader.call(add(-1), { numbered });
+  const requestId = (await leader.openSession()).next();
+  await leader.call(add(-1), { requestId });
   await leader.call(add(5));
-  expect(await leader.call(add(-1), { numbered })).toMatchObject({
+  expect(await leader.call(add(-1), { requestId })).toMatchObject({
     code: "NEGATIVE",
     replayed: true,
   });
@@ -41,14 +41,14 @@ test("an unknown command is recorded under its number, but does not use up its k
   const log = new ScriptedLog();
   const old = await log.addLeader({ state: { bank: defineState({ tables: bank.tables }) } });
   const session = await old.openSession();
-  const name = { numbered: session.next(), key: "k" };
+  const name = { requestId: session.next(), key: "k" };
   await old.call(add(1), name);
   const updated = await log.addLeader();
   expect(await updated.call(add(1), name)).toMatchObject({
     code: "QUORATE_NOT_DEFINED",
     details: { reason: "command" },
   });
-  expect(await updated.call(add(1), { numbered: session.next(), key: "k" })).toMatchObject({
+  expect(await updated.call(add(1), { requestId: session.next(), key: "k" })).toMatchObject({
     answer: 1,
   });
 });
@@ -57,11 +57,11 @@ test("a late duplicate of an acknowledged call does not run again", async () => 
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const session = await leader.openSession();
-  const numbered = session.next();
-  await leader.call(add(1), { numbered });
+  const requestId = session.next();
+  await leader.call(add(1), { requestId });
   session.settle(1);
-  await leader.call(add(1), { numbered: session.next() });
-  expect(await leader.call(add(1), { numbered })).toMatchObject({
+  await leader.call(add(1), { requestId: session.next() });
+  expect(await leader.call(add(1), { requestId })).toMatchObject({
     code: "QUORATE_RESULT_DISCARDED",
   });
   expect(leader.read()).toBe(2);
@@ -70,33 +70,33 @@ test("a late duplicate of an acknowledged call does not run again", async () => 
 test("without the secret, a caller can neither use, acknowledge nor close a session", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  const numbered = (await leader.openSession()).next();
+  const requestId = (await leader.openSession()).next();
   const guess = { session: 1, secret: "0".repeat(32), sequence: 1, acknowledgedBelow: 9 };
   const attempts = [
-    await leader.send(add(7), { numbered: guess }),
+    await leader.send(add(7), { requestId: guess }),
     await leader.submit({ type: "keepSession", ...guess }),
     await leader.submit({ type: "closeSession", ...guess }),
   ];
-  expect(await leader.call(add(1), { numbered })).toMatchObject({ answer: 1, replayed: false });
+  expect(await leader.call(add(1), { requestId })).toMatchObject({ answer: 1, replayed: false });
   expect(attempts).toMatchObject(
     attempts.map(() => ({ result: { code: "QUORATE_SESSION_UNKNOWN" } })),
   );
-  expect(numbered?.secret).toMatch(/^[0-9a-f]{32}$/);
+  expect(requestId?.secret).toMatch(/^[0-9a-f]{32}$/);
 });
 
 test("a number or a key that is used for another request is rejected", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  const numbered = (await leader.openSession()).next();
-  await leader.call(add(1), { numbered, key: "k" });
-  expect(await leader.call(add(2), { numbered })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+  const requestId = (await leader.openSession()).next();
+  await leader.call(add(1), { requestId, key: "k" });
+  expect(await leader.call(add(2), { requestId })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
   expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
 
 test("a call that is answered by its key reports the index of the first answer", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  const name = { numbered: (await leader.openSession()).next(), key: "k" };
+  const name = { requestId: (await leader.openSession()).next(), key: "k" };
   const first = await leader.call(add(1), { key: "k" });
   expect(await leader.call(add(1), name)).toEqual({ ...first, replayed: true });
   expect(await leader.call(add(1), name)).toEqual({ ...first, replayed: true });
@@ -106,7 +106,7 @@ test("a call that is answered by a pending key reports the index of the first an
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader();
-  const name = { numbered: (await leader.openSession()).next(), key: "k" };
+  const name = { requestId: (await leader.openSession()).next(), key: "k" };
   const first = await leader.send(add(1), { key: "k" });
   await leader.call(add(1), name);
   await log.elect(follower);
@@ -130,11 +130,11 @@ test("a key lasts for the window of its leader, whatever the wall clock and late
   expect(await second.call(add(1), { key: "k", beganMs: 5001 })).toMatchObject({ answer: 2 });
 });
 
-test("a caller's own repetition of a keyed call does not depend on the window", async () => {
+test("a caller's own retry of a keyed call does not depend on the window", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader({ limits: { keyWindowMs: 1000 } });
   await leader.call(add(1), { key: "k" });
-  const name = { numbered: (await leader.openSession()).next(), key: "k" };
+  const name = { requestId: (await leader.openSession()).next(), key: "k" };
   await leader.call(add(1), name);
   await log.pass(3000);
   expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
@@ -150,7 +150,7 @@ test("the leader ends an unused session on all members", async () => {
   await leader.submit(used.keepRequest());
   await log.pass(2000);
   expect(follower.layer.size.sessions).toBe(1);
-  expect(await leader.call(add(1), { numbered: unused.next() })).toMatchObject({
+  expect(await leader.call(add(1), { requestId: unused.next() })).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
   });
 });
@@ -159,7 +159,7 @@ test("when the answers fill their memory, new calls are rejected until some are 
   const log = new ScriptedLog();
   const leader = await log.addLeader({ limits: { maxAnswerBytes: 100, maxSessions: 1 } });
   const session = await leader.openSession();
-  await leader.call(add(1), { numbered: session.next() });
+  await leader.call(add(1), { requestId: session.next() });
   expect(await leader.call(add(1), { key: "k" })).toMatchObject({ code: "QUORATE_BUSY" });
   await expect(leader.openSession()).rejects.toThrow("session");
   session.settle(1);
@@ -173,28 +173,28 @@ test("a call far ahead of its session's window is rejected, and a huge acknowled
   const leader = await log.addLeader();
   const first = (await leader.openSession()).next();
   const far = first && { ...first, sequence: 2 ** 50 };
-  await leader.call(add(1), { numbered: first });
-  expect(await leader.call(add(1), { numbered: far })).toMatchObject({
+  await leader.call(add(1), { requestId: first });
+  expect(await leader.call(add(1), { requestId: far })).toMatchObject({
     code: "QUORATE_BUSY",
     details: { reason: "sessionWindow" },
   });
-  const numbered = far && { ...far, acknowledgedBelow: 2 ** 50 };
-  expect(await leader.call(add(1), { numbered })).toMatchObject({ answer: 2 });
+  const requestId = far && { ...far, acknowledgedBelow: 2 ** 50 };
+  expect(await leader.call(add(1), { requestId })).toMatchObject({ answer: 2 });
 });
 
-test("a member that starts from a snapshot repeats the answers, with their indexes", async () => {
+test("a member that starts from a snapshot replays the answers, with their indexes", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader();
-  const numbered = (await first.openSession()).next();
-  const results = [await first.call(add(1), { numbered }), await first.call(add(1), { key: "k" })];
+  const requestId = (await first.openSession()).next();
+  const results = [await first.call(add(1), { requestId }), await first.call(add(1), { key: "k" })];
   const second = log.add();
   await second.restore(first.snapshot());
   await log.elect(second);
-  const repeated = [
-    await second.call(add(1), { numbered }),
+  const retried = [
+    await second.call(add(1), { requestId }),
     await second.call(add(1), { key: "k" }),
   ];
-  expect(repeated).toEqual(results.map((result) => ({ ...result, replayed: true })));
+  expect(retried).toEqual(results.map((result) => ({ ...result, replayed: true })));
   expect(second.snapshot()).toEqual(first.snapshot());
 });
 
@@ -214,15 +214,15 @@ test("a snapshot that is cut short or of another machine is rejected", async () 
 test("a call that was rejected for its key cannot succeed late, when the key has expired", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  const numbered = (await leader.openSession()).next();
+  const requestId = (await leader.openSession()).next();
   await leader.call(add(1), { key: "k" });
   const rejected = { code: "QUORATE_KEY_REUSED" };
-  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(rejected);
+  expect(await leader.call(add(2), { requestId, key: "k" })).toMatchObject(rejected);
   await log.pass(61_000);
-  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(rejected);
+  expect(await leader.call(add(2), { requestId, key: "k" })).toMatchObject(rejected);
 });
 
-test("a caller who guesses a key cannot pass another request off as its repetition", async () => {
+test("a caller who guesses a key cannot pass another request off as its retry", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   // These bytes were found by a search. The fast hash of this request equals that of `add(1)`.
@@ -243,10 +243,10 @@ test("sessions that hold back their oldest call cannot overfill the cache withou
   for (let count = 0; count < 20; count += 1) {
     const session = await leader.openSession();
     heldBack.push(session.next());
-    await leader.call({ path: "bank.say", input: 0 }, { numbered: session.next() });
+    await leader.call({ path: "bank.say", input: 0 }, { requestId: session.next() });
   }
-  for (const numbered of heldBack) {
-    await leader.call({ path: "bank.say", input: 5000 }, { numbered });
+  for (const requestId of heldBack) {
+    await leader.call({ path: "bank.say", input: 5000 }, { requestId });
   }
   expect(leader.layer.size.answerBytes).toBeLessThan(30_000);
 });

@@ -1,8 +1,8 @@
 // Decides whether a message from another process may reach this node's core or its calls.
 //
-// The stamp of each message links it to a hello, and that hello decides. The decision does not
-// depend on connections. So it works for every transport, and for a machine that is set back while
-// its connections stay open.
+// The stamp of each message links it to an announcement, and that announcement decides. The
+// decision does not depend on connections. So it works for every transport, and for a machine that
+// is set back while its connections stay open.
 
 import type { Message } from "@quorate/contracts";
 import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
@@ -12,15 +12,15 @@ import { findKnownStore, type Notebook } from "../identity/metadata.ts";
 import { currentRun } from "../identity/store-history.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Contact } from "./contacts.ts";
-import { initialVotersOf } from "./hello.ts";
+import { initialVotersOf } from "./announcement.ts";
 
 /**
  * - `accept`: the message is handled.
  * - `needsDisk`: the message may be accepted as soon as a write of the metadata is complete.
- * - `needsHello`: the message may be accepted after an exchange of hellos.
- * - `reject`: the message is dropped. A hello tells its sender why.
+ * - `needsAnnouncement`: the message may be accepted after an exchange of announcements.
+ * - `reject`: the message is dropped. An announcement tells its sender why.
  */
-export type Admission = "accept" | "needsDisk" | "needsHello" | "reject";
+export type Admission = "accept" | "needsDisk" | "needsAnnouncement" | "reject";
 
 export type Receiver = {
   readonly identity: Identity;
@@ -35,37 +35,45 @@ const voteMessages = new Set<Message["type"]>([
   "voteResponse",
 ]);
 
-/** `sender` is undefined if no hello with the stamp of the message was accepted. */
+/** `sender` is undefined if no announcement with the stamp of the message was accepted. */
 export function admissionOf(
   message: Message,
   sender: Contact | undefined,
   { identity, notebook, peers }: Receiver,
 ): Admission {
-  if (sender === undefined) return "needsHello";
-  if (!hasSameStorage(sender.hello, identity)) return "reject";
+  if (sender === undefined) return "needsAnnouncement";
+  if (!hasSameStorage(sender.announcement, identity)) return "reject";
   const { clusterId } = identity;
   if (clusterId === undefined) return "needsDisk";
-  if (sender.hello.clusterId !== clusterId && !isOfFirstElection(message, sender, identity)) {
-    return identity.hasData ? "reject" : "needsHello";
+  if (
+    sender.announcement.clusterId !== clusterId &&
+    !isOfFirstElection(message, sender, identity)
+  ) {
+    return identity.hasData ? "reject" : "needsAnnouncement";
   }
   // A removed server must not disrupt elections (thesis 4.2.3). But a server with a later
   // configuration may be a new member that this node's log does not contain yet (thesis 4.1).
   const mayBeMember =
-    peers.isMember(sender.nodeId) || sender.hello.configurationIndex > peers.committedIndex;
+    peers.isMember(sender.nodeId) || sender.announcement.configurationIndex > peers.committedIndex;
   if (!mayBeMember) return "reject";
   // The sender's current run must be on this node's disk first. Then this node can detect any older
   // copy of the sender's store, even after its own crash.
   const stored = findKnownStore(notebook.durable, sender);
-  if (stored?.run === currentRun(sender.hello.history)) return "accept";
-  return notebook.latest === notebook.durable ? "needsHello" : "needsDisk";
+  if (stored?.run === currentRun(sender.announcement.history)) return "accept";
+  return notebook.latest === notebook.durable ? "needsAnnouncement" : "needsDisk";
 }
 
 /**
  * True for a vote between initial voters. They have no common cluster id until one of them has won.
  */
-function isOfFirstElection(message: Message, { hello }: Contact, identity: Identity): boolean {
-  if (identity.stage !== "bootstrap" || hello.stage !== "bootstrap") return false;
+function isOfFirstElection(
+  message: Message,
+  { announcement }: Contact,
+  identity: Identity,
+): boolean {
+  if (identity.stage !== "bootstrap" || announcement.stage !== "bootstrap") return false;
   return (
-    voteMessages.has(message.type) && areSameInitialVoters(initialVotersOf(hello), identity.listed)
+    voteMessages.has(message.type) &&
+    areSameInitialVoters(initialVotersOf(announcement), identity.listed)
   );
 }

@@ -1,4 +1,4 @@
-// The format of a snapshot's pieces. A piece is a sequence of items, and begins with a table.
+// The format of a snapshot's chunks. A chunk is a sequence of items, and begins with a table.
 //
 //   table:   tag 1, name
 //   record:  tag 2, checksum (8 bytes), key, value
@@ -13,21 +13,21 @@ import { type Checksum, isSameChecksum, recordChecksum } from "./checksum.ts";
 import { keyBytesOf, readKey, writeKey } from "./keys.ts";
 import type { RecordContent } from "./records.ts";
 
-/** A piece ends with the record that reaches this size. */
-const PIECE_BYTES = 64 * 1024;
-/** Room for the last record, so that most pieces need no second buffer. */
+/** A chunk ends with the record that reaches this size. */
+const CHUNK_BYTES = 64 * 1024;
+/** Room for the last record, so that most chunks need no second buffer. */
 const SPARE_BYTES = 1024;
 const MAX_RECORD_OVERHEAD_BYTES = 25;
 const tag = { table: 1, record: 2, recordWithDeadline: 3 } as const;
 
-export class PieceWriter {
-  #bytes = new Uint8Array(PIECE_BYTES + SPARE_BYTES);
+export class ChunkWriter {
+  #bytes = new Uint8Array(CHUNK_BYTES + SPARE_BYTES);
   #view = new DataView(this.#bytes.buffer);
   #length = 0;
   #table: string | undefined;
 
   get isFull(): boolean {
-    return this.#length >= PIECE_BYTES;
+    return this.#length >= CHUNK_BYTES;
   }
 
   add(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
@@ -77,11 +77,11 @@ export class PieceWriter {
 }
 
 /** Calls `onRecord` for each verified record. Throws `QUORATE_SNAPSHOT_CORRUPT`. */
-export function readPiece(
-  piece: Uint8Array,
+export function readChunk(
+  chunk: Uint8Array,
   onRecord: (table: string, record: RecordContent) => void,
 ): void {
-  const reader = new PieceReader(piece);
+  const reader = new ChunkReader(chunk);
   let table: string | undefined;
   while (!reader.isAtEnd) {
     const itemTag = reader.byte();
@@ -92,7 +92,7 @@ export function readPiece(
     if (itemTag !== tag.record && itemTag !== tag.recordWithDeadline) {
       throw corruptSnapshot(`an item has the unknown tag ${itemTag}`);
     }
-    if (table === undefined) throw corruptSnapshot("a piece does not begin with a table");
+    if (table === undefined) throw corruptSnapshot("a chunk does not begin with a table");
     const deadlineMs = itemTag === tag.record ? undefined : reader.float();
     const checksum: Checksum = [reader.integer(), reader.integer()];
     const key = reader.string();
@@ -113,14 +113,14 @@ export function corruptSnapshot(reason: string): QuorateError {
   });
 }
 
-class PieceReader {
+class ChunkReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   #offset = 0;
 
-  constructor(piece: Uint8Array) {
-    this.#bytes = new Uint8Array(piece.buffer, piece.byteOffset, piece.length);
-    this.#view = new DataView(piece.buffer, piece.byteOffset, piece.length);
+  constructor(chunk: Uint8Array) {
+    this.#bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
+    this.#view = new DataView(chunk.buffer, chunk.byteOffset, chunk.length);
   }
 
   get isAtEnd(): boolean {
@@ -153,7 +153,7 @@ class PieceReader {
   #advance(sizeBytes: number): number {
     const start = this.#offset;
     if (sizeBytes < 0 || start + sizeBytes > this.#bytes.length) {
-      throw corruptSnapshot("an item reaches beyond the end of its piece");
+      throw corruptSnapshot("an item reaches beyond the end of its chunk");
     }
     this.#offset += sizeBytes;
     return start;

@@ -1,4 +1,4 @@
-// A cluster of real processes forms, accepts requests at every node, and exits as a supervisor
+// A cluster of real processes bootstraps, accepts requests at every node, and exits as a supervisor
 // expects.
 import { describe, expect, test } from "vitest";
 import { ask, others, startCluster, transports } from "./harness.ts";

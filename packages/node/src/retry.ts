@@ -1,5 +1,5 @@
-// Repeats a request after temporary failures, such as an election or a lost message. Reads use
-// `repeat`. The call layer has a loop of its own, with the same timing.
+// Retries a request after temporary failures, such as an election or a lost message. Reads use
+// `retry`. The call layer has a loop of its own, with the same timing.
 
 import { type Clock, isQuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -19,8 +19,8 @@ export function pauseMsAfter(pauses: number): number {
   return Math.min(FIRST_PAUSE_MS * 2 ** pauses, MAX_PAUSE_MS);
 }
 
-/** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
-type RepeatOptions = {
+/** Where and how long to retry. `isOpen` returns false when further attempts are useless. */
+type RetryOptions = {
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly clock: Clock;
@@ -29,12 +29,12 @@ type RepeatOptions = {
 };
 
 /**
- * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the deadline
+ * Retries an attempt until it succeeds, fails with an error that is not retryable, or the deadline
  * passes. Rejects with the last error. The outcome of that error is `unknown` if an earlier attempt
  * may have taken effect.
  */
-export async function repeat<T>(
-  { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RepeatOptions,
+export async function retry<T>(
+  { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RetryOptions,
   attempt: (options: CallOptions) => Promise<T>,
 ): Promise<T> {
   const deadlineMs = clock.now() + timeoutMs;

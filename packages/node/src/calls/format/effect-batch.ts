@@ -1,5 +1,5 @@
-// A batch contains the effects and answers of the calls that a leader has run in one turn. This
-// file defines the batch and its bytes.
+// An effect batch contains the effects and answers of the calls that a leader has run in one turn.
+// This file defines the batch and its bytes.
 
 import { Decoder, Encoder } from "@quorate/state/internal";
 import { CacheChanges } from "./cache-changes.ts";
@@ -9,7 +9,7 @@ import { split } from "./fragments.ts";
 /** The number of the database's engine in requests, batches and snapshots. */
 export const DATABASE = 1;
 
-export type Batch = {
+export type EffectBatch = {
   readonly name: BatchName;
   /** The batch on whose writes the calls have run. */
   readonly predecessor: BatchName;
@@ -27,7 +27,7 @@ export type Batch = {
 const writer = new Encoder();
 
 /** Returns the log entries of a batch. Each carries at most `fragmentBytes` of the batch. */
-export function encodeBatch(batch: Batch, fragmentBytes: number): Uint8Array[] {
+export function encodeEffectBatch(batch: EffectBatch, fragmentBytes: number): Uint8Array[] {
   const { predecessor, elapsedMs, revision, endsRestore, answers, sections } = batch;
   writer.values(predecessor.term, predecessor.counter, elapsedMs, revision, endsRestore);
   answers.write(writer);
@@ -38,7 +38,7 @@ export function encodeBatch(batch: Batch, fragmentBytes: number): Uint8Array[] {
   return entries;
 }
 
-export function decodeBatch(name: BatchName, bytes: Uint8Array): Batch {
+export function decodeEffectBatch(name: BatchName, bytes: Uint8Array): EffectBatch {
   const reader = new Decoder(bytes);
   return {
     name,

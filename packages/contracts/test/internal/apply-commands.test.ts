@@ -1,9 +1,9 @@
-// applyBatch rejects a state machine that breaks its contract. The error has the reason, the
+// applyCommands rejects a state machine that breaks its contract. The error has the reason, the
 // indexes and the commands.
 
 import { expect, test } from "vitest";
 import type { CommittedCommand } from "../../src/index.ts";
-import { applyBatch } from "../../src/internal/index.ts";
+import { applyCommands } from "../../src/internal/index.ts";
 
 const batchOf = (...commands: readonly (string | Uint8Array)[]): CommittedCommand[] =>
   commands.map((command, position) => ({
@@ -17,7 +17,7 @@ const machine = (apply: () => unknown) => ({ apply: apply as () => readonly unkn
 
 test("the results of a machine that keeps its contract are returned", () => {
   expect(
-    applyBatch(
+    applyCommands(
       machine(() => [1, undefined]),
       batchOf("a", "b"),
     ),
@@ -29,12 +29,12 @@ test("a machine that throws is reported with the command, its index and the erro
   const apply = () => {
     throw cause;
   };
-  expect(() => applyBatch(machine(apply), batchOf("{bad"))).toThrow(
+  expect(() => applyCommands(machine(apply), batchOf("{bad"))).toThrow(
     expect.objectContaining({
       code: "QUORATE_APPLY_FAILED",
       message:
         "apply of the state machine threw: cannot count; " +
-        'the batch was the command at index 7 ("{bad")',
+        'it received the command at index 7 ("{bad")',
       hint: expect.stringContaining("every server of the cluster stops"),
       details: { firstIndex: 7, lastIndex: 7 },
       cause,
@@ -47,14 +47,14 @@ test.each<[string, () => unknown]>([
   ["returned 3 results for 2 commands", () => [1, 2, 3]],
   ["returned undefined for 2 commands", () => undefined],
 ])("a machine that %s is rejected with that reason", (reason, apply) => {
-  expect(() => applyBatch(machine(apply), batchOf("a", "b"))).toThrow(reason);
+  expect(() => applyCommands(machine(apply), batchOf("a", "b"))).toThrow(reason);
 });
 
 test.each<[string, () => unknown]>([
   ["threw: no disk", async () => Promise.reject(new Error("no disk"))],
   ["returned 1 results for 2 commands", async () => [1]],
 ])("an asynchronous machine that %s is rejected with that reason", async (reason, apply) => {
-  await expect(applyBatch(machine(apply), batchOf("a", "b"))).rejects.toThrow(reason);
+  await expect(applyCommands(machine(apply), batchOf("a", "b"))).rejects.toThrow(reason);
 });
 
 test.each<[string, string | Uint8Array]>([
@@ -65,7 +65,7 @@ test.each<[string, string | Uint8Array]>([
   ['""', ""],
 ])("an error quotes %s", (quoted, command) => {
   expect(() =>
-    applyBatch(
+    applyCommands(
       machine(() => []),
       batchOf(command),
     ),
@@ -74,7 +74,7 @@ test.each<[string, string | Uint8Array]>([
 
 test("an error quotes a few commands of a large batch", () => {
   expect(() =>
-    applyBatch(
+    applyCommands(
       machine(() => []),
       batchOf("a", "b", "c", "d", "e"),
     ),
@@ -84,9 +84,10 @@ test("an error quotes a few commands of a large batch", () => {
 test("the error of a wrapper that applies commands one by one is kept, since it names the one that failed", () => {
   const inner = machine(() => []);
   const wrapper = {
-    apply: (batch: readonly CommittedCommand[]) => batch.flatMap((one) => applyBatch(inner, [one])),
+    apply: (batch: readonly CommittedCommand[]) =>
+      batch.flatMap((one) => applyCommands(inner, [one])),
   };
-  expect(() => applyBatch(wrapper, batchOf("a", "b"))).toThrow(
-    'the batch was the command at index 7 ("a")',
+  expect(() => applyCommands(wrapper, batchOf("a", "b"))).toThrow(
+    'it received the command at index 7 ("a")',
   );
 });

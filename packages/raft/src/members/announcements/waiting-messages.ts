@@ -1,6 +1,6 @@
-// Holds messages that have arrived before the hello of their sender was checked. They can overtake
-// the hello, because they use other lanes. Dropping them would be safe, but could cost an election
-// timeout.
+// Holds messages that have arrived before the announcement of their sender was checked. They can
+// overtake the announcement, because they use other lanes. Dropping them would be safe, but could
+// cost an election timeout.
 
 import type { Message } from "@quorate/contracts";
 

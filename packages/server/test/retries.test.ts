@@ -1,4 +1,4 @@
-// How a client names and repeats its commands, and which outcome it reports.
+// How a client names and retries its commands, and which outcome it reports.
 
 import type { StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
@@ -56,7 +56,7 @@ function errorOf(call: Promise<unknown>): Promise<unknown> {
 }
 
 function namesOf(calls: readonly CallRequest[]): ReadonlySet<unknown> {
-  return new Set(calls.map(({ numbered, key }) => numbered?.sequence ?? key));
+  return new Set(calls.map(({ requestId, key }) => requestId?.sequence ?? key));
 }
 
 describe.each(wires)("over %s", (wire) => {
@@ -102,7 +102,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(await errorOf(calls)).toMatchObject({ outcome: "unknown" });
   });
 
-  test("a call that the leader's release lacks is repeated under new names", async () => {
+  test("a call that the leader's release lacks is retried under new names", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);
     const rejections = ["QUORATE_NOT_DEFINED/command", "QUORATE_RELEASE_OUTDATED"].map(reject);
@@ -170,10 +170,10 @@ test("with a session, an unknown command gets a new number and keeps the caller'
   const client = await warmClient("tcp");
   const calls = intercept(cluster.leader, reject("QUORATE_NOT_DEFINED/command"));
   await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "k" }));
-  expect(calls).toMatchObject([2, 3].map((sequence) => ({ key: "k", numbered: { sequence } })));
+  expect(calls).toMatchObject([2, 3].map((sequence) => ({ key: "k", requestId: { sequence } })));
 });
 
-test("without a session, an unknown command with the caller's key is not repeated", async () => {
+test("without a session, an unknown command with the caller's key is not retried", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("http");
   const calls = intercept(cluster.leader, reject("QUORATE_NOT_DEFINED/command"));
@@ -185,15 +185,15 @@ test("without a session, an unknown command with the caller's key is not repeate
   expect(calls).toHaveLength(1);
 });
 
-test("a first attempt in an ended session is repeated in a new session", async () => {
+test("a first attempt in an ended session is retried in a new session", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");
   const calls = intercept(cluster.leader, reject("QUORATE_SESSION_UNKNOWN"));
   expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
-  expect(new Set(calls.map(({ numbered }) => numbered?.secret)).size).toBe(2);
+  expect(new Set(calls.map(({ requestId }) => requestId?.secret)).size).toBe(2);
 });
 
-test("a repeated call in an ended session has an unknown outcome", async () => {
+test("a retried call in an ended session has an unknown outcome", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");
   intercept(cluster.leader, runAndTimeOut, reject("QUORATE_SESSION_UNKNOWN"));
@@ -217,7 +217,7 @@ describe("when the window of its key has passed", () => {
   });
 
   test.each([{}, { idempotencyKey: "k" }])(
-    "a call without a session has stopped repeating: %j",
+    "a call without a session has stopped retrying: %j",
     async (options) => {
       cluster = await Cluster.start({}, { keyWindowMs: 500 });
       const client = await warmClient("http");

@@ -1,4 +1,4 @@
-// Passes a batch of committed commands to a user's state machine, and checks what the machine
+// Passes committed commands to a user's state machine, and checks what the machine
 // returns. If the machine breaks its contract, the error names the commands.
 
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
@@ -17,33 +17,33 @@ const HINT =
   "for this command, for example an error value";
 
 /**
- * Applies the batch and returns one result for each command. Returns a promise only if the machine
- * does, and that promise rejects with the same errors.
+ * Applies the commands and returns one result for each command. Returns a promise only if the
+ * machine does, and that promise rejects with the same errors.
  *
  * @throws QuorateError `QUORATE_APPLY_FAILED` if the machine throws, or returns the wrong number of
- *   results. `details` has the `firstIndex` and `lastIndex` of the batch. A `QuorateError` of the
- *   machine is rethrown unchanged.
+ *   results. `details` has the `firstIndex` and `lastIndex` of the commands. A `QuorateError` of
+ *   the machine is rethrown unchanged.
  */
-export function applyBatch<Result>(
+export function applyCommands<Result>(
   machine: Pick<StateMachine<never, unknown, Result>, "apply">,
-  batch: readonly CommittedCommand[],
+  commands: readonly CommittedCommand[],
 ): readonly Result[] | Promise<readonly Result[]> {
-  const results = callApply(machine, batch);
-  if (!isThenable(results)) return checkResults(results, batch);
+  const results = callApply(machine, commands);
+  if (!isThenable(results)) return checkResults(results, commands);
   return Promise.resolve(results).then(
-    (settled) => checkResults(settled, batch),
-    (cause: unknown) => Promise.reject(applyThrew(cause, batch)),
+    (settled) => checkResults(settled, commands),
+    (cause: unknown) => Promise.reject(applyThrew(cause, commands)),
   );
 }
 
 function callApply<Results>(
-  machine: { apply(batch: readonly CommittedCommand[]): Results },
-  batch: readonly CommittedCommand[],
+  machine: { apply(commands: readonly CommittedCommand[]): Results },
+  commands: readonly CommittedCommand[],
 ): Results {
   try {
-    return inEmptyContext(() => machine.apply(batch));
+    return inEmptyContext(() => machine.apply(commands));
   } catch (cause) {
-    throw applyThrew(cause, batch);
+    throw applyThrew(cause, commands);
   }
 }
 
@@ -56,23 +56,22 @@ function isThenable<Value>(value: Value | Promise<Value>): value is Promise<Valu
  * Returns the error to throw after `apply` has thrown. A `QuorateError` is kept: it has its own
  * code and remedy, or it comes from a nested call that names the failed command more exactly.
  */
-function applyThrew(cause: unknown, batch: readonly CommittedCommand[]): unknown {
+function applyThrew(cause: unknown, commands: readonly CommittedCommand[]): unknown {
   if (isQuorateError(cause)) return cause;
-  return applyFailed(batch, { problem: `threw: ${messageOf(cause)}`, cause });
+  return applyFailed(commands, { problem: `threw: ${messageOf(cause)}`, cause });
 }
 
 /** Checks the results at run time, because a state machine may be plain JavaScript. */
 function checkResults<Result>(
   results: readonly Result[],
-  batch: readonly CommittedCommand[],
+  commands: readonly CommittedCommand[],
 ): readonly Result[] {
-  if (!Array.isArray(results) || results.length !== batch.length) {
+  if (!Array.isArray(results) || results.length !== commands.length) {
     const returned = Array.isArray(results) ? `${results.length} results` : typeof results;
     const hint =
-      "apply must return an array with one result for each command of the batch, " +
-      "undefined included";
-    throw applyFailed(batch, {
-      problem: `returned ${returned} for ${batch.length} commands`,
+      "apply must return an array with one result for each command, " + "undefined included";
+    throw applyFailed(commands, {
+      problem: `returned ${returned} for ${commands.length} commands`,
       hint,
     });
   }
@@ -80,23 +79,26 @@ function checkResults<Result>(
 }
 
 function applyFailed(
-  batch: readonly CommittedCommand[],
+  commands: readonly CommittedCommand[],
   {
     problem,
     hint = HINT,
     cause,
   }: { readonly problem: string; readonly hint?: string; readonly cause?: unknown },
 ): QuorateError {
-  const quoted = batch.slice(0, MAX_QUOTED).map(({ index, data }) => `${index} (${quote(data)})`);
-  const more = batch.length > MAX_QUOTED ? ` and the ${batch.length - MAX_QUOTED} after them` : "";
-  const commands = batch.length === 1 ? "the command" : "the commands";
+  const quoted = commands
+    .slice(0, MAX_QUOTED)
+    .map(({ index, data }) => `${index} (${quote(data)})`);
+  const more =
+    commands.length > MAX_QUOTED ? ` and the ${commands.length - MAX_QUOTED} after them` : "";
+  const noun = commands.length === 1 ? "the command" : "the commands";
   return new QuorateError({
     code: "QUORATE_APPLY_FAILED",
     message:
       `apply of the state machine ${problem}; ` +
-      `the batch was ${commands} at index ${quoted.join(", ")}${more}`,
+      `it received ${noun} at index ${quoted.join(", ")}${more}`,
     hint,
-    details: { firstIndex: batch[0]?.index, lastIndex: batch.at(-1)?.index },
+    details: { firstIndex: commands[0]?.index, lastIndex: commands.at(-1)?.index },
     cause,
   });
 }

@@ -1,9 +1,9 @@
-// The timeouts of repeated attempts, and the error that their caller gets.
+// The timeouts of retried attempts, and the error that their caller gets.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { LeaderChanges } from "../src/leader-changes.ts";
-import { repeat } from "../src/repeat.ts";
+import { retry } from "../src/retry.ts";
 
 const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };
 
@@ -25,18 +25,18 @@ function attempts(...errors: readonly QuorateError[]): () => Promise<string> {
   };
 }
 
-test("an attempt is repeated while its errors are retryable", async () => {
-  expect(await repeat(options, attempts(failure("none", true), failure("unknown", true)))).toBe(
+test("an attempt is retried while its errors are retryable", async () => {
+  expect(await retry(options, attempts(failure("none", true), failure("unknown", true)))).toBe(
     "done",
   );
-  expect(await rejectionOf(repeat(options, attempts(failure("none", false))))).toMatchObject({
+  expect(await rejectionOf(retry(options, attempts(failure("none", false))))).toMatchObject({
     outcome: "none",
   });
 });
 
 test("the outcome is unknown if any attempt may have taken effect", async () => {
   const error = await rejectionOf(
-    repeat(options, attempts(failure("unknown", true), failure("none", false))),
+    retry(options, attempts(failure("unknown", true), failure("none", false))),
   );
   expect(error).toMatchObject({ outcome: "unknown" });
 });
@@ -44,7 +44,7 @@ test("the outcome is unknown if any attempt may have taken effect", async () => 
 test("an attempt after a stall beyond the deadline has no negative timeout", async () => {
   const readings = [0];
   const clock = { ...systemClock, now: () => readings.pop() ?? 60_000 };
-  expect(await repeat({ ...options, clock }, async ({ timeoutMs }) => timeoutMs)).toBe(0);
+  expect(await retry({ ...options, clock }, async ({ timeoutMs }) => timeoutMs)).toBe(0);
 });
 
 /** Returns the timeouts of eight failed attempts. Each fails after `share` of its timeout. */
@@ -56,7 +56,7 @@ async function timeoutsOfAttempts(share: number): Promise<readonly number[]> {
     await options.leaderChanges.pause(clock, share * timeoutMs);
     throw failure("none", timeouts.length < 8);
   };
-  const ended = rejectionOf(repeat({ ...options, clock, timeoutMs: Infinity }, attempt));
+  const ended = rejectionOf(retry({ ...options, clock, timeoutMs: Infinity }, attempt));
   await clock.run(50_000);
   await ended;
   return timeouts;
@@ -74,7 +74,7 @@ test("an abort ends the pause between two attempts", async () => {
   const clock = new VirtualClock();
   const controller = new AbortController();
   const reject = () => Promise.reject(failure("unknown", true));
-  const ended = rejectionOf(repeat({ ...options, clock, signal: controller.signal }, reject));
+  const ended = rejectionOf(retry({ ...options, clock, signal: controller.signal }, reject));
   await clock.run(100);
   controller.abort();
   expect(await ended).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown" });

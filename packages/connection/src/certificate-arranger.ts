@@ -10,7 +10,7 @@ import { certificatesIn, privateKeyIn, unusable } from "./pem.ts";
 type PemStrings = { readonly ca?: string; readonly cert?: string; readonly key?: string };
 
 /** The options `ca`, `cert` and `key` of `node:tls`. Each is present if its string was given. */
-export type ArrangedBundles = {
+export type ArrangedCertificates = {
   /** The valid authorities. If none is valid, all authorities, so that TLS reports their expiry. */
   readonly ca?: string[];
   /** The best certificate of the key, followed by the intermediate certificates. */
@@ -29,11 +29,11 @@ type Certificate = {
 const defaultSources = { ca: "tls.ca", cert: "tls.cert", key: "tls.key" };
 
 /** The certificates and the key of one server or client. */
-export class CertificateBundles {
+export class CertificateArranger {
   readonly #authorities: readonly Certificate[] | undefined;
   readonly #chain: readonly Certificate[] | undefined;
   readonly #key: string | undefined;
-  #latest: { readonly validity: string; readonly arranged: ArrangedBundles } | undefined;
+  #latest: { readonly validity: string; readonly arranged: ArrangedCertificates } | undefined;
 
   /**
    * `sources` names the strings in errors. Throws `QUORATE_TLS_FAILED/unusable` if a string is
@@ -43,16 +43,18 @@ export class CertificateBundles {
     const { ca, cert, key } = texts;
     const names = { ...defaultSources, ...sources };
     this.#key = key === undefined ? undefined : privateKeyIn(key, names.key);
-    this.#authorities = ca === undefined ? undefined : readBundle(ca, { source: names.ca });
+    this.#authorities = ca === undefined ? undefined : parseCertificates(ca, { source: names.ca });
     this.#chain =
-      cert === undefined ? undefined : readBundle(cert, { source: names.cert, key: this.#key });
+      cert === undefined
+        ? undefined
+        : parseCertificates(cert, { source: names.cert, key: this.#key });
   }
 
   /**
    * Returns the TLS options for a time, in ms since 1970. The result is the same object until a
-   * certificate expires or becomes valid. A bundle of only one certificate never changes.
+   * certificate expires or becomes valid. The result for a single certificate never changes.
    */
-  at(nowMs: number): ArrangedBundles {
+  at(nowMs: number): ArrangedCertificates {
     const all = [...(this.#authorities ?? []), ...(this.#chain ?? [])];
     const validity = all.map((each) => isValid(each, nowMs)).join();
     if (this.#latest?.validity !== validity) {
@@ -95,8 +97,8 @@ function isValid({ fromMs, untilMs }: Certificate, nowMs: number): boolean {
   return fromMs <= nowMs && nowMs <= untilMs;
 }
 
-/** Parses the certificates of a bundle, and removes duplicates. */
-function readBundle(
+/** Parses the certificates of a PEM string, and removes duplicates. */
+function parseCertificates(
   text: string,
   { source, key }: { readonly source: string; readonly key?: string | undefined },
 ): readonly Certificate[] {

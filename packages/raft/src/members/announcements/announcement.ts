@@ -1,5 +1,5 @@
-// The content of a hello: everything that a node must check before it admits the messages of
-// another process.
+// The content of an announcement: everything that a node must check before it admits the messages
+// of another process.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import { idSchema } from "@quorate/contracts/internal";
@@ -27,7 +27,7 @@ export type Stage = "bootstrap" | "waiting" | "member";
  */
 export type Leaving = "drain" | "cluster";
 
-/** The facts that a node reports to all peers. It sends new hellos when they change. */
+/** The facts that a node reports to all peers. It sends new announcements when they change. */
 export type Introduction = {
   readonly clusterId: string;
   readonly stage: Stage;
@@ -53,12 +53,12 @@ export type Introduction = {
 };
 
 /** An introduction, with the fields that depend on the receiver or on the moment. */
-export type Hello = Introduction & {
-  /** Grows with each hello of one process. */
+export type Announcement = Introduction & {
+  /** Grows with each announcement of one process. */
   readonly sequence: number;
-  /** True if the sender repeats this hello until it receives a reply. */
+  /** True if the sender resends this announcement until it receives a reply. */
   readonly wantsReply: boolean;
-  /** The sequence number of the hello to which this hello replies. */
+  /** The sequence number of the announcement to which this announcement replies. */
   readonly replyTo?: number | undefined;
   readonly isLeader: boolean;
   /** The number of voters of the sender's cluster, if the sender is one of them. */
@@ -83,7 +83,7 @@ export type Hello = Introduction & {
   readonly released?: Leaving | undefined;
 };
 
-/** The longest list of routes or of known stores in one hello. */
+/** The longest list of routes or of known stores in one announcement. */
 export const MAX_LISTED = 32;
 
 const { count, flag, is, listOf, object, oneOf, optional } = schema;
@@ -109,7 +109,7 @@ const version = object<StoreVersion>({
 
 const leaving = optional(oneOf("drain", "cluster"));
 
-const helloSchema = object<Hello>({
+const announcementSchema = object<Announcement>({
   clusterId: name,
   stage: oneOf("bootstrap", "waiting", "member"),
   history: historySchema,
@@ -165,8 +165,8 @@ export function isSameList<Id>(
   return one.length === other.length && one.every((id, at) => id === other[at]);
 }
 
-/** Returns undefined if the bytes are not a valid hello. */
-export function decodeHello(data: Uint8Array): Hello | undefined {
+/** Returns undefined if the bytes are not a valid announcement. */
+export function decodeAnnouncement(data: Uint8Array): Announcement | undefined {
   // `decodeJson` has checked the value against the schema.
-  return decodeJson(data, helloSchema) as Hello | undefined;
+  return decodeJson(data, announcementSchema) as Announcement | undefined;
 }

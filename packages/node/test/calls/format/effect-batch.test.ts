@@ -1,7 +1,7 @@
 // The bytes of a batch, and of its changes to the sessions and the cached answers.
 import { Decoder } from "@quorate/state/internal";
 import { expect, test } from "vitest";
-import { decodeBatch, encodeBatch } from "../../../src/calls/format/batch.ts";
+import { decodeEffectBatch, encodeEffectBatch } from "../../../src/calls/format/effect-batch.ts";
 import { CacheChanges, readAnswer, sizeOf } from "../../../src/calls/format/cache-changes.ts";
 import { encodeEntry } from "../../../src/calls/format/entries.ts";
 import { answerOf, batchOf, encoded, fragmentOf, sessionOf } from "../../support/batch-parts.ts";
@@ -15,7 +15,7 @@ function everyChange(): CacheChanges {
   changes.use(6, 5);
   changes.ended.add(9);
   changes.keys.set("a", answerOf(2)).set("b", answerOf(3));
-  changes.repetitions.push({ session: 8, sequence: 3, key: "c" });
+  changes.duplicates.push({ session: 8, sequence: 3, key: "c" });
   return changes;
 }
 
@@ -33,17 +33,19 @@ test.each([true, false])("a batch with endsRestore %s has a fixed format", (ends
   const used = [2, 8, 3, 2, 3, 7, new Uint8Array(1), 4, 7, undefined, 2, 6, 5, 0];
   const ended = [1, 9];
   const keys = [2, "a", 7, new Uint8Array(2), "b", 7, new Uint8Array(3)];
-  const repetitions = [1, 8, 3, "c"];
+  const duplicates = [1, 8, 3, "c"];
   const sections = [2, 0, 2, 14, 15];
-  const changes = [100, ...opened, ...used, ...ended, ...keys, ...repetitions];
+  const changes = [100, ...opened, ...used, ...ended, ...keys, ...duplicates];
   const bytes = encoded(...position, ...changes, ...sections);
-  expect(encodeBatch(batch, 1000)).toEqual([encodeEntry(fragmentOf(0, { isLast: true, bytes }))]);
-  expect(decodeBatch(batch.name, bytes)).toEqual(batch);
+  expect(encodeEffectBatch(batch, 1000)).toEqual([
+    encodeEntry(fragmentOf(0, { isLast: true, bytes })),
+  ]);
+  expect(decodeEffectBatch(batch.name, bytes)).toEqual(batch);
 });
 
 test("a batch contains no bytes of the batch before it", () => {
-  const before = encodeBatch(batchOf(), 1000);
-  expect(encodeBatch(batchOf(), 1000)).toEqual(before);
+  const before = encodeEffectBatch(batchOf(), 1000);
+  expect(encodeEffectBatch(batchOf(), 1000)).toEqual(before);
 });
 
 test("an outcome that is not bytes is malformed", () => {

@@ -1,25 +1,25 @@
-// Decides when a node sends a hello to one peer. A hello may be lost, so the node repeats it until
-// the peer replies. An idle cluster sends hellos only after a change.
+// Decides when a node sends an announcement to one peer. An announcement may be lost, so the node
+// resends it until the peer replies. An idle cluster sends announcements only after a change.
 
-/** The time between two hellos to a peer that does not reply. */
+/** The time between two announcements to a peer that does not reply. */
 export const RETRY_MS = 1000;
-/** The shortest time between two hellos of `sendSoon`. */
+/** The shortest time between two announcements of `sendSoon`. */
 const MIN_PAUSE_MS = 100;
 
 /**
- * True if a process whose last hello arrived at `helloAtMs` counts as running.
+ * True if a process whose last announcement arrived at `announcementAtMs` counts as running.
  *
- * The nodes for which this matters send a hello every {@link RETRY_MS}: empty nodes, nodes of other
- * clusters, and duplicates. A few of those hellos may be lost.
+ * The nodes for which this matters send an announcement every {@link RETRY_MS}: empty nodes, nodes
+ * of other clusters, and duplicates. A few of those announcements may be lost.
  */
-export function isRecent(helloAtMs: number, nowMs: number): boolean {
-  return nowMs - helloAtMs < 5 * RETRY_MS;
+export function isRecent(announcementAtMs: number, nowMs: number): boolean {
+  return nowMs - announcementAtMs < 5 * RETRY_MS;
 }
 
-export class HelloTimer {
+export class AnnouncementTimer {
   /** Since when this node has waited for a reply; undefined if it needs none. */
   #waitingSinceMs: number | undefined;
-  /** Only a reply to this hello or a later one ends the wait. Undefined until it is sent. */
+  /** Only a reply to this announcement or a later one ends the wait. Undefined until it is sent. */
   #firstSequence: number | undefined;
   #sentAtMs = Number.NEGATIVE_INFINITY;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -28,28 +28,34 @@ export class HelloTimer {
     return this.#waitingSinceMs;
   }
 
-  /** True if a reply has been missing for so long that the hello was repeated. */
+  /** True if a reply has been missing for so long that the announcement was resent. */
   isOverdue(nowMs: number): boolean {
     return nowMs - (this.#waitingSinceMs ?? nowMs) >= RETRY_MS;
   }
 
-  /** When the next hello is due; Infinity if no reply is needed. */
+  /** When the next announcement is due; Infinity if no reply is needed. */
   get dueAtMs(): number {
     return this.#dueAtMs;
   }
 
-  /** Makes a hello due at once, because it has news. Replies to earlier hellos no longer count. */
+  /**
+   * Makes an announcement due at once, because it has news. Replies to earlier announcements no
+   * longer count.
+   */
   sendNow(nowMs: number): void {
     this.#firstSequence = undefined;
     this.#schedule(nowMs, nowMs);
   }
 
-  /** Makes a hello due after a short pause. Many calls within that pause cause one hello. */
+  /**
+   * Makes an announcement due after a short pause. Many calls within that pause cause one
+   * announcement.
+   */
   sendSoon(nowMs: number): void {
     this.#schedule(this.#sentAtMs + MIN_PAUSE_MS, nowMs);
   }
 
-  /** Makes a hello due at the usual rate, to keep the peer's reply recent. */
+  /** Makes an announcement due at the usual rate, to keep the peer's reply recent. */
   poll(nowMs: number): void {
     if (nowMs >= this.#sentAtMs + RETRY_MS) this.#schedule(nowMs, nowMs);
   }
@@ -63,7 +69,7 @@ export class HelloTimer {
   onReply(sequence: number, nowMs: number): void {
     if (this.#waitingSinceMs === undefined) return;
     if (this.#firstSequence === undefined || sequence < this.#firstSequence) {
-      // The peer is running, but it has not confirmed the latest hello yet.
+      // The peer is running, but it has not confirmed the latest announcement yet.
       this.#waitingSinceMs = nowMs;
       return;
     }

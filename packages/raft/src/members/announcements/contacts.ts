@@ -1,37 +1,37 @@
-// Stores the latest hello of each process that has contacted this node.
+// Stores the latest announcement of each process that has contacted this node.
 //
 // Several processes can claim one node id: a member and its successor on an empty disk, or the
-// members "n1" of two clusters. So hellos are stored by node id and incarnation, and no process can
-// replace the hello of another.
+// members "n1" of two clusters. So announcements are stored by node id and incarnation, and no
+// process can replace the announcement of another.
 
 import type { NodeId } from "@quorate/core";
 import { currentRun, stampOf } from "../identity/store-history.ts";
-import type { Hello } from "./hello.ts";
+import type { Announcement } from "./announcement.ts";
 
 /** Another process. Times are those of this node's monotonic clock. */
 export type Contact = {
   readonly nodeId: NodeId;
   readonly incarnation: string;
-  readonly hello: Hello;
+  readonly announcement: Announcement;
   /** The stamp that the process puts on its messages. */
   readonly stamp: number;
   /** The stamp of its preceding generation. Messages with that stamp are valid until `untilMs`. */
   readonly previous: { readonly stamp: number; readonly untilMs: number } | undefined;
   readonly receivedAtMs: number;
   /**
-   * When the process last replied to a hello of this node; -Infinity if never.
+   * When the process last replied to an announcement of this node; -Infinity if never.
    *
    * Only a reply proves that the process is running now, at the address that this node uses. Any
-   * other hello may have been delayed.
+   * other announcement may have been delayed.
    */
   readonly repliedAtMs: number;
 };
 
-export type ReceivedHello = Pick<Contact, "nodeId" | "incarnation" | "hello"> & {
+export type ReceivedAnnouncement = Pick<Contact, "nodeId" | "incarnation" | "announcement"> & {
   readonly isReply: boolean;
 };
 
-/** How long a message or a hello may be in flight. */
+/** How long a message or an announcement may be in flight. */
 const MAX_DELAY_MS = 5000;
 /** Remote hosts choose their own ids, so this table needs a bound. */
 const MAX_NODE_IDS = 256;
@@ -47,25 +47,26 @@ export class Contacts {
   }
 
   /**
-   * Records a hello and returns its contact. Returns undefined if a later hello has overtaken it.
+   * Records an announcement and returns its contact. Returns undefined if a later announcement has
+   * overtaken it.
    */
   record(
-    { nodeId, incarnation, hello, isReply }: ReceivedHello,
+    { nodeId, incarnation, announcement, isReply }: ReceivedAnnouncement,
     nowMs: number,
   ): Contact | undefined {
     const all = this.of(nodeId);
     const replaced = all.find((contact) => contact.incarnation === incarnation);
-    const run = currentRun(hello.history);
-    const isSameRun = replaced !== undefined && currentRun(replaced.hello.history) === run;
+    const run = currentRun(announcement.history);
+    const isSameRun = replaced !== undefined && currentRun(replaced.announcement.history) === run;
     const earlier = isSameRun ? replaced : undefined;
-    if (earlier !== undefined && isOvertaken(hello, earlier, nowMs)) return undefined;
-    const stamp = stampOf(hello.history);
+    if (earlier !== undefined && isOvertaken(announcement, earlier, nowMs)) return undefined;
+    const stamp = stampOf(announcement.history);
     const contact = {
       nodeId,
       incarnation,
-      hello,
+      announcement,
       stamp,
-      previous: earlier && previousStamp(earlier, hello, nowMs),
+      previous: earlier && previousStamp(earlier, announcement, nowMs),
       receivedAtMs: nowMs,
       repliedAtMs: isReply ? nowMs : (earlier?.repliedAtMs ?? Number.NEGATIVE_INFINITY),
     };
@@ -75,7 +76,7 @@ export class Contacts {
     return contact;
   }
 
-  /** Returns the process that puts this stamp on its messages, if its hello has arrived. */
+  /** Returns the process that puts this stamp on its messages, if its announcement has arrived. */
   withStamp(nodeId: NodeId, stamp: number | undefined, nowMs: number): Contact | undefined {
     for (const contact of this.of(nodeId)) {
       const { previous } = contact;
@@ -114,24 +115,28 @@ export class Contacts {
 }
 
 /**
- * True if a later hello of the same run has arrived first.
+ * True if a later announcement of the same run has arrived first.
  *
  * Sequence numbers are compared only for a while. A machine that was set back with its memory
- * repeats lower numbers, and its hellos must not be ignored for ever.
+ * repeats lower numbers, and its announcements must not be ignored for ever.
  */
 function isOvertaken(
-  hello: Hello,
-  { hello: known, receivedAtMs }: Contact,
+  announcement: Announcement,
+  { announcement: known, receivedAtMs }: Contact,
   nowMs: number,
 ): boolean {
-  const { generation } = hello.history;
+  const { generation } = announcement.history;
   if (generation !== known.history.generation) return generation < known.history.generation;
-  return hello.sequence <= known.sequence && nowMs - receivedAtMs < MAX_DELAY_MS;
+  return announcement.sequence <= known.sequence && nowMs - receivedAtMs < MAX_DELAY_MS;
 }
 
-function previousStamp(earlier: Contact, hello: Hello, nowMs: number): Contact["previous"] {
-  if (earlier.stamp === stampOf(hello.history)) return earlier.previous;
+function previousStamp(
+  earlier: Contact,
+  announcement: Announcement,
+  nowMs: number,
+): Contact["previous"] {
+  if (earlier.stamp === stampOf(announcement.history)) return earlier.previous;
   // If the sender has changed its cluster id, its earlier messages were meant for another cluster.
-  if (earlier.hello.clusterId !== hello.clusterId) return undefined;
+  if (earlier.announcement.clusterId !== announcement.clusterId) return undefined;
   return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS };
 }
