@@ -1573,6 +1573,9 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../../packages/conformance
       '@quorate/connection':
         specifier: workspace:^
         version: link:../../packages/connection

@@ -16,5 +16,5 @@ it("reports applying the log only if the member is far behind", async () => {
 
   await cluster.settle(cluster.leader.sql`insert into t values (zeroblob(17000000))`);
   await cluster.clock.run(3500);
-  expect(warn.mock.calls).toMatchObject([[{ message: expect.stringMatching(/applies the log/) }]]);
+  expect(warn.mock.calls).toMatchObject([[{ detail: expect.stringMatching(/applies the log/) }]]);
 });

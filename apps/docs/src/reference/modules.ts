@@ -27,7 +27,9 @@ export function exportsOf(source: Source): Names {
 
   function exportsOfStatement(statement: Node): [string, Declaration][] {
     if (statement.type === "ExportAllDeclaration") {
-      return [...exportsAt(statement.source.value, source)];
+      const prefix = statement.exported === null ? "" : `${nameOf(statement.exported)}.`;
+      const all = exportsAt(statement.source.value, source);
+      return Array.from(all, ([name, declaration]) => [prefix + name, declaration]);
     }
     if (statement.type !== "ExportNamedDeclaration") return [];
     const own = namesDeclaredBy(statement.declaration).map((name) => [name, name] as const);

@@ -27,7 +27,8 @@ test.each(reported)("$name has a place for each export of its report", (owner) =
   for (const [entryPoint, file] of owner.entryPoints) {
     const own = placesIn(owner).filter((place) => place.entryPoint === entryPoint);
     const linked = reexportsOf(entryPoint, file).filter(({ link }) => link !== undefined);
-    const shown = [...own.map(({ name }) => name), ...linked.map(({ text }) => text)];
+    // A namespace is shown through its contents, such as `schema.text`.
+    const shown = [...own.map(({ name }) => name.split(".")[0]), ...linked.map(({ text }) => text)];
     expect(shown).not.toEqual([]);
     expect(shown).toEqual(expect.arrayContaining(exportsInReport(owner.folder, entryPoint)));
   }

@@ -178,7 +178,7 @@ test("with real nodes, show prints the leader that transfer has selected", async
   const rejected = await run(["leader", "transfer", "n9"], {}, real);
   expect(rejected).toMatchObject({ exitCode: 1, stdout: "" });
   expect(rejected.stderr).toBe(
-    "error: QUORATE_TRANSFER_REJECTED: leadership cannot be handed to n9: " +
+    "error: QUORATE_TRANSFER_REJECTED/notAVoter: leadership cannot be handed to n9: " +
       "it is not a voter of the configuration\n" +
       "  The voters are n1, n2, n3: choose one that does not lead.\n",
   );

@@ -24,6 +24,9 @@ function pathsOf(command: Command): string[][] {
   return [[], ...below];
 }
 
+/** The default name of a cluster is the same for every program. */
+const defaultCluster = /name of the cluster\W+default\W+quorate/g;
+
 test("no help names the command quorate or one of its variables", async () => {
   let root: Command | undefined;
   const withLocks: CliOptions<{ locks: typeof locks.state }> = {
@@ -40,7 +43,7 @@ test("no help names the command quorate or one of its variables", async () => {
   for (const path of paths) {
     const { stdout } = await runProgram(withLocks, [...path, "--help"]);
     expect(stdout).toContain("Usage: my-shop");
-    expect(stdout).not.toMatch(/quorate|QUORATE_(?!LOCK_TOKEN)/);
+    expect(stdout.replace(defaultCluster, "")).not.toMatch(/quorate|QUORATE_(?!LOCK_TOKEN)/);
   }
 });
 
@@ -49,7 +52,7 @@ test.each(["completion bash", "completion zsh", "completion fish", "config schem
   async (line) => {
     const { stdout } = await run(line);
     expect(stdout).toMatch(/my.shop/i);
-    expect(stdout).not.toMatch(/quorate|QUORATE/);
+    expect(stdout.replace(defaultCluster, "")).not.toMatch(/quorate|QUORATE/);
   },
 );
 

@@ -19,7 +19,7 @@ useFleet();
 
 describe("a member without peers", () => {
   test("makes no transport, ignores bootstrapUntil, and keeps its id and its data", async () => {
-    const transport = vi.fn<() => never>();
+    const transport = vi.fn<(address: string) => never>((address) => expect.unreachable(address));
     const first = await fleet.start(1, { ...ALONE, transport, bootstrapUntil: YESTERDAY });
     await fleet.settle(first.call.counters.add(hit));
     await first.close();
