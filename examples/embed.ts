@@ -28,7 +28,7 @@ const leader = await Promise.any(
 const { result, index } = await leader.propose(add(1));
 console.log(`committed at index ${index}: the counter is ${result}`);
 for (const node of nodes) {
-  const { answer } = await node.query("value", { consistency: "stale", minIndex: index });
-  console.log(`${node.currentStatus().id} has ${answer}`);
+  const { result: value } = await node.query("value", { consistency: "stale", minIndex: index });
+  console.log(`${node.currentStatus().id} has ${value}`);
 }
 await Promise.all(nodes.map((node) => node.close()));

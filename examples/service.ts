@@ -5,7 +5,7 @@
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { serve } from "@quorate/server";
-import { answer, callersOf } from "@quorate/server/http";
+import { respond, callersOf } from "@quorate/server/http";
 import { Hono } from "hono";
 import { start } from "quorate";
 import { freeAddresses } from "./free-addresses.ts";
@@ -24,7 +24,7 @@ const { call } = callersOf(shop);
 const routes = new Hono().post("/v1/counters/:name/increments", async (c) => {
   const name = c.req.param("name");
   const value = await call.counters.add({ name, by: 1 }, c);
-  return answer(c, { name, value });
+  return respond(c, { name, value });
 });
 
 const startOne = async ([id, { http }]: [string, { http: string }]) => {

@@ -13,7 +13,7 @@ await runCli({
       .command("sell <item>")
       .description("count one sale, and print all sales of the item")
       .action(async (name: string) => {
-        const { answer: sold } = await cli.write((call) => call.counters.add({ name, by: 1 }));
+        const { result: sold } = await cli.write((call) => call.counters.add({ name, by: 1 }));
         cli.print({ name, sold }, `${sold}\n`);
       });
   },

@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not answer scrapes"
+          summary: "{{ $labels.instance }} does not respond to scrapes"
           description: Check that the process runs and that the token of Prometheus is valid.
 
       - alert: QuorateNoLeader
@@ -121,12 +121,12 @@ groups:
       - alert: QuorateSessionsNearQuota
         expr: >-
           max by (raft_cluster) (quorate_sessions / quorate_sessions_limit > 0.8
-          or quorate_answers_bytes / quorate_answers_limit_bytes > 0.8)
+          or quorate_results_bytes / quorate_results_limit_bytes > 0.8)
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: >-
-            Sessions or kept answers of {{ $labels.raft_cluster }} use more than 80 % of their quota
+            Sessions or kept results of {{ $labels.raft_cluster }} use more than 80 % of their quota
           description: Reuse clients and close them.
 
       - alert: QuorateCertificateExpiring

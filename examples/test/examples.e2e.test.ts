@@ -37,7 +37,7 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   ],
   "service.ts": [
     /^a route of the shop: {"name":"hits","value":1,"index":\d+,"term":\d+}$/,
-    /^any command: {"answer":2,"index":\d+,"term":\d+}$/,
+    /^any command: {"result":2,"index":\d+,"term":\d+}$/,
     "a client: 3",
   ],
   "locks.ts": [

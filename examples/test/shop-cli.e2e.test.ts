@@ -50,7 +50,7 @@ test("the shop is started, inspected, backed up and recovered", { timeout: 120_0
   const commands = ["status", "doctor", "members list", "backup backups"];
   expect(await Promise.all(commands.map(shop))).toEqual([
     expect.stringMatching(/^n1 .* LEADER/m),
-    expect.stringContaining("n1 leads and answers."),
+    expect.stringContaining("n1 leads and responds."),
     expect.stringContaining("1 voter"),
     expect.stringMatching(/^backups.shop-.*\.snapshot holds the state/),
   ]);

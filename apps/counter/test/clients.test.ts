@@ -80,7 +80,7 @@ test("names and values that HTTP could not express are rejected", async () => {
   });
 });
 
-test("a follower alone answers forwarded reads, and they see every earlier write", async () => {
+test("a follower alone serves forwarded reads, and they see every earlier write", async () => {
   const { cluster, client } = await start();
   const leader = await cluster.leader();
   for (const follower of cluster.ids.filter((id) => id !== leader)) {

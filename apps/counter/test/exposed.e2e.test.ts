@@ -268,7 +268,7 @@ test("clients that reset their connections leave no watch and no defect behind",
   expect(defects).toEqual([]);
 });
 
-test("without a token, /livez answers and /readyz has only a status code", async () => {
+test("without a token, /livez responds and /readyz has only a status code", async () => {
   const probe = async (path: string) => {
     const response = await fetch(`${service.url}${path}`);
     return [response.status, await response.text()];

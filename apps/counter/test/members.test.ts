@@ -244,12 +244,12 @@ test("two of three initial voters bootstrap no cluster, and name the missing ini
   const notice = await eventually("somebody complains", () =>
     cluster
       .serverEventsOf("n1")
-      .find(({ type, detail }) => type === "noLeader" && detail.includes("No answer: n3")),
+      .find(({ type, detail }) => type === "noLeader" && detail.includes("No response: n3")),
   );
   expect(notice.detail).toContain("bootstrapping a cluster requires all 3 voters");
   const diagnosis = await eventually("the status says so", async () => {
     const { json } = await cluster.request("n1", "GET", "/v1/status");
-    return String(json["diagnosis"]).includes("No answer: n3") ? json : undefined;
+    return String(json["diagnosis"]).includes("No response: n3") ? json : undefined;
   });
   expect(diagnosis).toMatchObject({ term: 0, lastIndex: 0, leader: null });
   await cluster.startNode("n3");

@@ -1,7 +1,7 @@
 // A day of an operator, with the commands of the guides, while clients write all the time.
 //
-// Each writer increments its own counter, so each answer must equal the number of that writer's
-// calls. A smaller answer shows a lost write, and a larger answer shows a duplicated write.
+// Each writer increments its own counter, so each result must equal the number of that writer's
+// calls. A smaller result shows a lost write, and a larger result shows a duplicated write.
 
 import { X509Certificate } from "node:crypto";
 import { globSync, readFileSync, rmSync } from "node:fs";

@@ -1,7 +1,7 @@
 // A caller can keep the revision of a register through a restore. It must not match another value.
 
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
-import { answerOf, encodeCall } from "@quorate/state/internal";
+import { unwrap, encodeCall } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import type { Written } from "../src/state/registers.ts";
 import { serviceState } from "../src/state/service-state.ts";
@@ -15,7 +15,7 @@ async function revisionAfter(restores: readonly number[]): Promise<number> {
   const set = encodeCall({ path: "registers.set", input: { key: "k", value: 1 } });
   await state.runRequest(set);
   for (const restoredAt of restores) await state.restore(restoredAt);
-  return (answerOf(await state.runRequest(set)) as Written).revision;
+  return (unwrap(await state.runRequest(set)) as Written).revision;
 }
 
 test.each([NOW, 0])(

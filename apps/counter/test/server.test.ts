@@ -242,11 +242,11 @@ test("the configuration's lease reads reach the node", async () => {
     raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10, leaseReads: true },
   });
   await increment(server);
-  const answer = await eventually("a read is answered under the lease", async () => {
+  const response = await eventually("a read is served under the lease", async () => {
     const read = await fetch(`${server.url}/v1/counters/hits?consistency=lease`);
     return read.headers.get("raft-consistency") === "lease" ? read.json() : undefined;
   });
-  expect(answer).toMatchObject({ name: "hits", value: 1 });
+  expect(response).toMatchObject({ name: "hits", value: 1 });
 });
 
 test("the configuration's policy for snapshots and its limits reach the node", async () => {
@@ -278,7 +278,7 @@ test("the configuration's limit of the state reaches the node", async () => {
 });
 
 test("the window of keys and the other limits of the state appear in the status", async () => {
-  const limits = { keyWindowMs: 5000, maxEffectBytes: 7000, feedBytes: 8000, maxAnswerBytes: 9000 };
+  const limits = { keyWindowMs: 5000, maxEffectBytes: 7000, feedBytes: 8000, maxResultBytes: 9000 };
   await using server = await start({ limits });
   expect((await replyOf(await fetch(`${server.url}/v1/status`))).json).toMatchObject({ limits });
 });

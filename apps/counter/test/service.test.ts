@@ -34,7 +34,7 @@ test("a body of 1 MiB fits into the log, even if it holds only fractions", async
   expect(status).toBe(201);
 });
 
-test("a follower sends writes and reads to the leader, and answers stale reads itself", async () => {
+test("a follower sends writes and reads to the leader, and serves stale reads itself", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const follower = cluster.ids.find((id) => id !== leader) ?? "";
@@ -50,17 +50,17 @@ test("a follower sends writes and reads to the leader, and answers stale reads i
   expect(stale.headers.get("raft-consistency")).toBe("stale");
 });
 
-test("P74 a request that is retried at the next leader gets its first answer", async () => {
+test("P74 a request that is retried at the next leader gets its first response", async () => {
   await using cluster = await MemoryCluster.start(3);
   const first = await cluster.leader();
   const request = { body: { by: 7 }, headers: { "idempotency-key": "only-once" } };
-  const answer = await cluster.request(first, "POST", increments, request);
-  expect(answer.status).toBe(200);
+  const response = await cluster.request(first, "POST", increments, request);
+  expect(response.status).toBe(200);
   await cluster.stopNode(first);
   const next = await cluster.leader();
   expect(next).not.toBe(first);
   const again = await cluster.request(next, "POST", increments, request);
-  expect(again.text).toBe(answer.text);
+  expect(again.text).toBe(response.text);
   expect(again.headers.get("idempotency-replayed")).toBe("true");
   expect((await cluster.request(next, "GET", "/v1/counters/hits")).json).toMatchObject({
     value: 7,
@@ -104,16 +104,16 @@ test("without a majority a write is rejected or unknown, never acknowledged", as
 test("a restarted node still has what it acknowledged, idempotency keys included", async () => {
   await using cluster = await MemoryCluster.start(1);
   const request = { body: { by: 2 }, headers: { "idempotency-key": "k" } };
-  const answer = await cluster.request(await cluster.leader(), "POST", increments, request);
+  const response = await cluster.request(await cluster.leader(), "POST", increments, request);
   await cluster.stopNode("n1");
   await cluster.startNode("n1");
   await cluster.leader();
   const again = await cluster.request("n1", "POST", increments, request);
-  expect(again.text).toBe(answer.text);
+  expect(again.text).toBe(response.text);
   expect(again.headers.get("idempotency-replayed")).toBe("true");
 });
 
-test("a node whose storage fails stops answering, reports the failure, and fails its liveness probe", async () => {
+test("a node whose storage fails stops responding, reports the failure, and fails its liveness probe", async () => {
   await using cluster = new MemoryCluster(1);
   const disk = { failing: false };
   await cluster.startNode("n1", (storage) => failingStorage(storage, disk));

@@ -136,16 +136,16 @@ test("a watch on a register that expires gets its write and its deletion, and no
   await using cluster = await VirtualCluster.start();
   const { node } = cluster.service("n1");
   await cluster.settle(node.call.registers.set({ key: "k", value: 1, ttlMs: 3000 }));
-  const answers: unknown[] = [];
+  const results: unknown[] = [];
   const watching = (async () => {
     for await (const register of node.watch.registers.get("k")) {
-      answers.push(register);
+      results.push(register);
       if (register === undefined) break;
     }
   })();
   await cluster.clock.run(3500);
   await watching;
-  expect(answers).toEqual([{ value: 1, revision: 1, ttlMs: 3000 }, undefined]);
+  expect(results).toEqual([{ value: 1, revision: 1, ttlMs: 3000 }, undefined]);
 });
 
 test.each([0, -1, 1.5, "1000", null, 1e15])("the time to live %j is rejected", async (ttlMs) => {

@@ -119,7 +119,7 @@ export function describeExit({ code, signal }: ExitStatus): string {
   return signal === null ? `exit code ${code ?? "unknown"}` : signal;
 }
 
-/** Whether a line of the structured log reports that the node answers requests. */
+/** Whether a line of the structured log reports that the node serves requests. */
 export function isReadyLine(line: string): boolean {
   try {
     return JSON.parse(line)?.msg === "ready";

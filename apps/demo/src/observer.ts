@@ -8,7 +8,7 @@ import { until } from "./wait.ts";
 export type Statuses = ReadonlyMap<string, NodeStatus>;
 
 /** A node that takes longer is treated as not responding. */
-const answerWithinMs = 1000;
+const responseTimeoutMs = 1000;
 
 /** Asks the running nodes of a cluster for their status. */
 export class Observer {
@@ -71,7 +71,9 @@ export class Observer {
 }
 
 async function statusOf(url: string): Promise<NodeStatus> {
-  const response = await fetch(`${url}/v1/status`, { signal: AbortSignal.timeout(answerWithinMs) });
+  const response = await fetch(`${url}/v1/status`, {
+    signal: AbortSignal.timeout(responseTimeoutMs),
+  });
   // The shape is part of the published interface of the service.
   return (await response.json()) as NodeStatus;
 }

@@ -23,7 +23,7 @@ export type ReplicaContents = {
   readonly registers: ReadonlyMap<string, { readonly value: JsonValue; readonly revision: number }>;
 };
 
-/** The outcome of the proof. */
+/** The result of the proof. */
 export type Verdict = {
   /** True only if nothing is lost, duplicated, open, rejected or different between replicas. */
   readonly holds: boolean;
@@ -61,7 +61,7 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
   if (replicas.length === 0) problems.push("no replica was read");
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
-  if (open.length > 0) problems.push(`the outcome of ${open.length} writes is still unknown`);
+  if (open.length > 0) problems.push(`the result of ${open.length} writes is still unknown`);
   if (rejections.length > 0) {
     problems.push(`${rejections.length} writes were rejected: ${rejections[0]}`);
   }
@@ -97,21 +97,21 @@ function checkCounters(
     details.additions,
     (addition) => addition.counter,
   )) {
-    const answers = new Set<number>();
+    const results = new Set<number>();
     for (const [each, { value }] of additions.entries()) {
       // If two additions return the same value, the counter went back between them, and the first
       // addition is lost.
-      if (answers.has(value)) {
-        lost.add(`${counter} = ${value} (answered again, acknowledgement ${each})`);
+      if (results.has(value)) {
+        lost.add(`${counter} = ${value} (returned again, acknowledgement ${each})`);
       }
-      answers.add(value);
+      results.add(value);
     }
     for (const { counters } of replicas) {
       const held = counters.get(counter) ?? 0;
-      for (const value of answers) if (value > held) lost.add(`${counter} = ${value}`);
+      for (const value of results) if (value > held) lost.add(`${counter} = ${value}`);
       const unexplained: number[] = [];
       for (let value = 1; value <= held; value += 1) {
-        if (!answers.has(value)) unexplained.push(value);
+        if (!results.has(value)) unexplained.push(value);
       }
       // Each open addition may have produced one of these values. The remaining values come from
       // additions that took effect twice.

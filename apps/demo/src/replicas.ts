@@ -1,5 +1,5 @@
 // Reads everything that the load has written from each replica, for the proof. It uses stale reads,
-// because a node answers these from its own state instead of asking the leader.
+// because a node serves these from its own state instead of asking the leader.
 
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";

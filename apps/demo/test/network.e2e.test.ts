@@ -85,8 +85,8 @@ test("a node of `quorate-counter start` ignores the demo's network faults", asyn
   const cluster = await Cluster.create(options);
   onTestFinished(() => cluster.close());
   const node = await cluster.start("n1");
-  const answer = node.tell({ type: "network", links: [] });
+  const response = node.tell({ type: "network", links: [] });
   await cluster.kill("n1", "SIGTERM");
-  expect(await answer).toBeUndefined();
+  expect(await response).toBeUndefined();
   expect(await node.exited).toEqual({ code: 0, signal: null });
 });

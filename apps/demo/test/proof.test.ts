@@ -61,13 +61,13 @@ describe("the proof fails", () => {
     expect(verdict).toMatchObject({ holds: false, lost: 0, duplicated: 1 });
   });
 
-  test("when an addition was applied twice on the way, which leaves a gap in the answers", () => {
+  test("when an addition was applied twice on the way, which leaves a gap in the results", () => {
     const all = [replica("n1", { counters: new Map([["hits", 5]]) })];
     const verdict = prove(details({ additions: additions(1, 2, 4, 5) }), all);
     expect(verdict).toMatchObject({ holds: false, lost: 0, duplicated: 1 });
   });
 
-  test("when the state went back, so that two additions got the same answer", () => {
+  test("when the state went back, so that two additions got the same result", () => {
     const verdict = prove(details({ additions: additions(1, 2, 3, 3, 4) }), replicas({}));
     expect(verdict).toMatchObject({ holds: false, lost: 1, duplicated: 0 });
   });

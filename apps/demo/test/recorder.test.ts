@@ -21,22 +21,22 @@ const lastElection: Election = {
 };
 const why = "why: n3 missed n2's heartbeats for 214 ms; n3 asked n1 and n2; n1 voted for n3";
 
-type Answer = { value: number; atMs?: number; counter?: string };
+type Result = { value: number; atMs?: number; counter?: string };
 
-function ledgerOf(answers: readonly Answer[]): Ledger {
+function ledgerOf(results: readonly Result[]): Ledger {
   vi.useRealTimers().useFakeTimers({ now: 0 });
   onTestFinished(() => void vi.useRealTimers());
   const ledger = new Ledger();
-  for (const { value, atMs = 5000, counter = "a" } of answers) {
+  for (const { value, atMs = 5000, counter = "a" } of results) {
     vi.advanceTimersByTime(atMs - Date.now());
     ledger.added({ kind: "addition", counter }, { counter, value }, { index: value, term: 1 });
   }
   return ledger;
 }
 
-function logOf(...answers: readonly Answer[]): readonly string[] {
+function logOf(...results: readonly Result[]): readonly string[] {
   const lines: string[] = [];
-  const recorder = new Recorder(ledgerOf(answers), { write: (line) => void lines.push(line) });
+  const recorder = new Recorder(ledgerOf(results), { write: (line) => void lines.push(line) });
   // The recorder reads no other field in this test.
   const statuses = new Map([["n3", { id: "n3", lastElection } as NodeStatus]]);
   recorder.sample(statuses, new Map());
@@ -49,7 +49,7 @@ test.each([
   { values: [1, 2, 2], lost: 1, duplicated: 0 },
   { values: [1, 4], lost: 0, duplicated: 2 },
 ])(
-  "the answers $values mean $lost lost and $duplicated doubled writes",
+  "the results $values mean $lost lost and $duplicated doubled writes",
   ({ values, ...counts }) => {
     expect(ledgerOf(values.map((value) => ({ value })))).toMatchObject(counts);
   },

@@ -7,9 +7,9 @@ const ada = { id: 1, customer: "Ada", ...tea };
 const ben = { id: 2, customer: "Ben", ...tea };
 const cy = { id: 3, customer: "Cy", ...tea };
 const sent: readonly SentOrder[] = [
-  { customer: "Ada", ...tea, outcome: { kind: "acknowledged", id: 1 } },
-  { customer: "Ben", ...tea, outcome: { kind: "rejected" } },
-  { customer: "Cy", ...tea, outcome: { kind: "unknown" } },
+  { customer: "Ada", ...tea, result: { kind: "acknowledged", id: 1 } },
+  { customer: "Ben", ...tea, result: { kind: "rejected" } },
+  { customer: "Cy", ...tea, result: { kind: "unknown" } },
 ];
 
 /** Returns a file whose stock matches its orders. */
@@ -41,7 +41,7 @@ test.each([
 });
 
 test("a failure of the shop fails the proof", () => {
-  const failed = { customer: "Di", ...tea, outcome: { kind: "failed", reason: "500" } } as const;
+  const failed = { customer: "Di", ...tea, result: { kind: "failed", reason: "500" } } as const;
   expect(proveShop([...sent, failed], [fileWith(ada)]).problems).toEqual([
     "the shop has failed: 500",
   ]);

@@ -26,8 +26,8 @@ scenes:
       - do: [x = 4 at s1, read at s1]
         expect: [call 1 returns 4, call 2 returns 4]
         en: >-
-          A client writes x = 4 and reads it back. The node records the write in its log and answers
-          at once. There is only one copy, so no copies can disagree.
+          A client writes x = 4 and reads it back. The node records the write in its log and
+          responds at once. There is only one copy, so no copies can disagree.
         zh: 客户端写入 x = 4，再把它读出来。节点把写入记进日志，立即应答。副本只有一个，不会不一致。
       - do: [stop s1, read at s1]
         expect: call 3 is unknown
@@ -65,6 +65,6 @@ scenes:
       - until: call 3 returns 4
         expect: [s1 has x = 4, s2 has x = 4, s3 has x = 4]
         en: >-
-          s3 catches up, and only then answers 4: that is strong consistency. All copies become
+          s3 catches up, and only then returns 4: that is strong consistency. All copies become
           equal when writes pause: that is eventual consistency.
         zh: s3 追上日志之后才回答 4，这是强一致性。写入停止后，所有副本终会相同，这是最终一致性。

@@ -20,7 +20,7 @@ scenes:
       - do: [cut s1 s3, x = 4 at s1]
         until: [call 1 returns 4, s2 has x = 4]
         expect: s3 stores empty
-        en: x = 4 is committed on s1 and s2, and the client has its answer. s3 lacks the entry.
+        en: x = 4 is committed on s1 and s2, and the client has its response. s3 lacks the entry.
         zh: x = 4 已在 s1 和 s2 上提交，客户端也得到了应答。s3 没有这条日志。
       - do: [stop s1, mend s1 s3, fire s3, favour s2]
         until: s3 sends vote request to s2

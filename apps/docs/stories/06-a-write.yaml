@@ -1,9 +1,9 @@
 title: { en: The way of a write, zh: 一次写入的旅程 }
 question:
-  en: At which moment is a write safe, so that the client may get its answer?
+  en: At which moment is a write safe, so that the client may get its response?
   zh: 一次写入到什么时候才算安全，可以答复客户端？
 rule:
-  en: The leader applies an entry and answers the client only after a majority has stored it.
+  en: The leader applies an entry and responds to the client only after a majority has stored it.
   zh: 只有多数派保存了一条日志之后，领导者才应用它并答复客户端。
 exercise:
   en: Stop both followers and write to the leader. Then start one follower again.
@@ -30,7 +30,7 @@ scenes:
         expect: [s1 has x = 4, s2 has x = 0]
         en: >-
           With the first acknowledgement, two of three nodes have the entry: it is committed. s1
-          applies it, and answers with the result and the index 2.
+          applies it, and responds with the result and the index 2.
         zh: 收到第一个确认时，三个节点中已有两个保存了它，这条日志就提交了。s1 应用它，把结果和索引 2 答复给客户端。
       - until: [s2 has x = 4, s3 has x = 4]
         en: The followers apply the entry when the leader tells them that it is committed.

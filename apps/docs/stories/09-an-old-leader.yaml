@@ -8,7 +8,7 @@ rule:
     leader step down.
   zh: 节点拒绝所有任期较低的请求，并在回复中带上自己的任期，旧领导者因此退位。
 exercise:
-  en: While two nodes lead, write to each of them. Which write gets an answer?
+  en: While two nodes lead, write to each of them. Which write gets a response?
   zh: 在两个节点都是领导者时，分别向它们写入。哪一次写入会得到应答？
 source: { path: packages/core/src/rules/replication.ts, name: recognizeLeader }
 scenes:

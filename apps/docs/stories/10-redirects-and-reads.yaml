@@ -1,14 +1,14 @@
 title: { en: Redirects and reads, zh: 重定向与读请求 }
 question:
-  en: How does a client find the leader, and how can it trust the leader's answer?
+  en: How does a client find the leader, and how can it trust the leader's response?
   zh: 客户端怎样找到领导者，又凭什么相信领导者的回答？
 rule:
   en: >-
-    Followers redirect writes to the leader, and a leader answers a strong read only after a
+    Followers redirect writes to the leader, and a leader serves a strong read only after a
     majority has confirmed that it still leads.
   zh: 跟随者把写请求重定向到领导者；领导者只有在多数派确认它仍是领导者之后，才回答强一致读。
 exercise:
-  en: Send x += 1, wait for the answer, and press Retry. Then send a new x += 1 and compare.
+  en: Send x += 1, wait for the response, and press Retry. Then send a new x += 1 and compare.
   zh: 发送 x += 1，等到应答后点击“重试”。再发送一次新的 x += 1，比较两者的结果。
 source: { path: packages/core/src/rules/reads.ts, name: confirmReads }
 scenes:
@@ -19,7 +19,7 @@ scenes:
     steps:
       - do: x = 4 at s2
         expect: call 1 is no leader
-        en: A client writes before any election. s2 answers at once that it has no leader.
+        en: A client writes before any election. s2 responds at once that it has no leader.
         zh: 客户端在选举之前发来写入。s2 立即回答：没有领导者，请稍后重试。
       - until: s2 has committed 1
         en: s1 wins the election. Its heartbeats tell the followers who leads.
@@ -47,8 +47,8 @@ scenes:
         zh: 一次强一致读到达领导者。s1 记下当前的提交索引，并发出心跳，确认自己仍是领导者。这种方法叫 ReadIndex。
       - until: call 1 returns 0
         en: >-
-          A majority has responded, so s1 answers. A lease read would skip this round, but it
-          depends on the speed of the clocks.
+          A majority has responded, so s1 serves the read. A lease read would skip this round, but
+          it depends on the speed of the clocks.
         zh: 多数派已经响应，s1 这才回答。租约读可以省去这一轮心跳，但它依赖各节点时钟的快慢。
       - do: isolate s1
         until: s2 has committed 2
@@ -79,7 +79,7 @@ scenes:
         until: s2 has x = 1
         expect: call 1 is unknown
         en: >-
-          s1 stops before it answers, and the next leader applies the increment. The client cannot
+          s1 stops before it responds, and the next leader applies the increment. The client cannot
           know that.
         zh: s1 没来得及应答就宕机了，下一任领导者应用了这次加一。但客户端无从知道。
       - do: retry at s2

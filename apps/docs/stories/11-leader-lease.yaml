@@ -41,7 +41,7 @@ scenes:
         zh: 现在轮到 s1 收不到心跳，它参加任期 3 的选举。s1 缺少一条日志，所以 s3 拒绝投票，但仍然采用了任期 3。
       - until: s2 is follower
         expect: [no node leads, s2 is in term 3]
-        en: s3 answers the next heartbeat of s2 with term 3. The next healthy leader is deposed.
+        en: s3 responds to the next heartbeat of s2 with term 3. The next healthy leader is deposed.
         zh: s3 用任期 3 回复 s2 的下一次心跳。又一个健康的领导者被赶下台。
       - until: s2 is leader
         expect: s2 is in term 4
@@ -91,8 +91,8 @@ scenes:
       - do: mend s1 s2
         until: s1 is follower
         en: >-
-          The link returns, and s2 answers a heartbeat with its higher term. The lease applies only
-          to requests for votes, so this response deposes s1.
+          The link returns, and s2 responds to a heartbeat with its higher term. The lease applies
+          only to requests for votes, so this response deposes s1.
         zh: 链路恢复，s2 用更高的任期回复心跳。租约只管投票请求，所以这条响应还是把 s1 赶下了台。
       - do: switch preVote on
         until: [s1 is leader, s2 has committed 2]

@@ -95,8 +95,8 @@ scenes:
         until: s1 is follower
         expect: s1 is in term 4
         en: >-
-          Yes. The links return, and s3 answers a heartbeat with term 4. The lease does not apply to
-          responses, so s1 adopts that term and steps down.
+          Yes. The links return, and s3 responds to a heartbeat with term 4. The lease does not
+          apply to responses, so s1 adopts that term and steps down.
         zh: 能。链路恢复后，s3 用任期 4 回复心跳。租约不管响应，所以 s1 采用这个任期并退位。
       - until: [s1 is leader, s3 has x = 4]
         en: >-

@@ -75,9 +75,9 @@ test("exercise 1: a strong read at an isolated node never returns its old value"
   watch(player, 3);
   act(player, "stale read at s2", "read at s2");
   watch(player, 30);
-  expect(player.cluster.calls.map(({ outcome }) => outcome)).toMatchObject([
-    { kind: "answered", x: 4 },
-    { kind: "answered", x: 0 },
+  expect(player.cluster.calls.map(({ result }) => result)).toMatchObject([
+    { kind: "ok", x: 4 },
+    { kind: "ok", x: 0 },
     { kind: "no leader" },
   ]);
 });

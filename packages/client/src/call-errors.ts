@@ -21,10 +21,10 @@ export function tooLarge(callName: string, sizeBytes: number): QuorateError {
   });
 }
 
-export function unreadableAnswer(endpoint: string, cause: unknown): QuorateError {
+export function unreadableResponse(endpoint: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message: `the answer of ${endpoint} cannot be read`,
+    message: `the response of ${endpoint} cannot be read`,
     hint: "use a client and servers of compatible versions",
     outcome: "unknown",
     cause,
@@ -34,7 +34,7 @@ export function unreadableAnswer(endpoint: string, cause: unknown): QuorateError
 export function missingClusterId(endpoint: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message: `the answer of ${endpoint} does not contain the id of its cluster`,
+    message: `the response of ${endpoint} does not contain the id of its cluster`,
     hint: "let proxies pass the header Raft-Cluster-Id of requests and responses",
     retryable: false,
     outcome: "none",

@@ -70,7 +70,7 @@ export class ClientCalls {
    * True if a command has had a result since the last tick. The leader is then only slow, and a
    * search for another leader would add to the load.
    */
-  #hasLeaderAnswered = false;
+  #hasLeaderResponded = false;
   #cancelTick: (() => void) | undefined;
 
   constructor(settings: ConnectSettings) {
@@ -150,14 +150,14 @@ export class ClientCalls {
   }
 
   onResult({ index, term }: CallResult, isCommand: boolean): void {
-    if (isCommand) this.#hasLeaderAnswered = true;
+    if (isCommand) this.#hasLeaderResponded = true;
     if (index > this.lastIndex) this.lastIndex = index;
     if (term > this.lastTerm) this.lastTerm = term;
   }
 
   /** Returns true if one more call may search for a new leader in this tick, and counts it. */
   maySearch(): boolean {
-    if (this.#hasLeaderAnswered) return false;
+    if (this.#hasLeaderResponded) return false;
     this.#searches += 1;
     return this.#searches <= MAX_SEARCHES;
   }
@@ -197,7 +197,7 @@ export class ClientCalls {
       if (hasNewLeader) call.onNewLeader();
       if (nowMs >= call.wakeAtMs) call.wake(nowMs);
     }
-    this.#hasLeaderAnswered = false;
+    this.#hasLeaderResponded = false;
     if (this.#pending.size > 0) this.#scheduleTick();
   }
 }

@@ -9,7 +9,7 @@
 // bundle joins independent calls to save requests, and is invisible to the user: see `CallBundler`.
 
 import {
-  answerOf,
+  unwrap,
   CallBundler,
   type Call,
   CallerSession,
@@ -48,9 +48,9 @@ type Session = {
 const opening: CallKind = { name: "opening a session", needsLeader: true, effect: "none" };
 const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
 const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
-/** The timeout of the requests that acknowledge answers or close a session. */
+/** The timeout of the requests that acknowledge results or close a session. */
 const KEEP_SESSION_TIMEOUT_MS = 5000;
-/** After this idle time, the session acknowledges its answers, so that the nodes discard them. */
+/** After this idle time, the session acknowledges its results, so that the nodes discard them. */
 const ACKNOWLEDGE_AFTER_MS = 1000;
 /** The default `keyWindowMs` of the nodes. It applies if a proxy removes the header. */
 const DEFAULT_KEY_WINDOW_MS = 60_000;
@@ -74,7 +74,7 @@ export class Commands {
     this.#bundler = new CallBundler((request) => this.#sendBundle(request), clock);
   }
 
-  /** Sends one command, in a bundle if possible, and resolves with its answer. */
+  /** Sends one command, in a bundle if possible, and resolves with its result. */
   call(call: Call, options: ClientCallOptions = {}, traceparent?: string): Promise<unknown> {
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
     const canBundle =
@@ -86,7 +86,7 @@ export class Commands {
     return this.submit(call, options, traceparent);
   }
 
-  /** Sends a command or a batch as a request of its own, and resolves with its answer. */
+  /** Sends a command or a batch as a request of its own, and resolves with its result. */
   submit(
     call: Call | readonly Call[],
     options: ClientCallOptions = {},
@@ -102,7 +102,7 @@ export class Commands {
     const sent = this.#send(kind, command, { timeoutMs, signal });
     return sent.then((result) => {
       onResult?.({ index: result.index, term: result.term, replayed: result.replayed });
-      return answerOf(result);
+      return unwrap(result);
     });
   }
 
@@ -154,8 +154,8 @@ class Sessions {
     this.#opening = new Prerequisite(calls, {
       kind: opening,
       request: () => toClientRequest({ type: "openSession" }),
-      onAnswer: (answer) => {
-        const caller = new CallerSession(answer);
+      onResult: (value) => {
+        const caller = new CallerSession(value);
         this.#session = { caller, inFlight: 0, usedAtMs: calls.clock.now() };
       },
     });
@@ -182,7 +182,7 @@ class Sessions {
     return [session, requestId];
   }
 
-  /** Releases a sequence number, so that the nodes may discard its answer. */
+  /** Releases a sequence number, so that the nodes may discard its result. */
   settle(session: Session, sequence: number, hasSessionEnded: boolean): void {
     if (hasSessionEnded && session === this.#session) this.#session = undefined;
     session.caller.settle(sequence);
@@ -211,7 +211,7 @@ class Sessions {
     this.#session = undefined;
   }
 
-  /** Each command acknowledges the earlier answers. If no command follows, this timer does. */
+  /** Each command acknowledges the earlier results. If no command follows, this timer does. */
   #acknowledgeLater(session: Session): void {
     const { clock } = this.#calls;
     const issued = this.#issued;
@@ -235,7 +235,7 @@ class Sessions {
 /** A command that is identified by a sequence number in a session. */
 class SessionCommand implements Identity {
   readonly canRenew = true;
-  /** The nodes keep the answer until it is acknowledged, even if the command also has a key. */
+  /** The nodes keep the result until it is acknowledged, even if the command also has a key. */
   readonly retryWithinMs = Infinity;
   readonly hasRandomKey = false;
   start: CallStart | undefined;
@@ -342,7 +342,7 @@ function toClientRequest(request: Request): ClientRequest {
   return { type: "write", request: encodeRequest(request) };
 }
 
-/** Returns a query that only a leader with a majority answers. */
+/** Returns a query that only a leader with a majority serves. */
 function emptyRead(timeoutMs: number): ClientRequest {
   const conditions = {
     consistency: "linearizable",

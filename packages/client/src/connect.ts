@@ -6,7 +6,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
 import {
-  answerOf,
+  unwrap,
   batchCaller,
   type Call,
   encodeCall,
@@ -68,7 +68,7 @@ export function connect<S extends StateType<S>>(options: ConnectOptions): StateC
  */
 export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   /**
-   * The commands of the state. A call resolves with the command's answer. It takes effect once,
+   * The commands of the state. A call resolves with the command's result. It takes effect once,
    * even if the leader fails.
    *
    * It rejects with the rejection of the command (see `rejectionOf`), or with an error of
@@ -83,12 +83,12 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   readonly batch: Batch<S, ClientCallOptions>;
   /**
    * The queries of the state. A query sees every command that ended before it began. With
-   * `consistency: "stale"`, any node answers at once from a state that may be old.
+   * `consistency: "stale"`, any node responds at once from a state that may be old.
    */
   readonly read: Reads<S, ClientReadOptions>;
   /**
-   * Watches a query: yields its current answer, and then each answer that differs. The first answer
-   * includes every acknowledged write. A slow reader skips answers, but always receives the latest.
+   * Watches a query: yields its current result, and then each result that differs. The first result
+   * includes every acknowledged write. A slow reader skips results, but always receives the latest.
    *
    * A watch moves to another node if its node fails, and waits through every outage. The option
    * `onStatus` reports such outages. A watch ends when the client is closed, and throws errors that
@@ -174,7 +174,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
 
   /**
    * Returns the status of the node at this address. Rejects with `QUORATE_UNREACHABLE` if it does
-   * not answer within a second.
+   * not respond within a second.
    */
   async status(endpoint: string, options: ClientRequestOptions = {}): Promise<ServerStatus> {
     checkArgument(argumentSchemas.bounds, "options", options);
@@ -189,7 +189,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     };
     const pending = this.#begin(kind, options, STATUS_TIMEOUT_MS);
     const result = await pending.send({ type: "status" }).catch(rethrowAtCaller);
-    return answerOf(result) as ServerStatus; // made by `@quorate/server`
+    return unwrap(result) as ServerStatus; // made by `@quorate/server`
   }
 
   /**
@@ -207,7 +207,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     const pending = this.#begin(transferring, options);
     this.#commands.whenClusterKnown(pending, () => void pending.send({ type: "transfer", to }));
     const result = await pending.result.catch(rethrowAtCaller);
-    return answerOf(result) as Transferred; // made by `@quorate/server`
+    return unwrap(result) as Transferred; // made by `@quorate/server`
   }
 
   /**
@@ -284,13 +284,13 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
       term: result.term,
       consistency: result.wasLeaseMissing === true ? "linearizable" : consistency,
     });
-    return answerOf(result);
+    return unwrap(result);
   }
 
   #watch(call: Call, options: ClientWatchOptions = {}): AsyncGenerator {
     checkArgument(argumentSchemas.watch, "options", options);
     const onStatus = changesOfStatus(options.onStatus);
-    return new QueryWatch(this.#calls, call, { ...options, onStatus }).answers();
+    return new QueryWatch(this.#calls, call, { ...options, onStatus }).results();
   }
 
   /** Runs a change feed as a series of watches, which share one status. */

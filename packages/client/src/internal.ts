@@ -25,7 +25,7 @@ export {
   maxSilenceMs,
   streamFrame,
 } from "./protocol/http.ts";
-export { answerKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
+export { responseKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
 export type { ClientRequest } from "./protocol/requests.ts";
 export {
   decodeStreamRequest,

@@ -10,7 +10,7 @@ import { PendingCall } from "./pending-call.ts";
 import type { EncodedRequest } from "./protocol/requests.ts";
 
 /** A request that the caller sends itself, to the endpoints that the search selects. */
-export type LeaderSearch<Answer> = {
+export type LeaderSearch<Result> = {
   /** Names the request in errors. */
   readonly name: string;
   readonly endpoints: readonly string[];
@@ -21,11 +21,11 @@ export type LeaderSearch<Answer> = {
   /** The additional time for an attempt that is in flight after `timeoutMs`, in ms. */
   readonly graceMs: number;
   /** Makes one attempt. After a retryable `QuorateError`, the search may try another endpoint. */
-  readonly attempt: (endpoint: string, signal: AbortSignal) => Promise<Answer>;
+  readonly attempt: (endpoint: string, signal: AbortSignal) => Promise<Result>;
 };
 
-/** Resolves with the answer of the first attempt that succeeds. Rejects like a call of a client. */
-export async function searchLeader<Answer>(search: LeaderSearch<Answer>): Promise<Answer> {
+/** Resolves with the result of the first attempt that succeeds. Rejects like a call of a client. */
+export async function searchLeader<Result>(search: LeaderSearch<Result>): Promise<Result> {
   const calls = new SearchCalls(search);
   try {
     return await calls.run();
@@ -35,14 +35,14 @@ export async function searchLeader<Answer>(search: LeaderSearch<Answer>): Promis
 }
 
 /** Runs a single `PendingCall`, and passes each of its attempts to `LeaderSearch.attempt`. */
-class SearchCalls<Answer> extends ClientCalls {
-  readonly #search: LeaderSearch<Answer>;
+class SearchCalls<Result> extends ClientCalls {
+  readonly #search: LeaderSearch<Result>;
   readonly #call: PendingCall;
-  readonly #answer = Promise.withResolvers<Answer>();
+  readonly #result = Promise.withResolvers<Result>();
   /** The last error of a node, or else the last error of the network. */
   #error: QuorateError | undefined;
 
-  constructor(search: LeaderSearch<Answer>) {
+  constructor(search: LeaderSearch<Result>) {
     super(completeConnectOptions({ endpoints: search.endpoints }));
     const { name, hasEffect, timeoutMs, graceMs } = search;
     const effect = hasEffect ? "each time" : "none";
@@ -51,10 +51,10 @@ class SearchCalls<Answer> extends ClientCalls {
     this.#call = new PendingCall(this, kind, { timeoutMs: timeoutMs + graceMs });
   }
 
-  async run(): Promise<Answer> {
+  async run(): Promise<Result> {
     // The call needs a request to begin. `send` ignores the request, so any type will do.
     await this.#call.send({ type: "status" });
-    return this.#answer.promise;
+    return this.#result.promise;
   }
 
   override send(endpoint: string, _request: EncodedRequest, receiver: Receiver): Sent {
@@ -67,15 +67,15 @@ class SearchCalls<Answer> extends ClientCalls {
 
   async #attempt(endpoint: string, receiver: Receiver, signal: AbortSignal): Promise<void> {
     try {
-      this.#answer.resolve(await this.#search.attempt(endpoint, signal));
+      this.#result.resolve(await this.#search.attempt(endpoint, signal));
       const result = {
-        type: "answered",
-        answer: null,
+        type: "ok",
+        value: null,
         index: 0,
         term: 0,
         replayed: false,
       } as const;
-      receiver.onAnswer(encodeResult(result), undefined);
+      receiver.onResponse(encodeResult(result), undefined);
     } catch (error) {
       if (!isQuorateError(error)) {
         this.#call.end(error);

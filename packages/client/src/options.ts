@@ -69,7 +69,7 @@ export type ClientCallOptions = ClientRequestOptions & {
   readonly onResult?: (result: Pick<CallResult, "index" | "term" | "replayed">) => void;
 };
 
-/** Options of a query. By default it is linearizable, and the leader answers it. */
+/** Options of a query. By default it is linearizable, and the leader serves it. */
 export type ClientReadOptions = ClientRequestOptions &
   Partial<Omit<ReadConditions, "timeoutMs">> & {
     /**

@@ -2,7 +2,7 @@
 // one node, through `links/`. A round tries one node after the other, and follows redirects to the
 // leader. The call pauses between rounds, and retries them until its deadline.
 //
-// Start at `send`. Every attempt begins in `#ask`, and its response arrives in `onAnswer`.
+// Start at `send`. Every attempt begins in `#ask`, and its response arrives in `onResponse`.
 //
 // A slow attempt stays open while the next node is tried as well (a hedged request). That is safe
 // for a command, because the leader recognizes its identity: see `commands.ts`.
@@ -18,7 +18,7 @@ import {
   errorOf,
   markRetry,
 } from "@quorate/state/internal";
-import { missingClusterId, tooLarge, unreadableAnswer, withOutcome } from "./call-errors.ts";
+import { missingClusterId, tooLarge, unreadableResponse, withOutcome } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
 import type { Endpoints } from "./endpoints.ts";
 import { baseOf, type Receiver, type Sent } from "./links/link.ts";
@@ -34,7 +34,7 @@ import {
 export type CallKind = {
   /** Names the request in errors, such as `counters.add`. */
   readonly name: string;
-  /** True if only the leader answers. */
+  /** True if only the leader serves the request. */
   readonly needsLeader: boolean;
   /**
    * The effect of sending the request several times.
@@ -44,11 +44,11 @@ export type CallKind = {
    * - `each time`: every attempt may take effect, so an unknown outcome ends the call.
    */
   readonly effect: "none" | "once" | "each time";
-  /** The nodes that can answer the request. Default: the endpoints of the client. */
+  /** The nodes that can serve the request. Default: the endpoints of the client. */
   readonly endpoints?: Endpoints;
-  /** True if nodes of any cluster answer it. Its result does not bind the client to a cluster. */
+  /** True if nodes of any cluster serve it. Its result does not bind the client to a cluster. */
   readonly isForAnyCluster?: boolean;
-  /** True if the command was part of a bundle that got no answer. */
+  /** True if the command was part of a bundle that got no response. */
   readonly isRetry?: boolean;
 };
 
@@ -155,7 +155,7 @@ export class PendingCall {
     const hasWaited = this.waitsFor !== undefined || this.#attemptCount > 0;
     this.#ask(first, hasWaited ? undefined : this.startedAtMs);
     this.waitsFor = undefined;
-    // Spread the queries that any node can answer over all nodes.
+    // Spread the queries that any node can serve over all nodes.
     if (!needsLeader) this.#endpoints.putLast(first);
     return this.result;
   }
@@ -170,8 +170,8 @@ export class PendingCall {
     // The prerequisite has ended, and is about to continue or end this call.
     if (this.waitsFor?.isOver === true) return;
     if (nowMs >= this.deadlineMs) {
-      const unanswered = this.waitsFor ?? this;
-      this.end(unanswered.#timeoutError(nowMs));
+      const waiting = this.waitsFor ?? this;
+      this.end(waiting.#timeoutError(nowMs));
       return;
     }
     this.wakeAtMs = this.deadlineMs;
@@ -221,11 +221,11 @@ export class PendingCall {
   }
 
   /** Handles a response. An encoded error, such as a redirect, continues in `onFailure`. */
-  onAnswer(attempt: Attempt, answer: Uint8Array, clusterId: string | undefined): void {
+  onResponse(attempt: Attempt, response: Uint8Array, clusterId: string | undefined): void {
     if (this.isOver) return;
     let result: CallResult;
     try {
-      result = decodeResult(answer);
+      result = decodeResult(response);
     } catch (error) {
       this.onFailure(attempt, asFailure(error, attempt));
       return;
@@ -286,7 +286,7 @@ export class PendingCall {
     this.#errors.set(endpoint, error);
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (error.code === "QUORATE_POISON_COMMAND") this.#interruption = error;
-    // The first attempt has no time limit, and may still be answered.
+    // The first attempt has no time limit, and may still get a response.
     if (this.#interruption !== undefined && this.#attempts.open.length > 0) return;
     if (this.#interruption !== undefined || this.#isFinal(error)) {
       this.end(this.#interruption ?? error);
@@ -305,7 +305,7 @@ export class PendingCall {
     else this.#askNext({ isHedge: false });
   }
 
-  /** True if an attempt without an answer may have taken effect. */
+  /** True if an attempt without a response may have taken effect. */
   get #isOutcomeUnknown(): boolean {
     return this.#kind.effect !== "none" && this.#attempts.outcome !== "none";
   }
@@ -358,7 +358,7 @@ export class PendingCall {
   #onSessionEnded(attempt: Attempt, error: QuorateError): void {
     this.#attempts.ruleOut(attempt);
     this.identity?.release(true);
-    // If an earlier attempt took effect, its answer was discarded with the session.
+    // If an earlier attempt took effect, its result was discarded with the session.
     if (this.#isOutcomeUnknown || this.identity === undefined) this.end(error);
     else this.#renewAfterPause(attempt, error);
   }
@@ -416,7 +416,7 @@ export class PendingCall {
     return { kind: request.kind, content };
   }
 
-  /** Tries the next node. `isHedge` is true if an open attempt may still be answered. */
+  /** Tries the next node. `isHedge` is true if an open attempt may still get a response. */
   #askNext({ isHedge }: { readonly isHedge: boolean }): void {
     const { needsLeader } = this.#kind;
     const first = this.#endpoints.first(needsLeader);
@@ -483,7 +483,7 @@ export class PendingCall {
   /** Returns the error that describes all attempts. */
   #timeoutError(nowMs: number): QuorateError {
     const errors = [...(this.#errors?.values() ?? [])];
-    const silent = this.#attempts.open.map(({ endpoint }) => `${endpoint} has not answered yet`);
+    const silent = this.#attempts.open.map(({ endpoint }) => `${endpoint} has not responded yet`);
     const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
     const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attemptCount} attempts`;
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
@@ -510,8 +510,8 @@ class Attempt implements Receiver {
     this.endpoint = endpoint;
   }
 
-  onAnswer(answer: Uint8Array, clusterId: string | undefined): void {
-    this.#call.onAnswer(this, answer, clusterId);
+  onResponse(response: Uint8Array, clusterId: string | undefined): void {
+    this.#call.onResponse(this, response, clusterId);
   }
 
   onLost(error: QuorateError): void {
@@ -520,7 +520,7 @@ class Attempt implements Receiver {
 }
 
 function asFailure(error: unknown, { endpoint }: Attempt): QuorateError {
-  return isQuorateError(error) ? error : unreadableAnswer(endpoint, error);
+  return isQuorateError(error) ? error : unreadableResponse(endpoint, error);
 }
 
 /**

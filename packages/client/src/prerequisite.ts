@@ -1,17 +1,17 @@
-// A request that must be answered before other calls can be sent, such as the request that opens a
+// A request that must succeed before other calls can be sent, such as the request that opens a
 // session. All waiting calls share one such request.
 
-import { answerOf } from "@quorate/state/internal";
+import { unwrap } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
 import { type CallKind, PendingCall } from "./pending-call.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 
 type PrerequisiteParts = {
   readonly kind: CallKind;
-  /** Returns the request. `timeoutMs` is how long a node may take to answer it. */
+  /** Returns the request. `timeoutMs` is how long a node may take to respond to it. */
   readonly request: (timeoutMs: number) => ClientRequest;
   /** Called before the waiting calls continue. */
-  readonly onAnswer?: (answer: unknown) => void;
+  readonly onResult?: (value: unknown) => void;
 };
 
 export class Prerequisite {
@@ -27,7 +27,7 @@ export class Prerequisite {
   }
 
   /**
-   * Calls `retry` when the request is answered, or ends `pending` with the error of the request.
+   * Calls `retry` when the request succeeds, or ends `pending` with the error of the request.
    *
    * `retry` is also called if the request has timed out and `pending` has time left. It must then
    * call `wait` again.
@@ -44,12 +44,12 @@ export class Prerequisite {
   }
 
   async #ask(call: PendingCall): Promise<void> {
-    const { request, onAnswer } = this.#parts;
+    const { request, onResult } = this.#parts;
     let failure: unknown;
     try {
       const result = await call.send(request(Math.max(0, call.leftMs)));
-      const answer = answerOf(result);
-      onAnswer?.(answer);
+      const value = unwrap(result);
+      onResult?.(value);
     } catch (error) {
       failure = error;
     }

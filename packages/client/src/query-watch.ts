@@ -1,17 +1,17 @@
 // One watch of a client, as an async iterable. It moves to another node if its node fails, and
-// buffers only the latest answer.
+// buffers only the latest result.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Data, isSameData } from "@quorate/state";
-import { answerOf, type Call, decodeResult, encodeCall } from "@quorate/state/internal";
+import { unwrap, type Call, decodeResult, encodeCall } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";
 import { encodeRequest, markReadAsRetry } from "./protocol/requests.ts";
 
-/** The bounds of the time that a node has for the first answer, before the next node is tried. */
-const FIRST_ANSWER = { minMs: 2000, maxMs: 16_000 };
+/** The bounds of the time that a node has for the first result, before the next node is tried. */
+const FIRST_RESULT = { minMs: 2000, maxMs: 16_000 };
 
 /** A period in which no node serves the watch. */
 type Outage = {
@@ -21,21 +21,21 @@ type Outage = {
   silences: number;
 };
 
-/** The answers of a watch include every write that was acknowledged before its first `next`. */
+/** The results of a watch include every write that was acknowledged before its first `next`. */
 export class QueryWatch implements Receiver {
   readonly #calls: ClientCalls;
   readonly #call: Call;
   readonly #options: ClientWatchOptions;
   readonly #query: Uint8Array;
-  /** The index of the latest answer. The next node must have reached it. */
+  /** The index of the latest result. The next node must have reached it. */
   #index: number;
-  #latest: { readonly answer: unknown } | undefined;
+  #latest: { readonly value: unknown } | undefined;
   #ending: { readonly error: unknown } | undefined;
   #changed = Promise.withResolvers<void>();
   #endpoint = "";
   #sent: Sent | undefined;
   #cancelTimer = (): void => {};
-  /** Undefined while a node answers. */
+  /** Undefined while a node responds. */
   #outage: Outage | undefined;
   readonly #stop = (): void => this.#end(this.#calls.failure);
 
@@ -48,11 +48,11 @@ export class QueryWatch implements Receiver {
   }
 
   /**
-   * Yields the current answer, and then each answer that differs. Ends when the signal is aborted
+   * Yields the current result, and then each result that differs. Ends when the signal is aborted
    * or the client is closed. Throws `QUORATE_CLUSTER_CHANGED` if the client reaches another
    * cluster.
    */
-  async *answers(): AsyncGenerator {
+  async *results(): AsyncGenerator {
     const { signal } = this.#options;
     const { watches, isClosed, failure } = this.#calls;
     if (signal?.aborted === true) return;
@@ -67,26 +67,26 @@ export class QueryWatch implements Receiver {
         this.#changed = Promise.withResolvers();
         if (this.#ending?.error !== undefined) rethrowAtCaller(this.#ending.error);
         if (this.#ending !== undefined) return;
-        // The reader gets a copy. It may change that copy, and the next answer is compared with the
+        // The reader gets a copy. It may change that copy, and the next result is compared with the
         // original.
-        yield structuredClone(this.#latest?.answer);
+        yield structuredClone(this.#latest?.value);
       }
     } finally {
       this.#stop();
     }
   }
 
-  onAnswer(bytes: Uint8Array, clusterId: string | undefined): void {
+  onResponse(bytes: Uint8Array, clusterId: string | undefined): void {
     try {
       const result = decodeResult(bytes);
       this.#calls.checkCluster(clusterId, this.#endpoint);
-      const answer = answerOf(result);
+      const value = unwrap(result);
       this.#cancelTimer();
       this.#outage = undefined;
       this.#index = result.index;
       // The casts are safe, because `decodeResult` returns only `Data`.
-      if (this.#latest === undefined || !isSameData(this.#latest.answer as Data, answer as Data)) {
-        this.#latest = { answer };
+      if (this.#latest === undefined || !isSameData(this.#latest.value as Data, value as Data)) {
+        this.#latest = { value };
         this.#changed.resolve();
       }
       this.#report({ isCurrent: true });
@@ -150,15 +150,15 @@ export class QueryWatch implements Receiver {
     const outage = this.#currentOutage();
     // The query may have blocked the previous node, so the next node runs it under a time limit.
     const request = outage.attempts === 0 ? first : markReadAsRetry(first);
-    // If all nodes are too slow, a fixed limit would abandon every attempt before its answer.
+    // If all nodes are too slow, a fixed limit would abandon every attempt before its result.
     const rounds = Math.floor(outage.silences / endpoints.order.length);
-    const limitMs = Math.min(FIRST_ANSWER.minMs * 2 ** rounds, FIRST_ANSWER.maxMs);
+    const limitMs = Math.min(FIRST_RESULT.minMs * 2 ** rounds, FIRST_RESULT.maxMs);
     const silentAtMs = clock.now() + limitMs;
     this.#endpoint = watchStream.endpoint ?? endpoints.first(false);
     this.#cancelTimer = clock.schedule(silentAtMs, () => {
       outage.sinceMs += clock.now() - silentAtMs;
       outage.silences += 1;
-      this.onLost(lost(this.#endpoint, `no answer within ${limitMs} ms`, "none"));
+      this.onLost(lost(this.#endpoint, `no response within ${limitMs} ms`, "none"));
     });
     try {
       this.#sent = this.#calls.send(this.#endpoint, request, this);
@@ -176,7 +176,7 @@ export class QueryWatch implements Receiver {
 
   #end(error: unknown): void {
     this.#ending ??= { error };
-    // The `finally` of `answers` is not sufficient, because the reader may never call `next` again.
+    // The `finally` of `results` is not sufficient, because the reader may never call `next` again.
     this.#calls.watches.delete(this.#stop);
     this.#options.signal?.removeEventListener("abort", this.#stop);
     this.#leaveNode();

@@ -21,7 +21,7 @@ type Shop = {
   };
 };
 
-test("names, inputs and answers have the types of the state", () => {
+test("names, inputs and results have the types of the state", () => {
   const client = connect<Shop>({ endpoints: ["http://a"] });
   expectTypeOf(client.call.counters.add)
     .parameter(0)
@@ -74,7 +74,7 @@ test("where there are no sockets, calls reject with the reason", async () => {
   await expect(client.watch.counters.get("hits").next()).rejects.toThrow("no sockets");
 });
 
-/** The channel to a node that never answers. */
+/** The channel to a node that never responds. */
 const channel = {
   write: () => true,
   end() {},
@@ -106,7 +106,7 @@ test("a command that waits for the session of an earlier one ends at its own dea
     client.call.counters.add({ name: "hits", by: 1 }, { timeoutMs: 100 }),
   );
   await expect(hurried).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE", outcome: "none" });
-  await expect(hurried).rejects.toThrow("tcp://a:1 has not answered yet");
+  await expect(hurried).rejects.toThrow("tcp://a:1 has not responded yet");
   expect(clock.now()).toBeLessThan(200);
 });
 
@@ -136,7 +136,7 @@ test("an open watch does not keep a client in memory that nothing else refers to
 });
 
 /**
- * Reads one answer, aborts the watch and does not ask for its end. Returns the input, which only
+ * Reads one response, aborts the watch and does not ask for its end. Returns the input, which only
  * the watch refers to.
  */
 async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>> {
@@ -147,9 +147,9 @@ async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>>
   return new WeakRef(input);
 }
 
-test("a client does not keep a watch that was aborted between two answers", async () => {
-  const answer = encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 });
-  const frame = streamFrame(encodeWatchFrame({ id: 1, digest: "seven", answer }));
+test("a client does not keep a watch that was aborted between two responses", async () => {
+  const encoded = encodeResult({ type: "ok", index: 1, term: 1, replayed: false, value: 7 });
+  const frame = streamFrame(encodeWatchFrame({ id: 1, digest: "seven", response: encoded }));
   const fetch = async () => new Response(frame, { headers: { "content-type": contentType } });
   await using client = connect<Shop>({
     endpoints: ["http://a:1"],
@@ -163,7 +163,7 @@ test("a client does not keep a watch that was aborted between two answers", asyn
 });
 
 describe("over HTTP", () => {
-  const answering = (respond: () => Response, clusterId: string | null = "5f0c2a9e41d7b386") => {
+  const responding = (respond: () => Response, clusterId: string | null = "5f0c2a9e41d7b386") => {
     const clock = new VirtualClock({ idleTurns: 50 });
     const requests: string[] = [];
     const fetch = async (url: string): Promise<Response> => {
@@ -181,7 +181,7 @@ describe("over HTTP", () => {
   };
 
   test("a response that is not from a node ends the call, with an unknown outcome if its status is a success", async () => {
-    const { client, requests } = answering(() => new Response("<h1>Log in</h1>"));
+    const { client, requests } = responding(() => new Response("<h1>Log in</h1>"));
     const error = {
       code: "QUORATE_RESPONSE_INVALID",
       outcome: "unknown",
@@ -192,13 +192,13 @@ describe("over HTTP", () => {
   });
 
   test("a rejecting status guarantees that the call had no effect", async () => {
-    const { client } = answering(() => new Response("", { status: 403 }));
+    const { client } = responding(() => new Response("", { status: 403 }));
     const error = { code: "QUORATE_RESPONSE_INVALID", outcome: "none" };
     await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject(error);
   });
 
   test("the error of a proxy is retried until the time is over", async () => {
-    const { client, requests, clock } = answering(() => new Response("", { status: 502 }));
+    const { client, requests, clock } = responding(() => new Response("", { status: 502 }));
     const error = {
       code: "QUORATE_PROPOSAL_TIMEOUT",
       outcome: "unknown",
@@ -210,22 +210,22 @@ describe("over HTTP", () => {
   });
 
   test("a first command that was never sent has no effect, whatever a proxy responds", async () => {
-    const { client, clock } = answering(() => new Response("", { status: 502 }), null);
+    const { client, clock } = responding(() => new Response("", { status: 502 }), null);
     const call = clock.settle(client.call.counters.add({ name: "hits", by: 1 }));
     await expect(call).rejects.toMatchObject({ code: "QUORATE_RESPONSE_INVALID", outcome: "none" });
   });
 
   test("no command is sent through a proxy that removes the cluster id", async () => {
-    const answer = encodeResult({
-      type: "answered",
+    const encoded = encodeResult({
+      type: "ok",
       index: 1,
       term: 1,
       replayed: false,
-      answer: 7,
+      value: 7,
     });
     const headers = { "content-type": contentType };
-    const { client, requests } = answering(
-      () => new Response(new Uint8Array(answer), { headers }),
+    const { client, requests } = responding(
+      () => new Response(new Uint8Array(encoded), { headers }),
       null,
     );
     const error = { outcome: "none", hint: expect.stringContaining("Raft-Cluster-Id") };

@@ -51,7 +51,7 @@ describe("requests", () => {
     expect(decodeRequest(encoded)).toEqual(request);
   });
 
-  test("a linearizable query that followers may answer has the flag 128", () => {
+  test("a linearizable query that followers may serve has the flag 128", () => {
     const query = {
       type: "query",
       call,
@@ -64,7 +64,7 @@ describe("requests", () => {
   test.each([
     ["of an unknown kind", 8, ""],
     ["with a cluster id of 129 bytes", 7, "61".repeat(129)],
-    ["of the kind of answers", 0, ""],
+    ["of the kind of responses", 0, ""],
     ["without conditions", 2, "00"],
     ["with an unknown consistency", 2, `03${"00".repeat(24)}`],
     ["with a fraction as index", 2, `00${double(0.5)}${"00".repeat(16)}`],
@@ -77,7 +77,7 @@ describe("requests", () => {
 
 describe("messages", () => {
   test("a message is its length, the id, the kind and the content", () => {
-    const writer = new MessageWriter("answers");
+    const writer = new MessageWriter("responses");
     writer.add(3, 0, Uint8Array.of(0xaa, 0xbb));
     expect(hex(writer.take().subarray(20))).toBe(`0000000b${double(3)}00aabb`);
   });
@@ -110,10 +110,10 @@ describe("messages", () => {
 });
 
 describe("streams over HTTP", () => {
-  test("answers arrive whole, however the stream is cut, and empty frames are left out", () => {
-    const answers = fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 10 });
+  test("responses arrive whole, however the stream is cut, and empty frames are left out", () => {
+    const responses = fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 10 });
     fc.assert(
-      fc.property(answers, fc.integer({ min: 1, max: 50 }), (sent, chunkBytes) => {
+      fc.property(responses, fc.integer({ min: 1, max: 50 }), (sent, chunkBytes) => {
         const reader = new StreamReader(300);
         const stream = Buffer.concat(sent.map(streamFrame));
         const received = [];
@@ -125,7 +125,7 @@ describe("streams over HTTP", () => {
     );
   });
 
-  test("an answer beyond the limit is rejected when its length arrives", () => {
+  test("a response beyond the limit is rejected when its length arrives", () => {
     const rejected = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
     expect(() => new StreamReader(300).push(Uint8Array.of(0, 0, 1, 45))).toThrow(rejected);
   });

@@ -19,12 +19,12 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
     retryable: true,
     details: { address: "leader:1" },
   });
-  const answer = encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: {} });
+  const encoded = encodeResult({ type: "ok", index: 1, term: 1, replayed: false, value: {} });
   let received: string | null = null;
   const fetch: ConnectOptions["fetch"] = (url, { headers }) => {
     const isLeader = url.includes("//leader");
     if (isLeader) received = new Headers(headers).get("authorization");
-    const body = new Uint8Array(isLeader ? answer : encodeFailure(redirect));
+    const body = new Uint8Array(isLeader ? encoded : encodeFailure(redirect));
     return Promise.resolve(
       new Response(body, {
         headers: { "content-type": contentType, [clusterIdHeader]: "5f0c2a9e41d7b386" },

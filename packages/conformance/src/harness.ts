@@ -139,8 +139,8 @@ export function assertCode(cause: unknown, code: string, what: string): void {
 export async function failureOf(
   promise: Promise<unknown>,
 ): Promise<{ readonly reason: unknown } | undefined> {
-  const [outcome] = await Promise.allSettled([promise]);
-  return outcome.status === "rejected" ? outcome : undefined;
+  const [result] = await Promise.allSettled([promise]);
+  return result.status === "rejected" ? result : undefined;
 }
 
 /**

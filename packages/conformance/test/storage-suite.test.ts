@@ -26,7 +26,7 @@ type Disk = {
 /** The defects that a test can select. */
 type Mistake =
   | "none"
-  | "answers that it is durable"
+  | "claims that it is durable"
   | "initialises twice"
   | "forgets the metadata"
   | "drops metadata in flight when it closes"
@@ -72,7 +72,7 @@ class ArrayStorage implements LogStorage {
   constructor(disk: Disk, mistake: Mistake) {
     this.#disk = disk;
     this.#mistake = mistake;
-    this.supports = { durable: mistake === "answers that it is durable" };
+    this.supports = { durable: mistake === "claims that it is durable" };
   }
 
   async load(): ReturnType<LogStorage["load"]> {
@@ -275,7 +275,7 @@ async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
 
 /** The law that each mistake breaks. */
 const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
-  { mistake: "answers that it is durable", law: "reports the expected guarantees" },
+  { mistake: "claims that it is durable", law: "reports the expected guarantees" },
   { mistake: "initialises twice", law: "a second identity is rejected" },
   {
     mistake: "forgets the metadata",

@@ -318,7 +318,7 @@ const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
     law: "delivers every message exactly once while there are no failures, in any order",
   },
   { mistake: "delivers inside send", law: "never delivers inside a call of send" },
-  { mistake: "delivers nothing to n1", law: "can be answered from inside a delivery" },
+  { mistake: "delivers nothing to n1", law: "can respond from inside a delivery" },
   {
     mistake: "cannot carry its largest message",
     law: "delivers a message of the declared maximum size, and control messages after it",

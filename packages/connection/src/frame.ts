@@ -10,7 +10,7 @@ import { BytePool, checkArgument, crc32, schema } from "@quorate/contracts/adapt
 
 /**
  * The type of a frame. Members send `message` frames to each other. Clients send `requests`, and
- * receive `answers`.
+ * receive `responses`.
  */
 export type FrameType = (typeof frameTypes)[number];
 
@@ -23,7 +23,7 @@ const frameTypes = [
   "ping",
   "alive",
   "requests",
-  "answers",
+  "responses",
 ] as const;
 
 /** The version of the frame format and of the handshake. */

@@ -11,13 +11,13 @@ import type { CommittedCommand } from "./state-machine.ts";
  * continues to use `snapshots`. While `persist` is in progress, the node may call every method
  * except `persist`.
  */
-export type DurableStateMachine<Query, Answer, Result> = {
+export type DurableStateMachine<Query, QueryResult, Result> = {
   /**
    * Applies the commands in order and returns one result for each command. An error stops the node.
    */
   apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
-  /** Answers a query from the current state, without changing the state. */
-  query(query: Query): Answer;
+  /** Serves a query from the current state, without changing the state. */
+  query(query: Query): QueryResult;
   /**
    * Makes the state at the time of this call durable, as the latest snapshot in `snapshots`. The
    * node then compacts its log. `position` identifies the last applied entry.

@@ -30,7 +30,7 @@ export type EngineRun = {
   /**
    * The encoded result or rejection. The call layer may keep these bytes, so they must not change.
    */
-  readonly outcome: Uint8Array;
+  readonly completion: Uint8Array;
   /** The number of revisions that the call has used: 0 if it wrote nothing. */
   readonly revisions: number;
   /**
@@ -40,7 +40,7 @@ export type EngineRun = {
   readonly dependsOnRelease?: boolean;
   /**
    * True for a call that has no effect yet, such as a statement of an open transaction. Its caller
-   * receives the outcome at once. The outcome is not logged, so the engine must recognise a
+   * receives the completion at once. The completion is not logged, so the engine must recognise a
    * retry of the call itself.
    */
   readonly isProvisional?: boolean;
@@ -69,7 +69,7 @@ export type SnapshotParts = {
  * leader calls `run` for each call of an effect batch, `seal` to get the effects for the log, and
  * `confirm` when that entry is committed. Followers pass the same effects to `apply`.
  */
-export type Engine<Query = never, Answer = unknown> = {
+export type Engine<Query = never, Result = unknown> = {
   /**
    * Returns true if a call must wait, for example for a write lock. The leader keeps such calls in
    * their order, and meanwhile runs other calls.
@@ -78,7 +78,7 @@ export type Engine<Query = never, Answer = unknown> = {
   /** True if a time limit may end `run` at an arbitrary point. */
   readonly canBeInterrupted: boolean;
   /**
-   * Runs a call on top of all pending writes. A failure of the call is returned as its outcome.
+   * Runs a call on top of all pending writes. A failure of the call is returned as its completion.
    * `limitMs` is the time for which the caller allows the call to block the leader, if it sets one.
    */
   run(request: Uint8Array, context: EngineContext, limitMs?: number): EngineRun;
@@ -107,9 +107,9 @@ export type Engine<Query = never, Answer = unknown> = {
    */
   seal(): Uint8Array | undefined;
   /**
-   * True while the effects of the last call need more than one further `seal`. The outcome of that
-   * call is logged with the last part, and only that part may make the effects visible. The engine
-   * blocks all calls until it has sealed that part.
+   * True while the effects of the last call need more than one further `seal`. The completion of
+   * that call is logged with the last part, and only that part may make the effects visible. The
+   * engine blocks all calls until it has sealed that part.
    */
   readonly hasBacklog: boolean;
   /** Commits the oldest sealed effects, even if they are empty. */
@@ -124,8 +124,8 @@ export type Engine<Query = never, Answer = unknown> = {
    * during this call.
    */
   apply(effects: Uint8Array): void | Promise<void>;
-  /** Answers a query from the committed state. */
-  read(query: Query, context: EngineContext): Answer;
+  /** Serves a query from the committed state. */
+  read(query: Query, context: EngineContext): Result;
   /**
    * Returns the committed state at the time of this call. The chunks are produced on demand, while
    * the state continues to change. Members with equal states return equal chunks.

@@ -24,15 +24,15 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  * so does every other server that applies the command. Throw a `QuorateError` to give that failure
  * its own code and remedy.
  */
-export type StateMachine<Query, Answer, Result> = {
+export type StateMachine<Query, QueryResult, Result> = {
   /**
    * Applies the commands in order and returns one result for each command. It may depend only on
    * the state and the commands: not on a clock or random numbers. If it returns a promise, queries
    * wait for that promise.
    */
   apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
-  /** Answers a query from the current state, without changing the state. */
-  query(query: Query): Answer;
+  /** Serves a query from the current state, without changing the state. */
+  query(query: Query): QueryResult;
   /**
    * Returns the complete current state. Servers that have applied the same commands must return
    * equal bytes.

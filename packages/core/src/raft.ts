@@ -15,7 +15,7 @@ import {
 import type {
   ChangeResult,
   IgnoredReason,
-  ProposalOutcome,
+  ProposalStatus,
   ProposeResult,
   ReadIndexResult,
   Ready,
@@ -37,7 +37,7 @@ import {
   announceCommit,
   commitReported,
   onEntriesForApply,
-  outcomeOf,
+  proposalStatus,
   takeCommitted,
 } from "./rules/commit.ts";
 import {
@@ -199,9 +199,9 @@ export class Raft {
     this.#input(undefined, (server) => server.commitNotices.onReported(server, entry));
   }
 
-  /** Returns the outcome of a proposal that this server accepted. */
-  outcomeOf(proposal: EntryId): ProposalOutcome {
-    return outcomeOf(this.#server, proposal);
+  /** Returns the status of a proposal that this server accepted. */
+  proposalStatus(proposal: EntryId): ProposalStatus {
+    return proposalStatus(this.#server, proposal);
   }
 
   /** Passes in the result of a `LogRead`: at least one entry, consecutive from its first index. */
@@ -218,7 +218,7 @@ export class Raft {
   // Reads
 
   /**
-   * Requests the index that the state machine must have applied to answer a linearizable read. With
+   * Requests the index that the state machine must have applied to serve a linearizable read. With
    * `forward`, a follower requests that index from its leader. Thesis 6.4.
    */
   readIndex({ forward = false }: { readonly forward?: boolean } = {}): ReadIndexResult {
@@ -229,7 +229,7 @@ export class Raft {
   }
 
   /**
-   * Returns the index that the state machine must have applied to answer a lease read at `now`.
+   * Returns the index that the state machine must have applied to serve a lease read at `now`.
    * Returns undefined without a valid lease: use a linearizable read then. Thesis 6.4.1.
    *
    * After computing the result, call this again with the current time. Discard the result if the

@@ -210,7 +210,7 @@ function explainCandidate(
   const rejected = list(voters.filter((voter) => votes.get(voter) === false));
   const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
   const verdict = tallyVotes(server, votes) === "lost" ? " It can no longer win." : "";
-  const responses = `Granted: ${granted}. Rejected: ${rejected}. No answer: ${silent}.`;
+  const responses = `Granted: ${granted}. Rejected: ${rejected}. No response: ${silent}.`;
   return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
 }
 

@@ -175,7 +175,7 @@ describe("an idle leader", () => {
     expect(lead(idleLeader(options), 1000)).toHaveLength(20);
   });
 
-  test("repeats heartbeats that a peer has not answered", () => {
+  test("repeats heartbeats that a peer has not acknowledged", () => {
     expect(lead(idleLeader(), 1500, ["n2"]).length).toBeGreaterThan(10);
   });
 

@@ -15,7 +15,7 @@ function heartbeat(server: LoneServer, from = "n2", term = 1): readonly Message[
   return server.tell({ type: "heartbeatRequest", from, term, commitIndex: 0, round: 1 });
 }
 
-function questions(messages: readonly Message[]): readonly ReadIndexRequest[] {
+function requestsIn(messages: readonly Message[]): readonly ReadIndexRequest[] {
   return messages.filter((message) => message.type === "readIndexRequest");
 }
 
@@ -46,9 +46,9 @@ describe("at a follower", () => {
   test("all reads of a turn share one request, and its response confirms them all", () => {
     const server = follower();
     const reads = [1, 2, 3].map(() => server.raft.readIndex({ forward: true }));
-    const asked = questions(server.messages());
+    const asked = requestsIn(server.messages());
     expect(asked).toHaveLength(1);
-    server.raft.step({ ...answerTo(asked), index: 7 }, server.now);
+    server.raft.step({ ...responseTo(asked), index: 7 }, server.now);
     const readIds = reads.flatMap((read) => (read.accepted ? [read.readId] : []));
     expect(server.raft.ready().confirmedReads).toEqual(
       readIds.map((readId) => ({ readId, index: 7 })),
@@ -58,20 +58,20 @@ describe("at a follower", () => {
   test("reads that come later wait for a request of their own, because an earlier read index may be too low", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
-    const first = questions(server.messages());
+    const first = requestsIn(server.messages());
     server.raft.readIndex({ forward: true });
-    expect(questions(server.messages())).toEqual([]);
-    server.raft.step({ ...answerTo(first), index: 3 }, server.now);
+    expect(requestsIn(server.messages())).toEqual([]);
+    server.raft.step({ ...responseTo(first), index: 3 }, server.now);
     const { confirmedReads, messages } = server.ready();
     expect(confirmedReads).toHaveLength(1);
-    expect(questions(messages)).toHaveLength(1);
+    expect(requestsIn(messages)).toHaveLength(1);
   });
 
   test("the response to another request confirms nothing", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
-    const asked = questions(server.messages());
-    const other = { ...answerTo(asked), requestId: 1, index: 9 };
+    const asked = requestsIn(server.messages());
+    const other = { ...responseTo(asked), requestId: 1, index: 9 };
     expect(server.raft.step(other, server.now)).toEqual({
       handled: false,
       reason: "staleResponse",
@@ -82,13 +82,13 @@ describe("at a follower", () => {
   test("the request is repeated after a heartbeat, in case it was lost", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
-    const [first] = questions(server.messages());
-    expect(questions(heartbeat(server)), "not more often than heartbeats come").toEqual([]);
+    const [first] = requestsIn(server.messages());
+    expect(requestsIn(heartbeat(server)), "not more often than heartbeats come").toEqual([]);
     server.wait(50);
-    expect(questions(heartbeat(server))).toEqual([first]);
+    expect(requestsIn(heartbeat(server))).toEqual([first]);
   });
 
-  test("reads end when the leader does not answer for two election timeouts", () => {
+  test("reads end when the leader does not respond for two election timeouts", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     server.messages();
@@ -102,7 +102,7 @@ describe("at a follower", () => {
       { type: "heartbeatRequest", from: "n2", to: "n1", term: 1, commitIndex: 0, round: 1 },
       server.now,
     );
-    expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "unanswered" }]);
+    expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "noResponse" }]);
   });
 
   test("reads end when another server leads", () => {
@@ -116,12 +116,12 @@ describe("at a follower", () => {
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "leaderChanged" }]);
   });
 
-  test("reads end when the leader says that it cannot answer", () => {
+  test("reads end when the leader says that it cannot respond", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
-    const asked = questions(server.messages());
-    server.raft.step(answerTo(asked), server.now);
-    expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "unanswered" }]);
+    const asked = requestsIn(server.messages());
+    server.raft.step(responseTo(asked), server.now);
+    expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "noResponse" }]);
   });
 
   test("a read over the limit of those that wait is rejected as busy", () => {
@@ -136,17 +136,17 @@ describe("at a follower", () => {
 });
 
 describe("at the leader", () => {
-  const question = { type: "readIndexRequest", from: "n3", term: 1, requestId: 77 } as const;
+  const request = { type: "readIndexRequest", from: "n3", term: 1, requestId: 77 } as const;
 
   test("among three voters, the response is the only message", () => {
-    expect(leader().tell(question)).toEqual([
+    expect(leader().tell(request)).toEqual([
       { type: "readIndexResponse", from: "n1", to: "n3", term: 1, requestId: 77, index: 1 },
     ]);
   });
 
   test.each([0, 2])("a request of term %i waits until a majority confirms term 1", (term) => {
     const server = leader();
-    const asked = server.tell({ ...question, term });
+    const asked = server.tell({ ...request, term });
     expect(asked.filter(({ type }) => type === "readIndexResponse")).toEqual([]);
     const round = asked.findLast((message) => message.type === "heartbeatRequest")?.round ?? 0;
     const said = server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round });
@@ -162,16 +162,16 @@ describe("at the leader", () => {
 
   test("a request from a server that is not a member is ignored", () => {
     const server = leader();
-    expect(server.raft.step({ ...question, from: "n9", to: "n1" }, server.now)).toEqual({
+    expect(server.raft.step({ ...request, from: "n9", to: "n1" }, server.now)).toEqual({
       handled: false,
       reason: "unknownSender",
     });
   });
 
-  test("a request beyond the limit is answered without an index", () => {
+  test("a request beyond the limit gets a response without an index", () => {
     const server = leader({ maxPendingReads: 1 });
     server.raft.readIndex();
-    expect(server.tell(question)).toContainEqual({
+    expect(server.tell(request)).toContainEqual({
       type: "readIndexResponse",
       from: "n1",
       to: "n3",
@@ -180,9 +180,9 @@ describe("at the leader", () => {
     });
   });
 
-  test("a server that does not lead answers without an index", () => {
+  test("a server that does not lead responds without an index", () => {
     const server = follower();
-    expect(server.tell(question)).toMatchObject([
+    expect(server.tell(request)).toMatchObject([
       { type: "readIndexResponse", to: "n3", requestId: 77 },
     ]);
   });
@@ -200,7 +200,7 @@ test("a follower that was cut off with the old leader gets no index from it", ()
   expect(cluster.rejectedReads(near)).toHaveLength(1);
 });
 
-function answerTo(asked: readonly ReadIndexRequest[]) {
+function responseTo(asked: readonly ReadIndexRequest[]) {
   const requestId = asked[0]?.requestId ?? -1;
   return { type: "readIndexResponse", from: "n2", to: "n1", term: 1, requestId } as const;
 }

@@ -251,7 +251,7 @@ test("the response to a snapshot chunk reaches the driver, but only while a snap
   server.raft.step({ ...rejection, hintIndex: 1, hintTerm: 1 }, server.now);
   expect(server.raft.ready().snapshotNeeded).toEqual(["n3"]);
   expect(server.raft.step(progress, server.now)).toEqual({ handled: true });
-  expect(server.raft.ready().snapshotAnswers).toEqual([progress]);
+  expect(server.raft.ready().snapshotResponses).toEqual([progress]);
 });
 
 test("a message for another server, or with the receiver's own id as sender, is ignored", () => {

@@ -127,7 +127,7 @@ test("a candidate that has lost explains that it cannot win", () => {
   }
   expect(server.raft.explain()).toBe(
     "n1 requests votes for term 1: needs 2 of 3 votes.\n" +
-      "Granted: n1. Rejected: n2, n3. No answer: none. It can no longer win.",
+      "Granted: n1. Rejected: n2, n3. No response: none. It can no longer win.",
   );
 });
 

@@ -91,7 +91,7 @@ describe("the explanation", () => {
     raft.campaign();
     expect(raft.explain()).toBe(
       "n1 requests pre-votes for term 2: needs 2 of 3 old and 1 of 1 new votes.\n" +
-        "Granted: n1. Rejected: none. No answer: n2, n3.",
+        "Granted: n1. Rejected: none. No response: n2, n3.",
     );
   });
 
@@ -100,7 +100,7 @@ describe("the explanation", () => {
     raft.campaign();
     expect(raft.explain()).toBe(
       "n1 requests votes for term 1: needs 2 of 3 votes.\n" +
-        "Granted: none. Rejected: none. No answer: n2, n3.",
+        "Granted: none. Rejected: none. No response: n2, n3.",
     );
   });
 });

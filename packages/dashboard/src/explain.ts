@@ -61,7 +61,7 @@ const english = {
     `${id} had ${votes} of ${voters}: a majority. Its log was at least as new as each voter's.`,
   allVotes: (id: string, voters: number) =>
     `${id} had all ${voters} votes. The first election of a cluster needs every vote.`,
-  noAnswer: (id: string) => `${id} had not answered.`,
+  noResponse: (id: string) => `${id} had not responded.`,
   rejected: (id: string, reason: string) => `${id} rejected: ${reason}.`,
   rejections: new Map([
     ["olderTerm", "it was in a later term"],
@@ -116,7 +116,7 @@ const texts = translated(english, {
   majority: (id, votes, voters) =>
     `${id} 得到 ${voters} 票中的 ${votes} 票，已过半数。它的日志至少和每个投票者的一样新。`,
   allVotes: (id, voters) => `${id} 得到全部 ${voters} 票。集群的首次选举需要全票。`,
-  noAnswer: (id) => `${id} 当时没有回应。`,
+  noResponse: (id) => `${id} 当时没有回应。`,
   rejected: (id, reason) => `${id} 拒绝投票：${reason}。`,
   rejections: new Map([
     ["olderTerm", "它的任期更高"],
@@ -240,7 +240,7 @@ function firstWriteStep({ writes, wonAtMs, committedAtMs }: Election): Step {
 
 function whyNoVote(id: string, { rejections }: Election): string {
   const rejection = rejections.findLast(({ from }) => from === id);
-  if (rejection === undefined) return texts().noAnswer(id);
+  if (rejection === undefined) return texts().noResponse(id);
   return texts().rejected(id, texts().rejections.get(rejection.reason ?? "") ?? texts().noReason);
 }
 
@@ -299,7 +299,7 @@ export function lengthOf({ fromMs, untilMs }: Period): string {
  * Returns how long writes paused and, in the demo, how many were lost. Only clients can count lost
  * writes, so the page of a node reports only the pause.
  */
-export function outcomeOf(election: Election): string | undefined {
+export function impactOf(election: Election): string | undefined {
   const { writes, isFirst } = election;
   const pause = pauseOf(election);
   if (pause === undefined) return isFirst || writes === null ? undefined : texts().unknownPause;
@@ -314,7 +314,7 @@ export function describeElection(election: Election): string {
   const parts = [causeOf(election)];
   if (asked.length > 0) parts.push(texts().asked(leaderId, formatList(asked)));
   parts.push(votesOf(election));
-  const outcome = outcomeOf(election);
-  if (outcome !== undefined) parts.push(outcome);
+  const impact = impactOf(election);
+  if (impact !== undefined) parts.push(impact);
   return parts.join("; ");
 }

@@ -1,6 +1,6 @@
 // The page of any node says only what that node and its leader have reported.
 import { expect, test } from "vitest";
-import { outcomeOf, pauseOf, stepsOf, stepsWithoutLeader } from "../src/explain.ts";
+import { impactOf, pauseOf, stepsOf, stepsWithoutLeader } from "../src/explain.ts";
 import { headlineOf } from "../src/headline.ts";
 import { History } from "../src/history.ts";
 import { addPast, pictureOf } from "../src/node-picture.ts";
@@ -101,11 +101,11 @@ test("an election is shown on the viewer's clock", () => {
 test("a pause that the winner has not measured is unknown, and the node tells its own view", () => {
   const killed = { ...election, disconnectedAtMs: 80_110, pauseMs: 790 };
   expect(stepsOf(killed)[0]).toMatchObject({ atMs: 80_110, text: "The connection to n2 closed" });
-  expect(outcomeOf(killed)).toBe("writes paused for 790 ms");
-  expect(outcomeOf({ ...killed, pauseMs: undefined })).toBe(
+  expect(impactOf(killed)).toBe("writes paused for 790 ms");
+  expect(impactOf({ ...killed, pauseMs: undefined })).toBe(
     "this node had no leader for 900 ms; the pause of writes is unknown",
   );
-  expect(outcomeOf({ ...election, leaderless: undefined })).toBe("the pause of writes is unknown");
+  expect(impactOf({ ...election, leaderless: undefined })).toBe("the pause of writes is unknown");
 });
 
 test("an outage stays in the chart if a restarted node ends it", () => {
@@ -166,7 +166,7 @@ test("a wiped node is not described as a cluster", () => {
 
 test("the page explains a missing initial voter in its own words", () => {
   const conditions = [
-    { code: "QUORATE_NOT_BOOTSTRAPPED", detail: "No answer: n2", lacksInitialVoters: true },
+    { code: "QUORATE_NOT_BOOTSTRAPPED", detail: "No response: n2", lacksInitialVoters: true },
   ];
   const picture = seenBy({ ...wiped, conditions });
   expect(picture.conditions).toEqual([]);

@@ -27,8 +27,8 @@ async function open(tab: string, role: string, status: NodeStatus = calm) {
   await page.route("**/shop/", (route) => route.fulfill(html));
   await page.route("**/v1/*", (route) => route.fulfill({ json: { ...status, certificates } }));
   await page.route("**/v1/data", (route) => route.fulfill({ json: contents }));
-  const answer = { keys: 0, rows: [], locks: [], jobs: [] };
-  await page.route("**/v1/read/**", (route) => route.fulfill({ json: { answer } }));
+  const result = { keys: 0, rows: [], locks: [], jobs: [] };
+  await page.route("**/v1/read/**", (route) => route.fulfill({ json: { result } }));
   await page.route("**/v1/data/sql", (route, request) => {
     const { sql } = request.postDataJSON();
     if (sql === "drop") return route.fulfill({ status: 422, json: { detail: "it writes" } });

@@ -82,15 +82,15 @@ export function checkHistory<State>(
     ms: Math.round(now() - startedAt),
   });
   const deadline = startedAt + limitOf("maxMs", options.maxMs ?? 60_000, 0);
-  const outcome = searchInTurns(parts, model, {
+  const result = searchInTurns(parts, model, {
     maxSteps: limitOf("maxSteps", options.maxSteps ?? Infinity, 1),
     maxBytes: limitOf("maxBytes", options.maxBytes ?? 2 ** 30, 1),
     hasTime: () => now() < deadline,
   });
-  if (outcome.verdict !== "not-linearizable") return { ...outcome, ...details() };
+  if (result.verdict !== "not-linearizable") return { ...result, ...details() };
   const shrinkDeadline = now() + limitOf("shrinkMs", options.shrinkMs ?? 5000, 0);
-  const counterexample = explain(model, outcome.part, () => now() < shrinkDeadline);
-  return { verdict: outcome.verdict, ...details(), counterexample };
+  const counterexample = explain(model, result.part, () => now() < shrinkDeadline);
+  return { verdict: result.verdict, ...details(), counterexample };
 }
 
 type Limits = {

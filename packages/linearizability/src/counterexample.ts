@@ -166,8 +166,8 @@ function stepsAlong<State>(
 
 function describeAction<State>(model: Model<State>, operation: Operation): string {
   if (model.describeAction !== undefined) return model.describeAction(operation);
-  const { f, input, outcome } = operation;
-  const result = outcome.kind === "ok" ? canonicalText(outcome.value) : outcome.kind;
+  const { f, input, completion } = operation;
+  const result = completion.kind === "ok" ? canonicalText(completion.value) : completion.kind;
   return `${f}(${input === undefined ? "" : canonicalText(input)}) -> ${result}`;
 }
 

@@ -28,7 +28,7 @@ export type HistoryEvent = {
 };
 
 /** How an operation ended, as far as its caller knows. */
-export type Outcome =
+export type Completion =
   | { readonly kind: "ok"; readonly value: Json | undefined }
   | { readonly kind: "fail" }
   | { readonly kind: "unknown" };
@@ -37,7 +37,7 @@ export type Outcome =
 export type Action = {
   readonly f: string;
   readonly input: Json | undefined;
-  readonly outcome: Outcome;
+  readonly completion: Completion;
 };
 
 /** One operation of a history. */
@@ -67,7 +67,8 @@ export class HistoryError extends Error {
 }
 
 /** Returns a string that is the same for two actions if and only if they are equal. */
-export function actionText({ f, input, outcome }: Action): string {
-  const result = outcome.kind === "ok" ? `ok:${canonicalText(outcome.value)}` : outcome.kind;
+export function actionText({ f, input, completion }: Action): string {
+  const result =
+    completion.kind === "ok" ? `ok:${canonicalText(completion.value)}` : completion.kind;
   return `${JSON.stringify(f)}(${canonicalText(input)})${result}`;
 }

@@ -4,7 +4,7 @@ export { checkHistory, type CheckDetails, type CheckOptions, type CheckResult } 
 export type { Counterexample, NamedOperation, OrderStep } from "./counterexample.ts";
 export { describeCounterexample } from "./describe.ts";
 export { HistoryError } from "./history.ts";
-export type { Action, HistoryEvent, HistoryKey, Operation, Outcome } from "./history.ts";
+export type { Action, HistoryEvent, HistoryKey, Operation, Completion } from "./history.ts";
 export { drawCounterexample } from "./html.ts";
 export type { Json } from "./json.ts";
 export type { Hints, Model } from "./model.ts";

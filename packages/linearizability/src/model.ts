@@ -8,7 +8,7 @@ import { canonicalText, isList, type Json } from "./json.ts";
  * The sequential behaviour of an object.
  *
  * All functions must be pure, and `step` must not modify a state. The checker treats two operations
- * with equal `f`, `input` and `outcome` as interchangeable.
+ * with equal `f`, `input` and `completion` as interchangeable.
  */
 export type Model<State> = {
   /** The name of the model in counterexamples. */
@@ -17,9 +17,9 @@ export type Model<State> = {
   readonly initial: State;
   /**
    * Returns the state after the action takes effect in `state`, or `undefined` if the action's
-   * outcome is impossible in that state.
+   * completion is impossible in that state.
    *
-   * If the outcome is `"unknown"`, every result is acceptable. A `fail` must leave the state
+   * If the completion is `"unknown"`, every result is acceptable. A `fail` must leave the state
    * unchanged.
    */
   readonly step: (state: State, action: Action) => State | undefined;

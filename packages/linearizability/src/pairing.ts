@@ -41,13 +41,13 @@ export class Pairing {
     if (problem !== undefined) throw new HistoryError(line, problem);
     this.#position += 1;
     if (open === undefined) {
-      const outcome = { kind: "unknown" } as const;
+      const completion = { kind: "unknown" } as const;
       const operation = {
         process,
         f,
         key,
         input: value,
-        outcome,
+        completion,
         called: this.#position,
         returned: undefined,
       };
@@ -57,8 +57,8 @@ export class Pairing {
     }
     this.#open.delete(process);
     if (type !== "ok" && type !== "fail") return;
-    const outcome = type === "ok" ? { kind: type, value } : { kind: type };
-    this.operations[open.index] = { ...open.operation, outcome, returned: this.#position };
+    const completion = type === "ok" ? { kind: type, value } : { kind: type };
+    this.operations[open.index] = { ...open.operation, completion, returned: this.#position };
   }
 
   #problemWithOrder(
@@ -131,5 +131,5 @@ export function partsOf<State>(
 
 /** Whether the model ignores an operation; see `Model.ignores`. */
 export function isIgnored<State>(model: Model<State>, action: Action): boolean {
-  return model.ignores?.(action) ?? action.outcome.kind === "fail";
+  return model.ignores?.(action) ?? action.completion.kind === "fail";
 }

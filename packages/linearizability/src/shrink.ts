@@ -31,7 +31,7 @@ export function shrink<State>(
   operations: readonly Operation[],
   hasTime: () => boolean,
 ): Shrunk {
-  let core = operations.filter((each) => each.outcome.kind !== "unknown");
+  let core = operations.filter((each) => each.completion.kind !== "unknown");
   const fails = (attempt: readonly Operation[]): boolean => {
     const weakened = [...attempt, ...optionalBeside(model, operations, attempt)];
     return decide(model, weakened, stepsPerAttempt) === "not-linearizable";
@@ -62,7 +62,7 @@ function optionalBeside<State>(
     .filter((each) => !kept.has(each) && !(model.isReadOnly?.(each) ?? false))
     .map((each): Searched => {
       const until = each.returned === undefined ? {} : { until: each.returned };
-      return { ...each, ...until, outcome: { kind: "unknown" }, returned: undefined };
+      return { ...each, ...until, completion: { kind: "unknown" }, returned: undefined };
     })
     .filter((each) => !isIgnored(model, each));
 }

@@ -120,7 +120,9 @@ test("a linearizable history stays linearizable when operations are made optiona
     const weakened = pairOperations(history, register()).flatMap((each): readonly Searched[] => {
       if (random.chance(0.5)) return [each];
       if (register().isReadOnly?.(each) === true || each.returned === undefined) return [];
-      return [{ ...each, outcome: { kind: "unknown" }, returned: undefined, until: each.returned }];
+      return [
+        { ...each, completion: { kind: "unknown" }, returned: undefined, until: each.returned },
+      ];
     });
     const verdict = decide(register(), weakened, 1_000_000);
     expectVerdict({ seed, history, verdict, expected: "linearizable" });

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { checkHistory, type HistoryEvent, lock } from "../src/index.ts";
 
-/** Parses sequential operations, each written as function, holder, outcome and token. */
+/** Parses sequential operations, each written as function, holder, completion and token. */
 function historyOf(story: string): HistoryEvent[] {
   return story.split(", ").flatMap((operation, process) => {
     const [f = "", holder = "", type = "ok", token = 0] = operation.split(" ");

@@ -9,10 +9,10 @@ type Lock = { readonly holder: Json };
 const lock: Model<Lock> = {
   name: "lock",
   initial: { holder: null },
-  step: ({ holder }, { f, input, outcome }) => {
+  step: ({ holder }, { f, input, completion }) => {
     if (f === "release") return { holder: null };
     if (holder === null) return { holder: input ?? "nobody" };
-    return outcome.kind === "unknown" ? { holder } : undefined;
+    return completion.kind === "unknown" ? { holder } : undefined;
   },
 };
 

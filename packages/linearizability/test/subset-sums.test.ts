@@ -61,7 +61,7 @@ function adds(deltas: readonly number[]): readonly Operation[] {
     f: "add",
     key: undefined,
     input,
-    outcome: { kind: "unknown" },
+    completion: { kind: "unknown" },
     called: process + 1,
     returned: undefined,
   }));

@@ -28,7 +28,7 @@ test("a run is interrupted when its process dies", { timeout: 60_000 }, async ()
   await new Promise((resolve) => task.on("task:failed", resolve));
   await expect
     .poll(async () => (await api.listJobs()).jobs, { timeout: 30_000 })
-    .toMatchObject([{ state: "interrupted", lastRun: { outcome: "succeeded" } }]);
+    .toMatchObject([{ state: "interrupted", lastRun: { status: "succeeded" } }]);
 });
 
 test.each([

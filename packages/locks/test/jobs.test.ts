@@ -85,7 +85,7 @@ test("a run that throws passes its error on and is finished", async () => {
   const failing = a.locks.runOnce(name, { dueAt: 1 }, () => Promise.reject(new Error("no paper")));
   await expect(settle(failing)).rejects.toThrow("no paper");
   expect(await settle(a.locks.inspectJob(name))).toEqual({
-    lastRun: expect.objectContaining({ outcome: "failed" }),
+    lastRun: expect.objectContaining({ status: "failed" }),
     isFailing: true,
     latestDueAt: 1,
     running: [],
@@ -114,8 +114,8 @@ test("jobs are listed in pages, with their state and their last run", async () =
   await pass(500);
   const first = await settle(a.locks.listJobs({ limit: 2 }));
   expect(first.jobs).toMatchObject([
-    { name: "done", state: "idle", lastRun: { dueAt: 1, owner: "a", outcome: "succeeded" } },
-    { name: "failed", state: "idle", lastRun: { outcome: "failed" } },
+    { name: "done", state: "idle", lastRun: { dueAt: 1, owner: "a", status: "succeeded" } },
+    { name: "failed", state: "idle", lastRun: { status: "failed" } },
   ]);
   expect((await settle(a.locks.listJobs({ after: first.next }))).jobs).toMatchObject([
     { name: "lost", state: "interrupted" },
@@ -161,7 +161,7 @@ test("after a reset, a job continues, and lists only past due times as missed", 
   await pass(2000);
   expect(started.slice(3)).toEqual([6000, 7000]);
   expect(await settle(b.locks.inspectJob(name))).toEqual({
-    lastRun: expect.objectContaining({ outcome: "succeeded" }),
+    lastRun: expect.objectContaining({ status: "succeeded" }),
     isFailing: false,
     latestDueAt: start + 7000,
     running: [],

@@ -140,9 +140,9 @@ test("the leader deletes an expired claim without any call, and a watch sees it"
   const claim = { name: "x", id: "1", owner: "dead", ttlMs, waits: true };
   const { watchKey: key = "" } = await settle(b.node.call.locks.acquire(claim));
   const grantedAt = Date.now();
-  const answers = c.node.watch.locks.hasClaim({ key });
-  expect((await settle(answers.next())).value).toBe(true);
-  expect((await settle(answers.next())).value).toBe(false);
+  const results = c.node.watch.locks.hasClaim({ key });
+  expect((await settle(results.next())).value).toBe(true);
+  expect((await settle(results.next())).value).toBe(false);
   expect(Date.now() - grantedAt).toSatisfy((ms: number) => Math.abs(ms - ttlMs) < 50);
   expect(await settle(c.locks.inspect("x"))).toBeUndefined();
 });

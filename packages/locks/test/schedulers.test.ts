@@ -169,7 +169,7 @@ describe("node-cron", () => {
     expect(await task.execute()).toBe(1);
     await pass(2000);
     const { jobs } = await settle(a.locks.listJobs());
-    expect(jobs).toMatchObject([{ lastRun: { dueAt: start + 4000, outcome: "failed" } }]);
+    expect(jobs).toMatchObject([{ lastRun: { dueAt: start + 4000, status: "failed" } }]);
   });
 
   test("a task that throws its own error during closing is still logged", async () => {

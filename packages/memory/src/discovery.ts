@@ -52,7 +52,7 @@ export function memoryDiscovery(view: View): Discovery {
     async identify(address) {
       const { clusterName, nodeId, incarnation } = await travel();
       const found = view.reach(address);
-      if (found === undefined) throw noAnswer(address);
+      if (found === undefined) throw noResponse(address);
       const hasSameStore = found.nodeId === nodeId && found.incarnation === incarnation;
       const isCopy = hasSameStore && address !== ownAddress;
       if (found.clusterName === clusterName) return { nodeId: found.nodeId, ownAddress, isCopy };
@@ -65,7 +65,7 @@ export function memoryDiscovery(view: View): Discovery {
 }
 
 /** Creates the error of `identify` for an address that cannot be reached. */
-export function noAnswer(address: string): QuorateError {
-  const message = `no server answers at ${address}`;
+export function noResponse(address: string): QuorateError {
+  const message = `no server responds at ${address}`;
   return new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
 }

@@ -11,7 +11,7 @@ import type {
   TransportReceiver,
 } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
-import { noAnswer } from "./discovery.ts";
+import { noResponse } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 
 /** The faults in one direction of a link. Probabilities range from 0 to 1. */
@@ -249,7 +249,7 @@ class FaultyTransport implements Transport {
         const from = this.#receiver?.identity.nodeId;
         const to = found.nodeId;
         if (from === undefined || from === to) return found;
-        if (isCut({ from, to }) || isCut({ from: to, to: from })) throw noAnswer(address);
+        if (isCut({ from, to }) || isCut({ from: to, to: from })) throw noResponse(address);
         return found;
       },
     };

@@ -31,7 +31,7 @@ import {
 } from "@quorate/raft/internal";
 import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/state";
 import {
-  answerOf,
+  unwrap,
   batchCaller,
   CallBundler,
   type Call,
@@ -93,11 +93,11 @@ const readOptions = schema.object({ timeoutMs: boundFields.timeoutMs });
 /** A running member of a cluster with a replicated state. `startNode` creates it. */
 export class StateNode<S extends State> implements AsyncDisposable {
   /**
-   * The commands of the state. A call resolves with the command's answer when it is committed. It
+   * The commands of the state. A call resolves with the command's result when it is committed. It
    * takes effect once, even if the leader fails meanwhile.
    *
    * A call rejects with the rejection of the command (see `rejectionOf`), or with an error of
-   * `@quorate/state`. If no leader answers in time, it rejects with `QUORATE_NO_LEADER` or
+   * `@quorate/state`. If no leader responds in time, it rejects with `QUORATE_NO_LEADER` or
    * `QUORATE_PROPOSAL_TIMEOUT`.
    */
   readonly call: Calls<S, StateCallOptions>;
@@ -108,12 +108,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly batch: Batch<S, StateCallOptions>;
   /**
    * The queries of the state. A read sees every call that ended before the read began. With
-   * `consistency: "stale"`, it answers at once from this member's state.
+   * `consistency: "stale"`, it responds at once from this member's state.
    */
   readonly read: Reads<S, QueryOptions>;
   /**
-   * The queries of the state as watches. A watch yields the present answer, and then every answer
-   * that differs. The first answer includes every acknowledged write.
+   * The queries of the state as watches. A watch yields the present result, and then every result
+   * that differs. The first result includes every acknowledged write.
    *
    * A watch ends when the node is closed. It throws `QUORATE_STALE_TOO_OLD` when the leader no
    * longer confirms that this member is up to date.
@@ -222,11 +222,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
     stepAsideIfOutdated(parts, this.#leaderChanges);
     const divergence = new DivergenceCheck(parts, this.#leaderChanges);
     this.peerHandlers = {
-      [callTypes.requests]: (data) => this.#calls.answer(data),
+      [callTypes.requests]: (data) => this.#calls.respond(data),
       [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
-      [callTypes.leaderReport]: () => this.#reports.answer(),
+      [callTypes.leaderReport]: () => this.#reports.respond(),
       [callTypes.migrationSteps]: () => ownSteps(parts),
-      [callTypes.stateHash]: (data) => divergence.answer(data),
+      [callTypes.stateHash]: (data) => divergence.respond(data),
       [callTypes.hangNotice]: (data) => parts.machine.hangNotices.receive(data, parts.onCondition),
       ...parts.machine.database?.peerHandlers,
     };
@@ -287,7 +287,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /**
    * Asks the leader why it rejects writes, for example because of a full disk. Resolves with an
-   * empty list if the leader accepts writes, and with undefined if no leader answers.
+   * empty list if the leader accepts writes, and with undefined if no leader responds.
    *
    * @internal
    */
@@ -301,7 +301,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Asks the leader for its view of the cluster. Resolves with undefined if no leader answers.
+   * Asks the leader for its view of the cluster. Resolves with undefined if no leader responds.
    *
    * @internal
    */
@@ -346,7 +346,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * neither forwarded nor retried. This method is for servers that redirect their callers to the
    * leader. Other programs use `call`, which works on every member.
    *
-   * Resolves when the result is committed; `answerOf` decodes it. The bytes must not change until
+   * Resolves when the result is committed; `unwrap` decodes it. The bytes must not change until
    * then. Rejects like `RaftNode.propose`, or with `QUORATE_INPUT_INVALID/malformedBytes`.
    *
    * @internal
@@ -497,19 +497,19 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const key = options.idempotencyKey;
     const traceparents = traceparentsOf(traceparent);
     const request = { type: "call", engine: TABLES, body, key, traceparents } as const;
-    return this.#calls.call(request, options).then(answerOf);
+    return this.#calls.call(request, options).then(unwrap);
   }
 
   #checkCall(options: StateCallOptions): void {
     checkArgument(callOptions, "options", options);
-    // The leader may accept the call, but this release would misread the answer.
+    // The leader may accept the call, but this release would misread the result.
     if (this.machine.outdated !== undefined) throw this.machine.outdated;
   }
 
   async #read(given: Call, options: QueryOptions): Promise<unknown> {
     checkArgument(readOptions, "options", options);
-    const { answer } = await this.#query(copyCall(given), options);
-    return answer;
+    const { result } = await this.#query(copyCall(given), options);
+    return result;
   }
 
   #query(call: Call, options: QueryOptions): Promise<Queried<unknown>> {

@@ -99,7 +99,7 @@ test.each(["disks", "links"])("a new cluster bootstraps on %s of 900 ms", async 
   expect(cluster.node("b").raft.currentStatus().commitIndex).toBeGreaterThan(0);
 });
 
-test("slow links are named, and a follower still answers linearizable reads", async () => {
+test("slow links are named, and a follower still serves linearizable reads", async () => {
   const cluster = await SlowCluster.start();
   cluster.links.set({}, { delayMs: [400, 400] });
   await cluster.clock.run(12_000);

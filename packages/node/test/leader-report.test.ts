@@ -34,8 +34,8 @@ test("a new leader is asked while a request to the previous leader is in flight"
   const next = site.processes.find((each) => each !== previous && each !== follower);
   site.tamper = (message) =>
     message.type === "callRequest" && message.to === previous.id ? undefined : message;
-  const unanswered = follower.leaderView();
+  const pending = follower.leaderView();
   await site.settle(previous.raft.transferLeadership(next?.id));
   expect(await site.settle(follower.leaderView())).toMatchObject({ id: next?.id });
-  expect(await site.settle(unanswered)).toBeUndefined();
+  expect(await site.settle(pending)).toBeUndefined();
 });

@@ -21,13 +21,13 @@ afterEach(async () => {
   for (const node of cluster.nodes.values()) await node.close();
 });
 
-test("every member takes calls and answers queries, whichever one leads", async () => {
+test("every member takes calls and serves queries, whichever one leads", async () => {
   const { nodes } = await started();
-  const answers = [];
+  const results = [];
   for (const node of nodes.values()) {
-    answers.push(await cluster.settle(node.call.counters.add(hit)));
+    results.push(await cluster.settle(node.call.counters.add(hit)));
   }
-  expect(answers).toEqual([1, 2, 3]);
+  expect(results).toEqual([1, 2, 3]);
   for (const node of nodes.values()) {
     expect(await cluster.settle(node.read.counters.get("hits"))).toBe(3);
   }
@@ -37,7 +37,7 @@ test("only the leader accepts an encoded request, and returns its position", asy
   const { leader } = await started();
   const entry = encodeCall({ path: "counters.add", input: hit });
   const { index, term, result } = await cluster.settle(cluster.node(leader).runRequest(entry));
-  expect(result).toEqual({ type: "answered", index, term, replayed: false, answer: 1 });
+  expect(result).toEqual({ type: "ok", index, term, replayed: false, value: 1 });
   expect(term).toBe(cluster.node(leader).raft.currentStatus().term);
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
   const rejected = { code: "QUORATE_NOT_LEADER", details: { leaderId: leader } };
@@ -60,10 +60,10 @@ test("the rejection of a command reaches its caller on another member with its f
   });
 });
 
-test("calls take effect once when their answers get lost and another member leads", async () => {
+test("calls take effect once when their responses get lost and another member leads", async () => {
   const { leader } = await started();
   const others = members.filter((id) => id !== leader);
-  cluster.losesAnswers = true;
+  cluster.losesResponses = true;
   const calls = others.flatMap((id) =>
     Array.from({ length: 20 }, () => cluster.node(id).call.counters.add(hit)),
   );
@@ -73,15 +73,15 @@ test("calls take effect once when their answers get lost and another member lead
     "all are committed",
   ).toBe(40);
   await cluster.node(leader).close();
-  cluster.losesAnswers = false;
-  const answers = await cluster.settle(Promise.all(calls));
-  expect(answers.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, at) => at + 1));
+  cluster.losesResponses = false;
+  const results = await cluster.settle(Promise.all(calls));
+  expect(results.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, at) => at + 1));
 });
 
-test("a batch of a follower takes effect once when its answer gets lost and another member leads", async () => {
+test("a batch of a follower takes effect once when its response gets lost and another member leads", async () => {
   const { leader } = await started();
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
-  cluster.losesAnswers = true;
+  cluster.losesResponses = true;
   const batch = follower.batch((call) =>
     [1, -5, 1].map((by) => call.counters.add({ name: "hits", by })),
   );
@@ -91,7 +91,7 @@ test("a batch of a follower takes effect once when its answer gets lost and anot
     "it is committed",
   ).toBe(2);
   await cluster.node(leader).close();
-  cluster.losesAnswers = false;
+  cluster.losesResponses = false;
   expect(await cluster.settle(batch)).toMatchObject([
     { value: 1 },
     { reason: { code: "NEGATIVE" } },
@@ -126,7 +126,7 @@ test("a call with an idempotency key is recognised when another member retries i
   expect([await call("a"), await call("b"), await call("c")]).toEqual([1, 1, 1]);
 });
 
-test("a watch on any member yields the present answer, and the latest answer after each change", async () => {
+test("a watch on any member yields the present result, and the latest result after each change", async () => {
   await started();
   const watch = cluster.node("a").watch.counters.get("hits");
   const next = () => cluster.settle(watch.next());
@@ -180,10 +180,10 @@ test("a member opens a snapshot that contains every committed write", async () =
   expect(copy.stateHash()).toBe(node.machine.stateHash());
 });
 
-/** Returns a follower whose `ready` waits for a session, while the answers get lost. */
+/** Returns a follower whose `ready` waits for a session, while the responses get lost. */
 async function waitingForSession() {
   cluster = new Cluster();
-  cluster.losesAnswers = true;
+  cluster.losesResponses = true;
   const node = await cluster.start("c", counters, { raft: { electionTimeoutMs: [9000, 9900] } });
   const ready = node.ready();
   await cluster.clock.run(3000);
@@ -192,9 +192,9 @@ async function waitingForSession() {
   return { node, ready };
 }
 
-test("a member that has long waited for a leader is ready soon after lost answers", async () => {
+test("a member that has long waited for a leader is ready soon after lost responses", async () => {
   const { ready } = await waitingForSession();
-  cluster.losesAnswers = false;
+  cluster.losesResponses = false;
   const isReady = ready.then(() => true);
   await cluster.clock.run(3000);
   expect(await Promise.race([isReady, Promise.resolve(false)])).toBe(true);
@@ -214,7 +214,7 @@ test("calls that wait for the same session end by their own deadline and signal"
     { code: "QUORATE_ABORTED", outcome: "none" },
     { code: "QUORATE_NO_LEADER", outcome: "none" },
   ]);
-  cluster.losesAnswers = false;
+  cluster.losesResponses = false;
   await cluster.settle(ready);
 });
 

@@ -32,9 +32,9 @@ export type Transferred = {
   readonly term: number;
 };
 
-/** An answer, and the position of the state from which it was computed. */
-export type Queried<Answer> = LogPosition & {
-  readonly answer: Answer;
+/** A result, and the position of the state from which it was computed. */
+export type Queried<Result> = LogPosition & {
+  readonly result: Result;
   /** The level that was used. A `lease` read may have become `linearizable`. */
   readonly consistency: Consistency;
 };
@@ -44,8 +44,8 @@ export type QueryOptions = CallOptions & {
   /** Default `linearizable`. */
   readonly consistency?: Consistency;
   /**
-   * Lets a follower answer a `linearizable` or `lease` read. The follower asks the leader for the
-   * read index, and answers when it has applied that index.
+   * Lets a follower serve a `linearizable` or `lease` read. The follower asks the leader for the
+   * read index, and responds when it has applied that index.
    */
   readonly forward?: boolean;
   /**
@@ -54,7 +54,7 @@ export type QueryOptions = CallOptions & {
    */
   readonly minIndex?: number;
   /**
-   * For `stale`: rejects with `QUORATE_STALE_TOO_OLD` if, at the moment of the answer, this node
+   * For `stale`: rejects with `QUORATE_STALE_TOO_OLD` if, at the moment of the result, this node
    * may have missed commits for more than this many milliseconds.
    */
   readonly maxAgeMs?: number;

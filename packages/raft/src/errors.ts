@@ -80,7 +80,7 @@ export function storageFull(nodeId: NodeId): QuorateError {
     code: "QUORATE_STORAGE_FULL",
     message: `the disk of ${nodeId} has hardly any space left, so it takes no new commands`,
     hint:
-      "free space on that disk, and the node continues by itself. Until then it answers reads, " +
+      "free space on that disk, and the node continues by itself. Until then it serves reads, " +
       "and hands its leadership to a server that may have more space",
   });
 }

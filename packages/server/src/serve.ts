@@ -32,7 +32,7 @@ export type RunningService = AsyncDisposable & {
    */
   readonly clientUrl: string | undefined;
   /**
-   * Answers an HTTP request. Use it to mount the service in any server that has `Request` and
+   * Serves an HTTP request. Use it to mount the service in any server that has `Request` and
    * `Response`.
    */
   readonly handle: (request: Request) => Response | Promise<Response>;

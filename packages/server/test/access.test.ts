@@ -9,7 +9,7 @@ import { migratePath } from "@quorate/state/internal";
 import { Authority } from "@quorate/testkit/certificates";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { Hono } from "hono";
-import { answer, requireRole } from "../src/http/index.ts";
+import { respond, requireRole } from "../src/http/index.ts";
 import { call } from "./support/callers.ts";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";
 import {
@@ -210,7 +210,7 @@ test("HEAD of an event stream leaves no watch open", async () => {
 test("routes of the application get no request without a token, and no command with the role read", async () => {
   const { ask } = await start({
     routes: new Hono()
-      .get("/add", async (c) => answer(c, { value: await call.counters.add(hit, c) }))
+      .get("/add", async (c) => respond(c, { value: await call.counters.add(hit, c) }))
       .get("/*", requireRole("admin"), (c) => c.text("a secret of the application")),
   });
   expect((await ask("viewer-token", "/add")).status).toBe(403);

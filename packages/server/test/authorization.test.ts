@@ -76,7 +76,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await expect(reading).rejects.toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
   });
 
-  test("does not get the stored answer of another user with the same key", async () => {
+  test("does not get the stored result of another user with the same key", async () => {
     const { client } = await start();
     const addAs = (user: string) =>
       client(port, user).call.counters.add(addTo("common"), { idempotencyKey: "k" });
@@ -115,7 +115,7 @@ test("the header Idempotency-Key belongs to its user, whose client shares it", a
   const { ask, client } = await start();
   const addAs = async (user: string) =>
     (await ask(user, "POST /v1/call/counters/add", addTo("common"))).json();
-  expect([await addAs("ann"), await addAs("bob")]).toMatchObject([{ answer: 1 }, { answer: 2 }]);
+  expect([await addAs("ann"), await addAs("bob")]).toMatchObject([{ result: 1 }, { result: 2 }]);
   const ann = client("clientUrl", "ann");
   expect(await ann.call.counters.add(addTo("common"), { idempotencyKey: "k" })).toBe(1);
 });

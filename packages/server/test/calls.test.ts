@@ -17,13 +17,13 @@ const wires: readonly Wire[] = ["tcp", "http"];
 describe.each(wires)("over %s", (wire) => {
   test("a client calls and reads, whichever member it asks first", async () => {
     cluster = await Cluster.start();
-    const answers = [];
+    const counts = [];
     for (const id of ["a", "b", "c"]) {
       const client = cluster.connect(wire, [id]);
-      answers.push(await cluster.settle(client.call.counters.add(hit)));
-      expect(await cluster.settle(client.read.counters.get("hits"))).toBe(answers.length);
+      counts.push(await cluster.settle(client.call.counters.add(hit)));
+      expect(await cluster.settle(client.read.counters.get("hits"))).toBe(counts.length);
     }
-    expect(answers).toEqual([1, 2, 3]);
+    expect(counts).toEqual([1, 2, 3]);
   });
 
   test("calls have the input of their beginning, even if the caller changes it", async () => {
@@ -52,11 +52,9 @@ describe.each(wires)("over %s", (wire) => {
     await cluster.settle(client.call.counters.add(hit));
     const calls = Array.from({ length: 50 }, () => client.call.counters.add(hit));
     const stopped = cluster.kill(cluster.leader);
-    const answers = await cluster.settle(Promise.all(calls));
+    const counts = await cluster.settle(Promise.all(calls));
     await stopped;
-    expect(answers.toSorted((a, b) => a - b)).toEqual(
-      Array.from({ length: 50 }, (_, at) => at + 2),
-    );
+    expect(counts.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 50 }, (_, at) => at + 2));
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(51);
   });
 
@@ -83,23 +81,21 @@ describe.each(wires)("over %s", (wire) => {
     cluster.suspend(cluster.leader);
     const startMs = cluster.clock.now();
     const calls = Array.from({ length: 50 }, () => client.call.counters.add(hit));
-    const answers = await cluster.settle(Promise.all(calls));
-    expect(answers.toSorted((a, b) => a - b)).toEqual(
-      Array.from({ length: 50 }, (_, at) => at + 2),
-    );
+    const counts = await cluster.settle(Promise.all(calls));
+    expect(counts.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 50 }, (_, at) => at + 2));
     // An election takes up to 300 ms unless the vote is split.
     expect(cluster.clock.now() - startMs).toBeLessThan(700);
   });
 
   test("a call with an idempotency key takes effect once, whichever client sends it", async () => {
     cluster = await Cluster.start();
-    const answers = [];
+    const counts = [];
     for (const client of [cluster.connect(wire), cluster.connect(wire)]) {
-      answers.push(
+      counts.push(
         await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "payment-1" })),
       );
     }
-    expect(answers).toEqual([1, 1]);
+    expect(counts).toEqual([1, 1]);
   });
 
   test("a stale read at any member includes the client's own calls with minIndex", async () => {
@@ -226,10 +222,10 @@ test("of many calls to a suspended leader, only a few search for the next one", 
   await cluster.settle(client.call.counters.add(hit));
   const searches = cluster.followers.map((id) => vi.spyOn(cluster.member(id).node, "runRequest"));
   cluster.suspend(leader);
-  const answers = await cluster.settle(
+  const counts = await cluster.settle(
     Promise.all(Array.from({ length: 1000 }, () => client.call.counters.add(hit))),
   );
-  expect(new Set(answers).size).toBe(1000);
+  expect(new Set(counts).size).toBe(1000);
   const [least = 0, most = 0] = searches
     .map(({ mock }) => mock.calls.length)
     .toSorted((a, b) => a - b);
@@ -283,7 +279,7 @@ test("a client has at most 10,000 commands in flight", async () => {
   expect(await calls[0]).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
-test("all calls of a turn leave in one frame, and their answers come back in few", async () => {
+test("all calls of a turn leave in one frame, and their responses come back in few", async () => {
   cluster = await Cluster.start();
   const client = cluster.connect("tcp", [cluster.leader]);
   await cluster.settle(client.call.counters.add(hit));
@@ -314,15 +310,15 @@ test("a client whose session has ended goes on in a new one, also at a new leade
   expect(await cluster.settle(call)).toBe(3);
 });
 
-test("the servers keep no answer and no session of a client that is idle, and then closed", async () => {
+test("the servers keep no result and no session of a client that is idle, and then closed", async () => {
   cluster = await Cluster.start();
   const { machine } = cluster.member(cluster.leader).node;
   const before = machine.size();
   const client = cluster.connect("tcp");
   await cluster.settle(client.call.counters.add(hit));
-  expect(machine.size().answerBytes).toBeGreaterThan(before.answerBytes);
+  expect(machine.size().resultBytes).toBeGreaterThan(before.resultBytes);
   await cluster.clock.run(1500);
-  expect(machine.size().answerBytes).toBe(before.answerBytes);
+  expect(machine.size().resultBytes).toBe(before.resultBytes);
   await client.close();
   await cluster.clock.run(100);
   expect(machine.size().sessions).toBe(before.sessions);

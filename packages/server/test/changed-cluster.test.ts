@@ -1,4 +1,4 @@
-// Clients that outlive their cluster: another cluster of the same name answers at its addresses.
+// Clients that outlive their cluster: another cluster of the same name responds at its addresses.
 
 import { locks } from "@quorate/locks";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
@@ -13,7 +13,7 @@ async function start(): Promise<Cluster> {
   return cluster;
 }
 
-/** Resolves with the answer or the error. */
+/** Resolves with the result or the error. */
 function outcomeOf(promise: Promise<unknown>): Promise<unknown> {
   return promise.catch((error: unknown) => error);
 }
@@ -109,7 +109,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     expect(cluster.clock.now()).toBeLessThan(20_000);
   });
 
-  test("an empty member neither ends a client nor answers its reads and watches", async () => {
+  test("an empty member neither ends a client nor serves its reads and watches", async () => {
     const cluster = await start();
     const [follower = ""] = cluster.followers;
     const client = cluster.connect(wire, [follower, cluster.leader]);
@@ -147,7 +147,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     expect(await cluster.settle(Promise.all(reads))).toEqual([1, 1, 1]);
   });
 
-  test("first reads that two clusters answer end the client", async () => {
+  test("first reads that two clusters serve end the client", async () => {
     const cluster = await start();
     const backup = cluster.backUp("b");
     await cluster.replace();

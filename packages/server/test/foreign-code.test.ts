@@ -3,7 +3,7 @@
 import { connect } from "@quorate/client";
 import { Hono } from "hono";
 import { expect, test } from "vitest";
-import { answer, type ServiceEnv } from "../src/http/index.ts";
+import { respond, type ServiceEnv } from "../src/http/index.ts";
 import { call } from "./support/callers.ts";
 import { serve } from "../src/index.ts";
 import { hit, type Shop } from "./support/cluster.ts";
@@ -38,7 +38,7 @@ test("the caller of a route works in the state of Vue", async () => {
     routes: new Hono<ServiceEnv>().post("/hit", async (c) => {
       const caller = reactive(c.var.caller);
       const hits = await call.counters.add(hit, c);
-      return answer(c, { hits, name: caller.name });
+      return respond(c, { hits, name: caller.name });
     }),
   });
   const response = await service.handle(new Request("http://localhost/hit", { method: "POST" }));

@@ -17,7 +17,7 @@ test("a frame of 4 MiB is processed in slices, between which the node does other
   const requests = many(Math.floor(maxFrameBytes / 70));
   client.send(...requests);
   const slices = [];
-  for (let before = 0; client.answers < requests.length; before = queries.mock.calls.length) {
+  for (let before = 0; client.responses < requests.length; before = queries.mock.calls.length) {
     await new Promise((resolve) => setImmediate(resolve));
     slices.push(queries.mock.calls.length - before);
   }
@@ -27,16 +27,16 @@ test("a frame of 4 MiB is processed in slices, between which the node does other
 test("no more requests are read while maxInFlight requests are in flight", async () => {
   cluster = await Cluster.start({ maxInFlight: 10 });
   const { raft } = cluster.member("a").node;
-  const answer = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
-  const queries = vi.spyOn(raft, "query").mockReturnValue(answer.promise);
+  const response = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
+  const queries = vi.spyOn(raft, "query").mockReturnValue(response.promise);
   const client = await RawClient.open(cluster);
   client.send(...many(100));
   await cluster.clock.run(10);
   expect(queries).toHaveBeenCalledTimes(10);
   expect(client.far.isPaused).toBe(true);
-  answer.resolve({ answer: 1, index: 1, term: 1, consistency: "stale" });
+  response.resolve({ result: 1, index: 1, term: 1, consistency: "stale" });
   await cluster.clock.run(10);
-  expect(client.answers).toBe(100);
+  expect(client.responses).toBe(100);
   expect(client.far.isPaused).toBe(false);
 });
 
@@ -107,7 +107,7 @@ test("a client that reads nothing for too long is cut off", async () => {
   expect(client.isClosed).toBe(true);
 });
 
-test("small answers that a client does not read keep no buffer in memory that the limits do not count", async () => {
+test("small responses that a client does not read keep no buffer in memory that the limits do not count", async () => {
   cluster = await Cluster.start();
   const client = await RawClient.open(cluster);
   const write = vi.spyOn(client.far.channel, "write");
@@ -117,11 +117,11 @@ test("small answers that a client does not read keep no buffer in memory that th
     await cluster.clock.run(10);
   }
   const uncountedBytes = write.mock.calls.map(([frame]) => frame.buffer.byteLength - frame.length);
-  // The first answer was written before the node could detect that the client does not read.
+  // The first response was written before the node could detect that the client does not read.
   expect(uncountedBytes.slice(1)).toEqual([0, 0, 0, 0]);
 });
 
-test("a client that sends pings and does not read gets no more than one answer", async () => {
+test("a client that sends pings and does not read gets no more than one response", async () => {
   cluster = await Cluster.start();
   const client = await RawClient.open(cluster);
   client.far.isStalled = true;
@@ -136,7 +136,7 @@ test("a request that is too large is rejected, and the connection goes on", asyn
   client.send({ type: "write", request: new Uint8Array(101) }, query);
   await cluster.clock.run(10);
   expect(client.codes).toEqual(["QUORATE_TOO_LARGE"]);
-  expect(client.answers).toBe(2);
+  expect(client.responses).toBe(2);
 });
 
 test("a frame that is too large, or is not complete in time, ends the connection", async () => {
@@ -157,7 +157,7 @@ test("a connection has a limited number of watches", async () => {
   client.send(watch, watch, watch);
   await cluster.clock.run(10);
   expect(client.codes).toEqual(["QUORATE_BUSY"]);
-  expect(client.answers).toBe(3);
+  expect(client.responses).toBe(3);
 });
 
 test.each([
@@ -201,5 +201,5 @@ test("a watch whose query cannot be read fails alone, and keeps no place", async
   await cluster.clock.run(10);
   client.send(watch);
   await cluster.clock.run(10);
-  expect([client.codes, client.answers]).toEqual([["QUORATE_INPUT_INVALID/malformedBytes"], 2]);
+  expect([client.codes, client.responses]).toEqual([["QUORATE_INPUT_INVALID/malformedBytes"], 2]);
 });

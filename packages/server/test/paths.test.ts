@@ -13,7 +13,7 @@ test("a client and a redirect lead from the path of a follower to that of the le
   expect(await client.call.counters.add(hit)).toBe(1);
   expect((await client.watch.counters.get("hits").next()).value).toBe(1);
   const response = await fetch(`${follower}/v1/read/counters/all`);
-  expect(await response.json()).toMatchObject({ answer: { hits: 1 } });
+  expect(await response.json()).toMatchObject({ result: { hits: 1 } });
 });
 
 test.each([

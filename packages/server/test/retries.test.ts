@@ -2,7 +2,7 @@
 
 import type { StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
-import { type CallRequest, decodeRequest, rejectedOutcome } from "@quorate/state/internal";
+import { type CallRequest, decodeRequest, rejectedWith } from "@quorate/state/internal";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { Cluster, hit, type Shop, type Wire } from "./support/cluster.ts";
 
@@ -21,7 +21,7 @@ async function warmClient(wire: Wire): Promise<StateClient<Shop>> {
   return client;
 }
 
-/** Lets `script` answer the next calls at a member, one each. Returns all calls that arrive. */
+/** Lets `script` respond to the next calls at a member, one each. Returns all calls that arrive. */
 function intercept(id: string, ...script: ((run: () => ReturnType<RunRequest>) => unknown)[]) {
   const { node } = cluster.member(id);
   const runRequest = node.runRequest.bind(node);
@@ -41,7 +41,7 @@ function reject(fullCode: string) {
   const details = reason === undefined ? {} : { reason };
   return () => ({
     ...place,
-    result: { ...rejectedOutcome(code, "rejected", details), ...place, replayed: false },
+    result: { ...rejectedWith(code, "rejected", details), ...place, replayed: false },
   });
 }
 
@@ -94,7 +94,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(await cluster.settle(fresh.call.counters.add(hit, { idempotencyKey: "new" }))).toBe(2);
   });
 
-  test("an answer that cannot be read leaves the outcome unknown, and runs nothing twice", async () => {
+  test("a response that cannot be read leaves the outcome unknown, and runs nothing twice", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);
     intercept(cluster.leader, async (run) => ({ result: { ...(await run()).result, index: -1 } }));
@@ -229,8 +229,8 @@ describe("when the window of its key has passed", () => {
   );
 });
 
-test("calls of a session that were rejected acknowledge the answers in their way", async () => {
-  cluster = await Cluster.start({}, { maxAnswerBytes: 1000 });
+test("calls of a session that were rejected acknowledge the results in their way", async () => {
+  cluster = await Cluster.start({}, { maxResultBytes: 1000 });
   const client = await warmClient("tcp");
   const calls = Array.from({ length: 10 }, () => client.call.counters.add(hit));
   expect(new Set(await cluster.settle(Promise.all(calls))).size).toBe(10);

@@ -10,7 +10,7 @@ import { defineState } from "@quorate/state";
 import { Authority } from "@quorate/testkit/certificates";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { Hono } from "hono";
-import { answer, streamWatch } from "../src/http/index.ts";
+import { respond, streamWatch } from "../src/http/index.ts";
 import { call } from "./support/callers.ts";
 import { createToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
@@ -29,7 +29,7 @@ async function start(options: ServeOptions) {
   return service;
 }
 
-test("a node answers HTTP requests at one port, and clients at the other", async () => {
+test("a node serves HTTP requests at one port, and clients at the other", async () => {
   const { url, clientUrl = "" } = await start({ http: 0, client: 0, version: "1.2.3" });
   const status = await fetch(`${url}/v1/status`);
   expect(await status.json()).toMatchObject({
@@ -62,7 +62,7 @@ test("an application adds routes that call its state", async () => {
     http: 0,
     routes: new Hono().post("/shops/:shop/visits", async (c) => {
       const name = c.req.param("shop");
-      return answer(c, { visits: await call.counters.add({ name, by: 1 }, c) });
+      return respond(c, { visits: await call.counters.add({ name, by: 1 }, c) });
     }),
   });
   const visit = () =>
@@ -81,7 +81,7 @@ test("closing the service closes its ports and the node", async () => {
   expect(node.raft.currentStatus().state).toBe("closed");
 });
 
-test("without ports, `handle` answers", async () => {
+test("without ports, `handle` responds", async () => {
   const { url, clientUrl, handle } = await start({});
   expect([url, clientUrl]).toEqual([undefined, undefined]);
   expect((await handle(new Request("http://a.test/livez"))).status).toBe(200);
@@ -185,13 +185,13 @@ test("a client's watch has the input of its beginning", async () => {
   expect((await watch.next()).value).toBe(1);
 });
 
-test("a route can read and change the response of answer", async () => {
+test("a route can read and change the response of respond", async () => {
   const seen: unknown[] = [];
   const { url } = await start({
     http: 0,
     routes: new Hono().post("/visits", async (c) => {
       const visits = await call.counters.add({ name: "visits", by: 1 }, c);
-      const response = answer(c, { visits }, 201);
+      const response = respond(c, { visits }, 201);
       seen.push(response instanceof Response, response.status, await response.clone().json());
       response.headers.set("x-shop", "open");
       return response;
@@ -215,7 +215,7 @@ test("an unknown option is rejected, because a misspelled one would leave the no
 test("handle returns a real Response, as other HTTP servers require", async () => {
   const service = await start({ http: 0 });
   const response = await service.handle(new Request(`${service.url}/v1/read/counters/all`));
-  expect(await Response.prototype.json.call(response)).toHaveProperty("answer");
+  expect(await Response.prototype.json.call(response)).toHaveProperty("result");
 });
 
 test("a node that drains begins no further watch", async () => {
@@ -225,7 +225,7 @@ test("a node that drains begins no further watch", async () => {
   expect(await response.text()).not.toContain("data");
 });
 
-test("a route that cannot make an event from an answer ends its stream, and is reported as a defect", async () => {
+test("a route that cannot make an event from a result ends its stream, and is reported as a defect", async () => {
   const [defects, defect] = [[] as unknown[], new Error("no event")];
   const membersOf = (): never => {
     throw defect;

@@ -29,14 +29,14 @@ describe.each(["tcp", "http"] as const)("over %s", (wire) => {
     },
   );
 
-  test("a slow query still gets the answer of its first member", async () => {
+  test("a slow query still gets the result of its first member", async () => {
     const { client, timeLimit } = await start();
     const { raft } = cluster.member(cluster.leader).node;
     const slow = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
     vi.spyOn(raft, "query").mockReturnValueOnce(slow.promise);
     const reading = client.read.counters.get("hits", { consistency: "stale" });
     await cluster.clock.run(1000);
-    slow.resolve({ answer: 7, index: 1, term: 1, consistency: "stale" });
+    slow.resolve({ result: 7, index: 1, term: 1, consistency: "stale" });
     expect(await cluster.settle(reading)).toBe(7);
     expect(timeLimit).toHaveBeenCalledTimes(1);
   });

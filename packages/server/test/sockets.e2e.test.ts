@@ -44,7 +44,7 @@ test("a client calls and watches over TCP, many calls at once", async () => {
   expect((await Promise.all(calls)).toSorted((a, b) => a - b)).toEqual(
     calls.map((_, at) => at + 1),
   );
-  // A watch runs after the commit, so a call's answer can arrive before the watch's answer.
+  // A watch runs after the commit, so a call's response can arrive before the watch's response.
   let latest = await values.next();
   while (latest.value !== undefined && latest.value < 2000) latest = await values.next();
   expect(latest.value).toBe(2000);
@@ -171,7 +171,7 @@ test("a listener that closes ends its connections, and can be closed twice", asy
   });
 });
 
-test("a client that does not read its answers does not keep a listener from closing", {
+test("a client that does not read its responses does not keep a listener from closing", {
   timeout: 15_000,
 }, async () => {
   const { listener } = await serve();

@@ -62,12 +62,12 @@ class Callers {
     this.grants.push({ lock, clusterId });
   }
 
-  /** Detects a shared session, in which a client would receive the answers of another client. */
+  /** Detects a shared session, in which a client would receive the results of another client. */
   async #countOnce(client: Client): Promise<void> {
     this.#commands += 1;
     const by = this.#commands;
-    const answer = await client.call.counters.add({ name: `command ${by}`, by });
-    if (answer !== by) this.violations.push(`command ${by} was answered with ${answer}`);
+    const result = await client.call.counters.add({ name: `command ${by}`, by });
+    if (result !== by) this.violations.push(`command ${by} got ${result}`);
   }
 
   #pause(ms: number): Promise<void> {

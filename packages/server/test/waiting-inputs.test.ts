@@ -3,7 +3,7 @@
 import { fullCodeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
-import { NodeAnswers } from "../src/node/node-answers.ts";
+import { RequestHandler } from "../src/node/request-handler.ts";
 import { Cluster } from "./support/cluster.ts";
 
 let cluster: Cluster;
@@ -16,9 +16,9 @@ const large = encodeCall({
 });
 const small = encodeCall({ path: "counters.get", input: "hits" });
 
-async function leaderAnswers(): Promise<NodeAnswers> {
+async function leaderHandler(): Promise<RequestHandler> {
   cluster = await Cluster.start();
-  return new NodeAnswers(cluster.member(cluster.leader).node, () => undefined, cluster.clock);
+  return new RequestHandler(cluster.member(cluster.leader).node, () => undefined, cluster.clock);
 }
 
 function endOf(bytes: Uint8Array): string | undefined {
@@ -30,29 +30,29 @@ function endOf(bytes: Uint8Array): string | undefined {
 }
 
 test("watches with large inputs are limited in total, and leave room for small ones", async () => {
-  const answers = await leaderAnswers();
+  const handler = await leaderHandler();
   const watch = async (call: Uint8Array) => {
     const { promise, resolve } = Promise.withResolvers<Uint8Array>();
-    const watcher = { isReady: () => true, onAnswer: resolve, onEnd: resolve };
-    const opened = answers.watch({ call, minIndex: 0 }, watcher);
+    const watcher = { isReady: () => true, onResult: resolve, onEnd: resolve };
+    const opened = handler.watch({ call, minIndex: 0 }, watcher);
     return { opened, end: endOf(await promise) };
   };
   const watches = await cluster.settle(Promise.all(Array.from({ length: 20 }, () => watch(large))));
   expect(watches.at(-1)?.end).toBe("QUORATE_BUSY");
-  expect((await cluster.settle(watch(small))).end).toBe("answered");
+  expect((await cluster.settle(watch(small))).end).toBe("ok");
   for (const { opened } of watches) opened.end();
-  expect((await cluster.settle(watch(large))).end).toBe("answered");
-  answers.watches.close();
+  expect((await cluster.settle(watch(large))).end).toBe("ok");
+  handler.watches.close();
 });
 
 test("queries that wait with large inputs are limited in total", async () => {
-  const answers = await leaderAnswers();
+  const handler = await leaderHandler();
   const query = (minIndex: number) => {
     const bounds = { minIndex, maxAgeMs: 60_000, timeoutMs: 100 };
     const conditions = { consistency: "stale", forward: false, ...bounds } as const;
-    return answers.answer({ type: "query", call: large, conditions }).then(endOf);
+    return handler.handle({ type: "query", call: large, conditions }).then(endOf);
   };
   const ends = await cluster.settle(Promise.all(Array.from({ length: 20 }, () => query(1e9))));
   expect([ends[0], ends.at(-1)]).toEqual(["QUORATE_MEMBER_BEHIND/minIndex", "QUORATE_BUSY"]);
-  expect(await cluster.settle(query(0))).toBe("answered");
+  expect(await cluster.settle(query(0))).toBe("ok");
 });

@@ -175,7 +175,7 @@ function post(type: "open" | "change", ids: readonly number[], path: string): Pr
   return cluster.member("a").handle(new Request(`http://a${clientPath}`, init));
 }
 
-test("a node keeps one answer of each watch for a client that does not read", async () => {
+test("a node keeps one result of each watch for a client that does not read", async () => {
   cluster = await Cluster.start();
   const { body } = await post("open", [1, 2, 3], "counters.get");
   for (let count = 0; count < 20; count += 1) await add(hit);
@@ -183,7 +183,7 @@ test("a node keeps one answer of each watch for a client that does not read", as
   const frames: Uint8Array[] = [];
   void body?.pipeTo(new WritableStream({ write: (frame) => void frames.push(frame) }));
   await cluster.clock.run(10);
-  // The first frame is empty. A result ends with its answer.
+  // The first frame is empty. A result ends with its result.
   expect(frames.slice(1).map((frame) => frame.at(-1))).toEqual([20, 20, 20]);
 });
 

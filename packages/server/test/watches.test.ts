@@ -3,7 +3,7 @@ import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
 import { type Call, encodeCall } from "@quorate/state/internal";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/streams/event-streams.ts";
-import { NodeAnswers } from "../src/node/node-answers.ts";
+import { RequestHandler } from "../src/node/request-handler.ts";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;
@@ -17,7 +17,7 @@ const rejectionOf = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 describe.each(wires)("over %s", (wire) => {
-  test("a watch shows the present answer and every later one, also when its member ends", async () => {
+  test("a watch shows the present result and every later one, also when its member ends", async () => {
     cluster = await Cluster.start();
     const [first = "", second = ""] = cluster.followers;
     const client = cluster.connect(wire, [first, second, cluster.leader]);
@@ -27,7 +27,7 @@ describe.each(wires)("over %s", (wire) => {
     await cluster.settle(client.call.counters.add(hit));
     expect(await next()).toBe(1);
     await cluster.kill(first);
-    // The other member has the same answer, which is not shown again.
+    // The other member has the same result, which is not shown again.
     const later = next();
     await cluster.clock.run(500);
     await cluster.settle(client.call.counters.add(hit));
@@ -46,7 +46,7 @@ describe.each(wires)("over %s", (wire) => {
     expect((await cluster.settle(later)).value).toBe(1);
   });
 
-  test("a watch that begins at a suspended member has its first answer from another one", async () => {
+  test("a watch that begins at a suspended member has its first result from another one", async () => {
     cluster = await Cluster.start();
     const [first = "", second = ""] = cluster.followers;
     const client = cluster.connect(wire, [first, second]);
@@ -96,11 +96,11 @@ describe.each(wires)("over %s", (wire) => {
     cluster = await Cluster.start();
     const query = vi.spyOn(cluster.member("a").node.machine, "query");
     await cluster.settle(cluster.connect(wire, ["a"]).watch.counters.get("hits").next());
-    // The answer comes from the run of the query in `machine.watch`.
+    // The result comes from the run of the query in `machine.watch`.
     expect(query).not.toHaveBeenCalledWith(expect.objectContaining({ path: "counters.get" }));
   });
 
-  test("the first answer includes a write of another client that the first member lacks", async () => {
+  test("the first result includes a write of another client that the first member lacks", async () => {
     cluster = await Cluster.start();
     const [lagging = "", other = ""] = cluster.followers;
     cluster.isolate(lagging);
@@ -127,7 +127,7 @@ describe.each(wires)("over %s", (wire) => {
     expect((await cluster.settle(next)).value).toBe(2);
   });
 
-  test("a reader that changes an answer misses no later one", async () => {
+  test("a reader that changes a result misses no later one", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     const values = client.watch.counters.all();
@@ -136,7 +136,7 @@ describe.each(wires)("over %s", (wire) => {
     expect((await cluster.settle(values.next())).value).toEqual({ hits: 1 });
   });
 
-  test("a slow reader misses answers, but not the latest one", async () => {
+  test("a slow reader misses results, but not the latest one", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     const values = client.watch.counters.get("hits");
@@ -236,21 +236,21 @@ test("events differ if only the time has changed between them", async () => {
 
 test("a node rejects a watch whose client has seen a later index than the leader confirms", async () => {
   cluster = await Cluster.start();
-  const answers = new NodeAnswers(cluster.member("a").node, () => undefined, cluster.clock);
-  const onAnswer = vi.fn<() => void>();
+  const handler = new RequestHandler(cluster.member("a").node, () => undefined, cluster.clock);
+  const onResult = vi.fn<() => void>();
   const onEnd = vi.fn<(failure: Uint8Array) => void>();
-  answers.watch(
+  handler.watch(
     { call: encodeCall(hits), minIndex: 1000 },
-    { isReady: () => true, onAnswer, onEnd },
+    { isReady: () => true, onResult, onEnd },
   );
   await cluster.clock.run(100);
-  expect(onAnswer).not.toHaveBeenCalled();
+  expect(onResult).not.toHaveBeenCalled();
   expect(new TextDecoder().decode(onEnd.mock.lastCall?.[0])).toMatch(
     /QUORATE_MEMBER_BEHIND.*reason.*minIndex/s,
   );
 });
 
-/** Returns a watch over HTTP whose first answer has been read, and whose network is down. */
+/** Returns a watch over HTTP whose first result has been read, and whose network is down. */
 async function offlineWatch(options: ClientWatchOptions = {}) {
   cluster = await Cluster.start();
   const network = { isDown: false };

@@ -25,11 +25,11 @@ const code = schema.object({ stateMachine: schema.callback, workload: schema.cal
  * nothing but their arguments. Rejects with a `SimulationFailure` if a property is violated, and
  * with `QUORATE_OPTIONS_INVALID` on invalid options.
  */
-export async function simulate<Query, Answer, Result>(
-  options: SimulationOptions<Query, Answer, Result>,
+export async function simulate<Query, QueryResult, Result>(
+  options: SimulationOptions<Query, QueryResult, Result>,
 ): Promise<SimulationResult> {
   check(code, { name: "", value: options, hint: "correct this option of simulate" });
-  // A run only passes queries, answers and results between the state machine and its workload.
+  // A run only passes queries and results between the state machine and its workload.
   const { onStep, ...unwatched } = options as SimulationOptions<unknown, unknown, unknown>;
   try {
     return await runOnce(unwatched, onStep);

@@ -56,7 +56,7 @@ const appliedTwice =
   ({ notify, n1 }: Stage): void => {
     const data = Uint8Array.of(1);
     const retryable = {
-      answer: (result: unknown) => String(result),
+      resultText: (result: unknown) => String(result),
       isExpired: (result: unknown) => result === 0,
     };
     notify("onAttempt", {
@@ -489,7 +489,7 @@ describe("the request of n2 to n1", () => {
     ["that arrived before only its retry", { arrivedMs: 5 }],
     ["of another node", { reader: "n3" }],
     ["in another term", { term: 1 }],
-    ["if another request was answered", { requestId: 2 }],
+    ["if another request got a response", { requestId: 2 }],
     ["of a learner", { configuration: { voters: ["n1", "n3"], learners: ["n2"] } }],
     [
       "without the outgoing majority",

@@ -35,10 +35,10 @@ test("the command runs deploys, and rejects the flags of registers beside them",
 
 describe("the check of the writes", () => {
   /** Returns the properties that these writes violate, if each ends before the next begins. */
-  function violationsOf(answers: readonly string[], { mayLoseCluster = false } = {}): string[] {
+  function violationsOf(results: readonly string[], { mayLoseCluster = false } = {}): string[] {
     const violated: string[] = [];
     const writes = new Writes(new World(), (property) => void violated.push(property));
-    for (const [clusterId, value] of answers.map((answer) => answer.split(" "))) {
+    for (const [clusterId, value] of results.map((result) => result.split(" "))) {
       writes.mayLoseCluster = mayLoseCluster;
       writes.begin()({ clusterId, value: Number(value) });
     }
@@ -53,7 +53,7 @@ describe("the check of the writes", () => {
     expect(violationsOf(["x 1", "y 1"])).toEqual(["one cluster"]);
   });
 
-  test("accepts the successor of a lost cluster, unless the lost one answers again", () => {
+  test("accepts the successor of a lost cluster, unless the lost one responds again", () => {
     expect(violationsOf(["x 1", "y 1"], { mayLoseCluster: true })).toEqual([]);
     expect(violationsOf(["x 1", "y 1", "x 2"], { mayLoseCluster: true })).toEqual(["one cluster"]);
   });

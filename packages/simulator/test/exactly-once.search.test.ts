@@ -1,5 +1,5 @@
-// Clients with sessions retry a command until it is answered. The command must take effect once,
-// even across leader changes, snapshots and restarts.
+// Clients with sessions retry a command until it gets a response. The command must take effect
+// once, even across leader changes, snapshots and restarts.
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { checkHistory, counter } from "@quorate/linearizability";
 import { byDepth } from "@quorate/repo/depth";

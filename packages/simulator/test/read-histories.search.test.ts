@@ -1,5 +1,5 @@
 // The checker "fresh reads" knows how a read is confirmed, so it could share a mistake with the
-// core. Here all checkers are off, and only the calls and answers of the clients are judged.
+// core. Here all checkers are off, and only the calls and results of the clients are judged.
 import { expect, test } from "vitest";
 import type { Edit } from "./mutants/mutant.ts";
 import { readMutants } from "./mutants/read-mutants.ts";

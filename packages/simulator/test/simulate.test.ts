@@ -24,7 +24,7 @@ test("commands whose bytes are corrupted are rejected on every server", async ()
   expect(rejected.length).toBeGreaterThan(10);
 });
 
-test("without faults, a cluster elects once, answers every call and recovers at once", async () => {
+test("without faults, a cluster elects once, responds to every call and recovers at once", async () => {
   const result = await simulate({ seed: 1, nodes: 5, faults: "none", ...registers() });
   expect(result.reached.leaderships).toBe(1);
   expect(result.operations.unknown).toBe(0);

@@ -20,7 +20,7 @@ describe.each([
   { committed: 1, expected: { n: 1, rows: 1 } },
   { committed: 2, expected: { n: 11, rows: 1 } },
 ])("if $committed of three batches are committed", ({ committed, expected }) => {
-  it("only those are answered and read, and the others survive a checkpoint", async () => {
+  it("only those are acknowledged and read, and the others survive a checkpoint", async () => {
     const { cluster, leader, calls } = await pending(committed);
     expect(await leader.stale.execute(select)).toMatchObject({ rows: [expected] });
     await cluster.settle(leader.node.takeSnapshot());

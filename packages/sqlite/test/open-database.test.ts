@@ -164,7 +164,7 @@ describe("a wrong option", () => {
     });
   });
 
-  it("is answered with a list that has no rejected option", async () => {
+  it("gets a list that has no rejected option", async () => {
     await expect(openDatabase({ file: "shop.db" } as never)).rejects.toMatchObject({
       hint: expect.stringMatching(/^use one of (?!.*ephemeral).*from/),
     });

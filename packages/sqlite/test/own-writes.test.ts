@@ -3,7 +3,7 @@
 import { expect, it, vi } from "vitest";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 
-it("a member that is elected while an answer is on its way reads that write", async () => {
+it("a member that is elected while a response is on its way reads that write", async () => {
   const cluster = await VirtualCluster.start(["create table orders (item)"]);
   const { leader, follower } = cluster;
   const { node } = follower;

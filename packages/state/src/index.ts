@@ -6,7 +6,7 @@
 //   data/         plain data and its bytes, used by all other folders
 //   engine/       runs commands on the leader, and commits their writes on every member
 //   store/        the committed records, outside of the JavaScript heap
-//   watches/      runs a query again when its answer may have changed
+//   watches/      runs a query again when its result may have changed
 //   changes/      the change feed, from a member to a reader
 
 export type {

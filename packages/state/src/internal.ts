@@ -7,7 +7,7 @@ export { batchCaller } from "./callers/batch.ts";
 export { CallBundler, type OutgoingRequest } from "./callers/bundler.ts";
 export { CallStart, tooLateForKey } from "./callers/call-start.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
-export type { AnswerOf, InputOf } from "./callers/caller-types.ts";
+export type { ResultOf, InputOf } from "./callers/caller-types.ts";
 export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";
 export { withOptionalInput } from "./callers/query-arguments.ts";
 export { changeFollowers, followChanges } from "./changes/follow.ts";
@@ -22,14 +22,14 @@ export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
 export { type Call, copyCall, decodeBody, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {
-  type CallOutcome,
-  decodeOutcome,
-  decodeOutcomes,
+  type Completion,
+  decodeCompletion,
+  decodeCompletions,
   dependsOnRelease,
-  encodeOutcome,
+  encodeCompletion,
   errorOf,
-  rejectedOutcome,
-} from "./protocol/outcome.ts";
+  rejectedWith,
+} from "./protocol/completion.ts";
 export {
   type CallIdentity,
   type CallRequest,
@@ -49,7 +49,7 @@ export {
   traceparentsOf,
 } from "./protocol/request.ts";
 export {
-  answerOf,
+  unwrap,
   type CallResult,
   decodeResult,
   encodeFailure,

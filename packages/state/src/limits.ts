@@ -10,16 +10,16 @@ export type StateLimits = {
    * Default: a quarter of the memory that the process may use, at most 1 GiB.
    */
   readonly maxStateBytes: number;
-  /** The size of the writes and the answer of one call or batch, in bytes. Default 32 MiB. */
+  /** The size of the writes and the result of one call or batch, in bytes. Default 32 MiB. */
   readonly maxEffectBytes: number;
   /** The size of the latest writes that the change feed keeps, in bytes. Default 16 MiB. */
   readonly feedBytes: number;
   /**
-   * The memory of all answers that are kept for retries, in bytes. Beyond it, new calls with a
+   * The memory of all results that are kept for retries, in bytes. Beyond it, new calls with a
    * session or a key are rejected. Default: an eighth of the heap, at most 256 MiB.
    */
-  readonly maxAnswerBytes: number;
-  /** How long the answer to a call with an idempotency key is kept, in ms. Default one minute. */
+  readonly maxResultBytes: number;
+  /** How long the result of a call with an idempotency key is kept, in ms. Default one minute. */
   readonly keyWindowMs: number;
   /** A session that is not used for this long ends, in ms. Default 10 minutes. */
   readonly sessionTimeoutMs: number;
@@ -49,7 +49,7 @@ export function resolveLimits(
     maxStateBytes: Math.floor(Math.min(1024 * MiB, processBytes / 4)),
     maxEffectBytes: Math.floor(Math.min(32 * MiB, processBytes / 32)),
     feedBytes: Math.floor(Math.min(16 * MiB, processBytes / 64)),
-    maxAnswerBytes: Math.floor(Math.min(256 * MiB, processBytes / 16, heapBytes / 8)),
+    maxResultBytes: Math.floor(Math.min(256 * MiB, processBytes / 16, heapBytes / 8)),
     keyWindowMs: 60_000,
     sessionTimeoutMs: 600_000,
     maxSessions: 10_000,

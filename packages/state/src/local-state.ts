@@ -14,8 +14,8 @@ import { migratePath } from "./engine/migrations.ts";
 import { type StateSize, TableEngine } from "./engine/table-engine.ts";
 import { resolveLimits, type StateLimits } from "./limits.ts";
 import { type Call, copyCall, encodeBody } from "./protocol/call.ts";
-import { decodeOutcome } from "./protocol/outcome.ts";
-import { answerOf, type CallResult, resultOf } from "./protocol/result.ts";
+import { decodeCompletion } from "./protocol/completion.ts";
+import { unwrap, type CallResult, resultOf } from "./protocol/result.ts";
 
 /** The options of `localState`. */
 export type LocalStateOptions = {
@@ -68,11 +68,11 @@ export function localState<S extends State>(
   const log = new LocalLog(state, options);
   const planners = commandPlanners(state);
   const watchChanges = localWatch(state, () => log.currentEngine());
-  const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(answerOf));
+  const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(unwrap));
   const batch: Batch<S, never> = (plan) =>
     withCauses(async (causes) => {
       const submitBatch = batchCaller<S, never>(planners, (calls) =>
-        log.submit(calls, causes).then(answerOf),
+        log.submit(calls, causes).then(unwrap),
       );
       const results = await submitBatch(plan);
       for (const result of results) {
@@ -89,8 +89,8 @@ export function localState<S extends State>(
       for (const { name } of log.currentEngine().migrations.steps) {
         let isDone = false;
         while (!isDone) {
-          const answer = await call({ path: migratePath, input: name });
-          isDone = (answer as { isDone: boolean }).isDone; // the answer of `migratePath`
+          const progress = await call({ path: migratePath, input: name });
+          isDone = (progress as { isDone: boolean }).isDone; // the result of `migratePath`
         }
       }
     },
@@ -127,9 +127,9 @@ class LocalLog {
     // If a command makes this call, the call must run after that command, as it does in a cluster.
     await Promise.resolve();
     this.#causes = causes;
-    const { outcome, revisions } = this.currentEngine().run(body, this.#context(1));
+    const { completion, revisions } = this.currentEngine().run(body, this.#context(1));
     this.#commit(revisions);
-    return resultOf(decodeOutcome(outcome), { index: this.#index, term: 1 }, false);
+    return resultOf(decodeCompletion(completion), { index: this.#index, term: 1 }, false);
   }
 
   async read(query: Call): Promise<unknown> {

@@ -103,8 +103,8 @@ test.each([
 });
 
 test("the leader rejects more than 1,000 calls from a client that does not check", () => {
-  const outcome = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
-  expect(outcome).toMatchObject({
+  const completion = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
+  expect(completion).toMatchObject({
     code: "QUORATE_INPUT_INVALID",
     details: { reason: "malformedBytes" },
   });
@@ -112,9 +112,9 @@ test("the leader rejects more than 1,000 calls from a client that does not check
 
 test.each([
   ["is not bytes", "ok"],
-  ["lacks an outcome", new Uint8Array()],
-])("a batch whose answer %s has an unknown outcome", async (_problem, answer) => {
-  const result = { type: "answered", answer, index: 1, term: 1, replayed: false } as const;
+  ["lacks a completion", new Uint8Array()],
+])("a batch whose result %s has an unknown outcome", async (_problem, value) => {
+  const result = { type: "ok", value, index: 1, term: 1, replayed: false } as const;
   const batch = batchCaller<object, never>({}, () => Promise.resolve(result));
   await expect(batch(() => [{ path: "counters.add" }])).rejects.toMatchObject({
     code: "QUORATE_RESPONSE_INVALID",

@@ -4,12 +4,12 @@ import { decodeBundle } from "../src/protocol/bundle.ts";
 import { CallBundler, type OutgoingRequest } from "../src/callers/bundler.ts";
 import { decodeBody } from "../src/protocol/call.ts";
 import { bytesOf } from "../src/data/encoder.ts";
-import { writeOutcome } from "../src/protocol/outcome.ts";
+import { writeCompletion } from "../src/protocol/completion.ts";
 import type { CallResult } from "../src/protocol/result.ts";
 
 const large = "x".repeat(20_000);
 
-test("the calls of one turn share a request, and each gets its own answer", async () => {
+test("the calls of one turn share a request, and each gets its own result", async () => {
   expect(await requestsFor(["a", "b", "c"])).toEqual([["a", "b", "c"]]);
 });
 
@@ -29,15 +29,15 @@ test("calls that the leader has not run are sent again on their own", async () =
 
 test("a getter of an input may make a call itself", async () => {
   const { bundler, requests } = echoing(Infinity);
-  const answers = [bundler.call({ path: "echo", input: "first" }, 1000)];
+  const results = [bundler.call({ path: "echo", input: "first" }, 1000)];
   const input = {
     get name() {
-      answers.push(bundler.call({ path: "echo", input: "inner" }, 1000));
+      results.push(bundler.call({ path: "echo", input: "inner" }, 1000));
       return "outer";
     },
   };
-  answers.push(bundler.call({ path: "echo", input }, 1000));
-  expect(await Promise.all(answers)).toEqual(["first", "inner", { name: "outer" }]);
+  results.push(bundler.call({ path: "echo", input }, 1000));
+  expect(await Promise.all(results)).toEqual(["first", "inner", { name: "outer" }]);
   expect(requests).toHaveLength(1);
 });
 
@@ -51,7 +51,7 @@ test("an overflow of the stack in the first call of a turn leaves no later call 
   expect(await bundler.call({ path: "echo", input: "b" }, 1000)).toBe("b");
 });
 
-test("an overflow of the stack in a bundle rejects its calls, and later calls get their own answers", async () => {
+test("an overflow of the stack in a bundle rejects its calls, and later calls get their own results", async () => {
   const { bundler, clock } = echoing(Infinity);
   const call = (input: string) => bundler.call({ path: "echo", input }, 1000);
   vi.spyOn(clock, "now").mockImplementationOnce(overflow);
@@ -68,22 +68,22 @@ function overflow(): never {
   throw new RangeError("Maximum call stack size exceeded");
 }
 
-/** Makes the calls in one turn, checks their answers, and returns the inputs of each request. */
+/** Makes the calls in one turn, checks their results, and returns the inputs of each request. */
 async function requestsFor(inputs: readonly string[], maxRuns = Infinity) {
   const { bundler, requests } = echoing(maxRuns);
-  const answers = inputs.map((input) => bundler.call({ path: "echo", input }, 1000));
-  expect(await Promise.all(answers)).toEqual(inputs);
+  const results = inputs.map((input) => bundler.call({ path: "echo", input }, 1000));
+  expect(await Promise.all(results)).toEqual(inputs);
   return requests;
 }
 
-/** A bundler whose leader answers each call with its input, for `maxRuns` calls of a bundle. */
+/** A bundler whose leader responds to each call with its input, for `maxRuns` calls of a bundle. */
 function echoing(maxRuns: number) {
   const requests: (string | string[])[] = [];
   const send = async ({ body, isBundle }: OutgoingRequest): Promise<CallResult> => {
     const request = isBundle ? decodeBundle(body).map(inputOf) : inputOf(body);
     requests.push(request);
-    const answer = Array.isArray(request) ? outcomesOf(request.slice(0, maxRuns)) : request;
-    return { type: "answered", answer, index: 1, term: 1, replayed: false };
+    const value = Array.isArray(request) ? completionsOf(request.slice(0, maxRuns)) : request;
+    return { type: "ok", value, index: 1, term: 1, replayed: false };
   };
   const clock = { now: () => 0 };
   return { bundler: new CallBundler(send, clock), requests, clock };
@@ -93,8 +93,8 @@ function inputOf(body: Uint8Array): string {
   return (decodeBody(body) as { input: string }).input;
 }
 
-function outcomesOf(answers: readonly string[]): Uint8Array {
+function completionsOf(results: readonly string[]): Uint8Array {
   return bytesOf((writer) => {
-    for (const answer of answers) writeOutcome(writer, { type: "answered", answer });
+    for (const value of results) writeCompletion(writer, { type: "ok", value });
   });
 }

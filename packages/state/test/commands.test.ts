@@ -13,9 +13,9 @@ import {
   table,
   type WritableTable,
 } from "../src/index.ts";
-import { decodeOutcome, encodeBody, encodeCall } from "../src/internal.ts";
+import { decodeCompletion, encodeBody, encodeCall } from "../src/internal.ts";
 import { coded } from "./coded.ts";
-import { answered, Member, type MemberOptions } from "./member.ts";
+import { ok, Member, type MemberOptions } from "./member.ts";
 import { counters, service } from "./service-state.ts";
 
 type Items = WritableTable<Data>;
@@ -69,7 +69,7 @@ test.each<[string, Body, string]>([
   ["throws undefined", throwing(undefined), FAILED],
   ["throws a value without a string", throwing(Object.create(null)), FAILED],
   ["throws a revoked proxy", throwing(revokedProxy()), FAILED],
-  ["answers with a date", () => ({ at: new Date(0) }), FAILED],
+  ["returns a date", () => ({ at: new Date(0) }), FAILED],
   ["overflows the stack", () => endless(0), FAILED],
   ["makes a string too long", () => "x".repeat(2 ** 31), FAILED],
   ["returns a promise that rejects", () => Promise.reject(new Error("late")), FAILED],
@@ -98,22 +98,22 @@ test.each<[string, Body, string]>([
 
 test("a command may go on after a rejection that it has checked, or that an earlier call made", () => {
   memberWith(() => void rejection("EARLIER")).call("own.run");
-  expect(memberWith(() => isRejection(rejection("NO"))).call("own.run")).toEqual(answered(true));
+  expect(memberWith(() => isRejection(rejection("NO"))).call("own.run")).toEqual(ok(true));
 });
 
 test("the error of a command is reported, and its caller gets a shortened message", () => {
   const error = new Error("x".repeat(10_000));
   const onCommandFailed = vi.fn<() => never>(throwing(new Error("a defect of the reporter")));
-  const outcome = memberWith(throwing(error), { onCommandFailed }).call("own.run");
+  const completion = memberWith(throwing(error), { onCommandFailed }).call("own.run");
   expect(onCommandFailed.mock.calls).toEqual([[{ path: "own.run", error }]]);
   const message = expect.stringMatching(/^the command own.run threw Error: x{100,400}…$/);
-  expect(outcome).toMatchObject({ code: FAILED, message });
+  expect(completion).toMatchObject({ code: FAILED, message });
 });
 
 test("a command gets the next revision and the time, and uses the revision only if it writes", () => {
   const member = memberWith((items, context) => [items.delete("absent"), context]);
   member.elapsedMs = 7;
-  const expected = answered([false, { revision: 3, now: 5000, elapsedMs: 7 }]);
+  const expected = ok([false, { revision: 3, now: 5000, elapsedMs: 7 }]);
   expect([member.call("own.run"), member.call("own.run")]).toEqual([expected, expected]);
 });
 
@@ -137,7 +137,7 @@ test("changing a value that was read or stored does not change the table", () =>
     Object.assign(Object(items.get("b")), { count: 0 });
     return [items.get("list"), items.get("b")];
   });
-  expect(member.call("own.run")).toEqual(answered([[1], filled.b]));
+  expect(member.call("own.run")).toEqual(ok([[1], filled.b]));
 });
 
 test("a getter that writes and encodes other values does not corrupt the value that has it", () => {
@@ -163,7 +163,7 @@ test("a walk sees the keys that the command adds or deletes ahead of it", () => 
       return key;
     }),
   );
-  expect(member.call("own.run")).toEqual(answered(["a", "c"]));
+  expect(member.call("own.run")).toEqual(ok(["a", "c"]));
 });
 
 test.each<[string, (items: Items, walk: Iterator<unknown>) => unknown]>([
@@ -189,7 +189,7 @@ test.each<[string, (items: Items, walk: Iterator<unknown>) => unknown]>([
 test.each<[string, Body, string]>([
   ["write", (items) => items.set("a", 2), "QUORATE_STATE_INVALID/writeOutsideCommand"],
   ["be asynchronous", () => Promise.reject(new Error("late")), "QUORATE_STATE_INVALID"],
-  ["answer with a map", () => new Map(), "QUORATE_INPUT_INVALID/notPlainData"],
+  ["return a map", () => new Map(), "QUORATE_INPUT_INVALID/notPlainData"],
 ])("a query cannot %s", (_what, body, code) => {
   expect(() => memberWith(body).read("own.run")).toThrow(coded(code));
 });
@@ -238,20 +238,20 @@ test("a command that catches an overflow of the stack inside of set leaves a sou
   };
   const member = memberWith((items) => dive(items, 0), { onAlarm });
   member.call("own.run");
-  expect(member.call("own.set", ["a", 5])).toEqual(answered(undefined));
+  expect(member.call("own.set", ["a", 5])).toEqual(ok(undefined));
   expect(onAlarm).not.toHaveBeenCalled();
 });
 
 test("an unknown command depends on the release, and malformed bytes do not", () => {
   const { engine, context } = new Member(service);
   const unknown = engine.run(encodeBody({ path: "counters.subtract" }), context);
-  expect(decodeOutcome(unknown.outcome)).toMatchObject({
+  expect(decodeCompletion(unknown.completion)).toMatchObject({
     code: "QUORATE_NOT_DEFINED",
     details: { reason: "command" },
   });
   expect(unknown.dependsOnRelease).toBe(true);
   const malformed = engine.run(Uint8Array.of(1, 2, 3), context);
-  expect(decodeOutcome(malformed.outcome)).toMatchObject({
+  expect(decodeCompletion(malformed.completion)).toMatchObject({
     code: "QUORATE_INPUT_INVALID",
     details: { reason: "malformedBytes" },
   });
@@ -281,7 +281,7 @@ test("around wraps commands and queries, and onRun gets the size of the effects"
   };
   const onRun = vi.fn<() => void>();
   const member = memberWith(() => isInside, { around, onRun });
-  expect([member.call("own.run"), member.read("own.run")]).toEqual([answered(true), true]);
+  expect([member.call("own.run"), member.read("own.run")]).toEqual([ok(true), true]);
   member.run("own.set", ["c", "x".repeat(1000)]);
   member.run("own.unknown");
   expect(onRun).toHaveBeenLastCalledWith("own.set", member.engine.unsealedBytes + 2);

@@ -4,7 +4,7 @@ import { PendingState } from "../src/engine/pending-state.ts";
 import { Transaction, unlimited } from "../src/engine/transaction.ts";
 import { type Data, defineState, localState, table } from "../src/index.ts";
 import { RecordStore } from "../src/store/record-store.ts";
-import { answered, Member } from "./member.ts";
+import { ok, Member } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 
 const stringOf = (length: number) => "x".repeat(length);
@@ -33,7 +33,7 @@ test("pending writes count towards the quota until they are undone", () => {
   member.engine.seal();
   expect(member.run("notes.edit", { set: ["b"], value: stringOf(600) })).toMatchObject(full);
   member.engine.undo();
-  expect(member.run("notes.edit", { set: ["b"], value: stringOf(600) })).toEqual(answered(null));
+  expect(member.run("notes.edit", { set: ["b"], value: stringOf(600) })).toEqual(ok(null));
 });
 
 test("a state above a lowered quota allows smaller values, deletions and expiry", async () => {
@@ -67,13 +67,13 @@ test("arrays of null fill the quota like any other value", () => {
   expect(member.call("notes.edit", { set: manyKeys(10), value })).toMatchObject(full);
 });
 
-test("the writes and the answer of a call together must fit into maxEffectBytes", () => {
+test("the writes and the result of a call together must fit into maxEffectBytes", () => {
   const member = new Member({ large }, { limits: { maxEffectBytes: 1000 } });
   expect(member.run("large.both", [600, 600])).toMatchObject(tooLarge);
   expect(member.run("large.endless")).toMatchObject(tooLarge);
   expect(member.engine.unsealedBytes).toBe(0);
-  expect(member.run("large.both", [600, 300]).type).toBe("answered");
-  expect(member.run("large.rewrite", 50).type, "only the last write counts").toBe("answered");
+  expect(member.run("large.both", [600, 300]).type).toBe("ok");
+  expect(member.run("large.rewrite", 50).type, "only the last write counts").toBe("ok");
 });
 
 test("the calls of a batch share maxEffectBytes", async () => {

@@ -11,7 +11,7 @@ import {
 import { manyKeys, notes } from "./notes-state.ts";
 import { service } from "./service-state.ts";
 
-test("a local state answers commands and queries, and rejects with rejections", async () => {
+test("a local state serves commands and queries, and rejects with rejections", async () => {
   const { call, read } = localState(service);
   expect(await call.counters.add({ name: "hits", by: 2 ** 53 - 1 })).toBe(2 ** 53 - 1);
   expect(await read.counters.get("hits")).toBe(2 ** 53 - 1);

@@ -5,8 +5,8 @@ import type { TableEngineOptions } from "../src/engine/table-engine.ts";
 import type { State, StateLimits } from "../src/index.ts";
 import {
   type Call,
-  type CallOutcome,
-  decodeOutcome,
+  type Completion,
+  decodeCompletion,
   encodeBody,
   resolveLimits,
   TableEngine,
@@ -31,14 +31,14 @@ export class Member {
   }
 
   /** Runs a call. Its writes stay pending. */
-  run(path: string, input?: unknown): CallOutcome {
+  run(path: string, input?: unknown): Completion {
     return this.runBody({ path, input });
   }
 
-  runBody(call: Call | readonly Call[]): CallOutcome {
-    const { outcome, revisions } = this.engine.run(encodeBody(call), this.context);
+  runBody(call: Call | readonly Call[]): Completion {
+    const { completion, revisions } = this.engine.run(encodeBody(call), this.context);
     this.revision += revisions;
-    return decodeOutcome(outcome);
+    return decodeCompletion(completion);
   }
 
   /** Deletes one slice of the expired records. The deletions stay pending. */
@@ -57,10 +57,10 @@ export class Member {
   }
 
   /** Runs a call and commits it. */
-  call(path: string, input?: unknown): CallOutcome {
-    const outcome = this.run(path, input);
+  call(path: string, input?: unknown): Completion {
+    const completion = this.run(path, input);
     this.commit();
-    return outcome;
+    return completion;
   }
 
   read(path: string, input?: unknown): unknown {
@@ -73,6 +73,6 @@ export class Member {
   }
 }
 
-export function answered(answer: unknown): unknown {
-  return { type: "answered", answer };
+export function ok(value: unknown): unknown {
+  return { type: "ok", value };
 }

@@ -2,15 +2,15 @@
 import { expect, test, vi } from "vitest";
 import { type Data, defineState, type Migration, type State, table } from "../src/index.ts";
 import { emptyQuery, encodeBody, migratePath } from "../src/internal.ts";
-import { answered, Member, type MemberOptions } from "./member.ts";
+import { ok, Member, type MemberOptions } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 
 type Step = Migration<typeof notes.tables>;
 
 const addOne: Step = { table: "notes", each: (value: Data) => Number(value) + 1 };
 const keys = manyKeys(1200);
-const more = answered({ isDone: false });
-const done = answered({ isDone: true });
+const more = ok({ isDone: false });
+const done = ok({ isDone: true });
 
 function memberWith(step: Step, options?: MemberOptions): Member {
   return new Member({ notes: defineState({ ...notes, migrations: { step } }) }, options);
@@ -84,7 +84,7 @@ test("a release without a step that is not breaking continues to work", () => {
   const old = new Member({ notes });
   slice(leader);
   leader.commit(old);
-  expect(old.call("notes.edit", { set: ["a"] })).toEqual(answered(null));
+  expect(old.call("notes.edit", { set: ["a"] })).toEqual(ok(null));
 });
 
 test("a release without a begun breaking step replicates, but rejects calls and queries", async () => {
@@ -140,9 +140,11 @@ function deploy(next: State) {
   old.run("notes.edit", { set: ["a"] });
   old.run(migratePath, "notes.first");
   old.commit(member);
-  const outcomes = member.engine.migrations.steps.map(({ name }) => member.run(migratePath, name));
+  const completions = member.engine.migrations.steps.map(({ name }) =>
+    member.run(migratePath, name),
+  );
   member.commit(old);
-  return { outcomes, records: old.read("notes.all") };
+  return { completions, records: old.read("notes.all") };
 }
 
 const same = withSteps({ first: addOne });
@@ -158,8 +160,8 @@ test.each<[string, State, object]>([
   ["empties it, and adds one", { notes: withSteps({ first: emptied, next: addOne }) }, { a: 2 }],
   ["turns it into a drop", { notes: dropping }, {}],
 ])("a step takes effect once if the next release %s", (_what, next, expected) => {
-  const { outcomes, records } = deploy(next);
-  expect(outcomes).toEqual(outcomes.map(() => done));
+  const { completions, records } = deploy(next);
+  expect(completions).toEqual(completions.map(() => done));
   expect(records).toEqual(expected);
 });
 
@@ -168,9 +170,9 @@ test.each<[string, State, string]>([
   ["inserts a step", { notes: withSteps({ early: addOne, first: addOne }) }, "to the end"],
   ["renames the stored table", { notes: inTable(table("texts")) }, 'restore table("notes")'],
 ])("a release that %s cannot migrate", (_what, next, remedy) => {
-  const { outcomes, records } = deploy(next);
+  const { completions, records } = deploy(next);
   const message = expect.stringContaining(remedy);
-  expect(outcomes[0]).toMatchObject({ code: "QUORATE_MIGRATION_BLOCKED", message });
+  expect(completions[0]).toMatchObject({ code: "QUORATE_MIGRATION_BLOCKED", message });
   expect(records).toEqual({ a: 1 });
 });
 

@@ -5,7 +5,7 @@ import type { Condition } from "@quorate/contracts";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Data, defineState, rejection, table } from "../src/index.ts";
-import { answered, Member } from "./member.ts";
+import { ok, Member } from "./member.ts";
 
 type Name = "left" | "right";
 type Step =
@@ -98,9 +98,9 @@ class Cluster {
   #run(script: Script): void {
     const model = copyOf(this.#pending);
     const seen = script.steps.map((step) => runStep(model, step, this.#leader.elapsedMs));
-    const outcome = this.#leader.run("scripted.run", script);
-    if (script.end !== "return") return assertSame(outcome.type, "rejected");
-    assertSame(outcome, answered(seen));
+    const completion = this.#leader.run("scripted.run", script);
+    if (script.end !== "return") return assertSame(completion.type, "rejected");
+    assertSame(completion, ok(seen));
     this.#pending = model;
   }
 
@@ -160,7 +160,7 @@ test("a command reads a record correctly after a commit to another table has mov
   call({ type: "get", table: "right" });
   call({ type: "delete", table: "left" });
   call({ type: "set", table: "left", value: 3 });
-  expect(call({ type: "get", table: "right" })).toEqual(answered([[1, 2, Infinity]]));
+  expect(call({ type: "get", table: "right" })).toEqual(ok([[1, 2, Infinity]]));
 });
 
 function newMember(): Member {

@@ -17,7 +17,7 @@ function pageOf(member: Member, input?: unknown): Page<string> {
 
 /** Lists the keys as commands see them. */
 function keysOf(member: Member, request: PageRequest = { limit: 777 }): readonly string[] {
-  const { entries, next } = Object(member.run("notes.page", request)).answer as Page<string>;
+  const { entries, next } = Object(member.run("notes.page", request)).value as Page<string>;
   const rest = next === undefined ? [] : keysOf(member, { ...request, after: next });
   return [...entries.map(([key]) => key), ...rest];
 }
@@ -54,7 +54,7 @@ test("taking the head of a queue does not walk over all pending deletions again"
   const step = vi.spyOn(SortedKeys.prototype, "firstFrom");
   for (const key of keys) {
     expect(member.run("notes.page", { limit: 1 })).toMatchObject({
-      answer: { entries: [[key, 0]] },
+      value: { entries: [[key, 0]] },
     });
     member.run("notes.edit", { remove: [key] });
   }
@@ -71,7 +71,7 @@ test("several queues in one table, and an emptied one, are as cheap as a single 
   for (const key of keys) {
     for (const prefix of prefixes) {
       const entries = prefix === "c/" ? [] : [[prefix + key, 0]];
-      expect(member.run("notes.page", { prefix, limit: 1 })).toMatchObject({ answer: { entries } });
+      expect(member.run("notes.page", { prefix, limit: 1 })).toMatchObject({ value: { entries } });
       member.run("notes.edit", { remove: [prefix + key] });
     }
   }

@@ -71,12 +71,12 @@ function watchedTable() {
     const seen: unknown[] = [];
     const indexes: number[] = [];
     const turns: number[] = [];
-    const onAnswer = (answer: unknown, index: number) => {
-      seen.push(answer);
+    const onResult = (result: unknown, index: number) => {
+      seen.push(result);
       indexes.push(index);
       turns.push(clock.turn);
     };
-    const stop = watches.add({ path, input }, { onAnswer, onError: (error) => seen.push(error) });
+    const stop = watches.add({ path, input }, { onResult, onError: (error) => seen.push(error) });
     return { seen, indexes, turns, stop };
   };
   return { clock, values, state, runs, watches, set, watch };
@@ -91,7 +91,7 @@ function mostInOneTurn(turns: readonly number[]): number {
   return Math.max(...counts.values());
 }
 
-test("a watch shows the first answer and every later one that differs, with its index", () => {
+test("a watch shows the first result and every later one that differs, with its index", () => {
   const { clock, set, watch } = watchedTable();
   const { seen, indexes, stop } = watch("get", "a");
   clock.runSync(0);
@@ -183,29 +183,29 @@ test("equal watches share one run, and their deliveries take several turns", () 
   expect(mostInOneTurn(turns.flat())).toBeLessThanOrEqual(400);
 });
 
-test("a watcher that changes its answer or throws does not affect an equal watch", () => {
+test("a watcher that changes its result or throws does not affect an equal watch", () => {
   const { clock, set, watch, watches } = watchedTable();
   const errors: unknown[] = [];
-  const onAnswer = (answer: unknown) => {
-    Object.assign(answer as object, { value: "changed" });
-    throw new Error("in onAnswer");
+  const onResult = (result: unknown) => {
+    Object.assign(result as object, { value: "changed" });
+    throw new Error("in onResult");
   };
   const onError = (error: unknown) => {
     errors.push(error);
     throw new Error("in onError");
   };
-  watches.add({ path: "boxed", input: "a" }, { onAnswer, onError });
+  watches.add({ path: "boxed", input: "a" }, { onResult, onError });
   const { seen } = watch("boxed", "a");
   clock.runSync(0);
   set("a", 1);
   clock.runSync(0);
   expect({ seen, errors }).toEqual({
     seen: [{}, { value: 1 }],
-    errors: [new Error("in onAnswer")],
+    errors: [new Error("in onResult")],
   });
 });
 
-test("a watch that joins during deliveries gets no answer from before it joined", () => {
+test("a watch that joins during deliveries gets no result from before it joined", () => {
   const { clock, set, watch } = watchedTable();
   times(1000, () => watch("get", "a"));
   clock.runSync(0);

@@ -59,14 +59,14 @@ function configuration(index: number, term: number): Entry {
   };
 }
 
-type Outcomes = { readonly detected: ReadonlyMap<string, number>; readonly harmless: number };
+type Results = { readonly detected: ReadonlyMap<string, number>; readonly harmless: number };
 
 /** Flips each bit of a file and loads the store each time. Fails if a load returns changed data. */
 async function flipEveryBit(
   name: string,
   look: (copy: TestDisk) => Promise<unknown>,
   bits = bitsPerByte,
-): Promise<Outcomes> {
+): Promise<Results> {
   const detected = new Map<string, number>();
   let harmless = 0;
   const original = JSON.stringify(await look(disk.clone()));
@@ -80,13 +80,13 @@ async function flipEveryBit(
     for (const other of disk.fileNames) {
       copy.replace(other, other === name ? flipped : disk.bytesOf(other));
     }
-    const outcome = await look(copy).then(JSON.stringify, codeOfCorruption);
-    if (typeof outcome === "object") {
-      detected.set(outcome.code, (detected.get(outcome.code) ?? 0) + 1);
-    } else if (outcome === original) harmless += 1;
+    const result = await look(copy).then(JSON.stringify, codeOfCorruption);
+    if (typeof result === "object") {
+      detected.set(result.code, (detected.get(result.code) ?? 0) + 1);
+    } else if (result === original) harmless += 1;
     else {
       throw new Error(
-        `bit ${bit & 7} of byte ${at} of ${name} changes what is found:\n${outcome}\n${original}`,
+        `bit ${bit & 7} of byte ${at} of ${name} changes what is found:\n${result}\n${original}`,
       );
     }
   }

@@ -74,7 +74,7 @@ describe("a directory that another process has open", () => {
     });
   });
 
-  test("is rejected while that process is stopped and cannot answer", async () => {
+  test("is rejected while that process is stopped and cannot respond", async () => {
     const directory = temporaryDirectory();
     const { child } = await startHolder(directory);
     child.kill("SIGSTOP");

@@ -69,35 +69,35 @@ function look(directory: string): string {
 
 /** Flips every nth bit of a file, one at a time, and counts the results of loading each copy. */
 function flipBits(directory: string, name: string, step: number): ReadonlyMap<string, number> {
-  const outcomes = new Map<string, number>();
+  const results = new Map<string, number>();
   const bits = readFileSync(join(directory, name)).length * 8;
   for (let bit = 0; bit < bits; bit += step) {
-    const outcome = look(copyWith(directory, name, (bytes) => flipped(bytes, bit)));
-    outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
+    const result = look(copyWith(directory, name, (bytes) => flipped(bytes, bit)));
+    results.set(result, (results.get(result) ?? 0) + 1);
   }
-  return outcomes;
+  return results;
 }
 
 describe("a flipped bit", () => {
   test("of a closed log is rejected or harmless", () => {
-    const outcomes = flipBits(closedLog, "raft-log.sqlite", 331);
+    const results = flipBits(closedLog, "raft-log.sqlite", 331);
     const allowed = new Set([
       look(copyOf(closedLog)),
       "QUORATE_LOG_CORRUPT",
       "QUORATE_VERSION_MISMATCH/files",
     ]);
-    expect([...outcomes.keys()].filter((outcome) => !allowed.has(outcome))).toEqual([]);
-    expect(outcomes.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(20);
+    expect([...results.keys()].filter((result) => !allowed.has(result))).toEqual([]);
+    expect(results.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(20);
   });
 
   test("of the first hundred bytes, which are SQLite's header, is rejected or harmless", () => {
     const whole = look(copyOf(closedLog));
     for (let bit = 0; bit < 800; bit += 3) {
-      const outcome = look(copyWith(closedLog, "raft-log.sqlite", (bytes) => flipped(bytes, bit)));
+      const result = look(copyWith(closedLog, "raft-log.sqlite", (bytes) => flipped(bytes, bit)));
       expect(
         [whole, "QUORATE_LOG_CORRUPT", "QUORATE_VERSION_MISMATCH/files"],
         `bit ${bit}`,
-      ).toContain(outcome);
+      ).toContain(result);
     }
   });
 
@@ -111,8 +111,8 @@ describe("a flipped bit", () => {
     const certain = 32 + (frames - 5) * frameBytes;
     expect(certain).toBeGreaterThan(3 * frameBytes);
     for (let bit = 0; bit < certain * 8; bit += 331) {
-      const outcome = look(copyWith(crashedLog, name, (whole) => flipped(whole, bit)));
-      expect(outcome, `bit ${bit}`).toBe("QUORATE_LOG_CORRUPT");
+      const result = look(copyWith(crashedLog, name, (whole) => flipped(whole, bit)));
+      expect(result, `bit ${bit}`).toBe("QUORATE_LOG_CORRUPT");
     }
   });
 });
@@ -249,14 +249,14 @@ describe("the write-ahead log of a crashed process", () => {
 
   test("is dropped from its torn end on", () => {
     const bytes = readFileSync(join(crashedLog, "raft-log.sqlite-wal"));
-    const outcomes = new Set<string>();
+    const results = new Set<string>();
     for (let cut = bytes.length; cut > bytes.length - 2 * 4120; cut -= 257) {
       const found = look(
         copyWith(crashedLog, "raft-log.sqlite-wal", (whole) => whole.subarray(0, cut)),
       );
-      outcomes.add(/"lastIndex":(\d+)/.exec(found)?.[1] ?? found);
+      results.add(/"lastIndex":(\d+)/.exec(found)?.[1] ?? found);
     }
-    expect(outcomes).toEqual(new Set(["5", "4"]));
+    expect(results).toEqual(new Set(["5", "4"]));
   });
 
   test("is rejected, and stays as it is, if its header or its database is gone", async () => {

@@ -44,7 +44,7 @@ export class BrokerLink {
   readonly #sockets = new OwnedSockets();
   /** Ends every pause, so that `close` does not wait for a timer. */
   readonly #closing = new AbortController();
-  /** Resolves with the outcome of the first attempt: undefined if the link is up. */
+  /** Resolves with the result of the first attempt: undefined if the link is up. */
   readonly #first = Promise.withResolvers<Obstacle | undefined>();
   #running: Promise<void> = Promise.resolve();
   #connection: NatsConnection | undefined;
@@ -159,7 +159,7 @@ export class BrokerLink {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
       if (status.type === "disconnect") {
-        this.#lose(isSilent ? "it does not answer" : "the connection was lost");
+        this.#lose(isSilent ? "it does not respond" : "the connection was lost");
       }
       if (status.type === "error") this.#onError(status.error);
       if (status.type === "reconnect") {

@@ -83,7 +83,7 @@ test("messages sent during an attempt to connect are not delivered after it succ
   await stage.untilDelivered(n1, n2);
   await stage.broker.pause();
   await eventually(() => expect(eventsOf(n1, "brokerDisconnected")).toHaveLength(1));
-  expect(eventsOf(n1, "brokerDisconnected")[0]?.detail).toContain("it does not answer");
+  expect(eventsOf(n1, "brokerDisconnected")[0]?.detail).toContain("it does not respond");
   // The broker is paused. The operating system accepts the new connection, but nothing responds.
   for (let round = 1; round <= 100; round += 1) n1.transport.send(beat("n1", "n2", round));
   stage.broker.resume();

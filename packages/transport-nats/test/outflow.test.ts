@@ -14,14 +14,14 @@ const limits: Required<NatsLimits> = {
   windowBytes: 100,
 };
 
-/** A link that confirms only when `answer` is called. */
+/** A link that confirms only when `response` is called. */
 class FakeLink {
   isUp = true;
   epoch = 0;
   readonly published: string[] = [];
   readonly #waiting: PromiseWithResolvers<void>[] = [];
 
-  get questions(): number {
+  get requests(): number {
     return this.#waiting.length;
   }
 
@@ -36,7 +36,7 @@ class FakeLink {
   }
 
   /** Resolves the oldest pending confirmation. */
-  async answer(): Promise<void> {
+  async respond(): Promise<void> {
     await Promise.resolve();
     this.#waiting.shift()?.resolve();
     await new Promise((resolve) => setImmediate(resolve));
@@ -69,11 +69,11 @@ test("bulk waits for the window, control does not wait for bulk", async () => {
   send("n2", "control", 10);
   expect(link.published).toEqual(["n2 append 60", "n2 control 10"]);
   expect(outflow.heldBytes("n2")).toBe(61 + 62 + 10);
-  await link.answer();
+  await link.respond();
   expect(link.published.slice(2)).toEqual(["n2 append 61"]);
   expect(outflow.heldBytes("n2")).toBe(62);
-  await link.answer();
-  await link.answer();
+  await link.respond();
+  await link.respond();
   expect(link.published.slice(3)).toEqual(["n2 append 62"]);
   expect(outflow.heldBytes("n2")).toBe(0);
 });
@@ -81,8 +81,8 @@ test("bulk waits for the window, control does not wait for bulk", async () => {
 test("one confirmation covers all messages of a turn, and none is requested when all are confirmed", async () => {
   const { link, send } = makeOutflow();
   for (let count = 0; count < 5; count += 1) send("n2", "control", 10);
-  await link.answer();
-  expect(link.questions).toBe(0);
+  await link.respond();
+  expect(link.requests).toBe(0);
   expect(link.published).toHaveLength(5);
 });
 
@@ -90,7 +90,7 @@ test("peers take turns in the window", async () => {
   const { link, send } = makeOutflow();
   for (const size of [90, 91, 92]) send("n2", "append", size);
   for (const size of [90, 91]) send("n3", "append", size);
-  for (let count = 0; count < 6; count += 1) await link.answer();
+  for (let count = 0; count < 6; count += 1) await link.respond();
   expect(link.published).toEqual([
     "n2 append 90",
     "n2 append 91",
@@ -106,9 +106,9 @@ test("a message larger than the window goes alone", async () => {
   send("n2", "append", 350);
   send("n2", "append", 49);
   expect(link.published).toEqual(["n2 append 50"]);
-  await link.answer();
+  await link.respond();
   expect(link.published).toEqual(["n2 append 50", "n2 append 350"]);
-  await link.answer();
+  await link.respond();
   expect(link.published).toHaveLength(3);
 });
 
@@ -138,7 +138,7 @@ test("nothing of a lost connection is sent on the next one, and its bytes are no
   link.isUp = true;
   send("n2", "control", 100);
   expect(outflow.heldBytes("n2")).toBe(100);
-  await link.answer();
+  await link.respond();
   expect(outflow.heldBytes("n2")).toBe(0);
   expect(link.published).toEqual(["n2 append 100", "n2 control 100", "n2 control 100"]);
   expect(dropped).toEqual([]);
@@ -148,11 +148,11 @@ test("a snapshot takes turns with the log, and has a bound of its own", async ()
   const { link, dropped, send, outflow } = makeOutflow();
   for (const size of [90, 91, 92]) send("n2", "snapshot", size);
   for (const size of [80, 81]) send("n2", "append", size);
-  for (let count = 0; count < 4; count += 1) await link.answer();
+  for (let count = 0; count < 4; count += 1) await link.respond();
   expect(link.published).toEqual(
     [90, 91, 80, 92, 81].map((size) => `n2 ${size < 85 ? "append" : "snapshot"} ${size}`),
   );
-  await link.answer();
+  await link.respond();
   for (let count = 0; count < 5; count += 1) send("n2", "snapshot", 100);
   expect(dropped).toEqual(["n2 snapshot queueFull"]);
   outflow.forget("n2");

@@ -35,7 +35,7 @@ export class AcceptedConnection {
   readonly #liveness: Liveness;
   #hello: Hello | undefined;
   #hasReceived = false;
-  #answeredMs = -Infinity;
+  #respondedMs = -Infinity;
   #isEnded = false;
 
   constructor(context: Context, listener: Admission, socket: Socket) {
@@ -96,7 +96,7 @@ export class AcceptedConnection {
       return;
     }
     this.#liveness.onData();
-    if (this.#hello !== undefined) this.#answerAlive();
+    if (this.#hello !== undefined) this.#sendAlive();
   }
 
   #onHello(hello: Hello): void {
@@ -123,7 +123,7 @@ export class AcceptedConnection {
     this.#reader.limits = { message: maxBytesOn(hello.lane, maxMessageBytes), ping: 0 };
     certificates?.watched.set(this.#socket, { nodeId, onUntrusted });
     this.#liveness.opened(hello.keepAliveMs);
-    this.#answeredMs = settings.clock.now();
+    this.#respondedMs = settings.clock.now();
     this.#socket.write(handshakeFrame("welcome", welcome));
     // The peer is evidently running, so there is no need to wait for the end of the backoff.
     links.get(nodeId)?.dial();
@@ -157,12 +157,12 @@ export class AcceptedConnection {
    * Sends `alive`, at most once per half keep-alive interval. The other side treats a connection
    * without it as dead.
    */
-  #answerAlive(): void {
+  #sendAlive(): void {
     const { clock, timeouts } = this.#context.settings;
     const nowMs = clock.now();
     const keepAliveMs = this.#hello?.keepAliveMs ?? timeouts.keepAliveMs;
-    if (this.#isEnded || nowMs - this.#answeredMs < keepAliveMs / 2) return;
-    this.#answeredMs = nowMs;
+    if (this.#isEnded || nowMs - this.#respondedMs < keepAliveMs / 2) return;
+    this.#respondedMs = nowMs;
     // Skip the frame if earlier frames are unsent. They would pile up for a peer that never reads.
     if (this.#socket.writableLength === 0) this.#socket.write(aliveFrame);
   }

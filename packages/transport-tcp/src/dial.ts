@@ -185,7 +185,7 @@ export class DialledConnection {
       this.#end({
         code,
         reason,
-        detail: `${this.#attempt}, but the answer is not understood. ${detail}`,
+        detail: `${this.#attempt}, but the response is not understood. ${detail}`,
       });
     }
   }
@@ -252,7 +252,7 @@ export class DialledConnection {
     return {
       code: codes.nodeMismatch,
       reason: "peer",
-      detail: `${this.#attempt}, but ${printable(nodeId)}${self} answered`,
+      detail: `${this.#attempt}, but ${printable(nodeId)}${self} responded`,
     };
   }
 
@@ -292,7 +292,7 @@ export class DialledConnection {
     const { handshakeMs, frameMs, idleMs } = this.#context.settings.timeouts;
     const missing =
       this.#state === "greeting"
-        ? "it accepted the connection but did not answer"
+        ? "it accepted the connection but did not respond"
         : "no connection";
     const problems = {
       handshake: ` timed out: ${missing} within ${handshakeMs} ms`,

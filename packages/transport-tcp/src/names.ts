@@ -98,7 +98,7 @@ export class Names {
   async #run<Found>(name: string, find: (lookup: Lookup) => Promise<Found>): Promise<Found> {
     const { clock, timeouts, dnsServers = dns.promises.getServers() } = this.#settings;
     const system = await this.#readSystem();
-    // A resolver for each lookup: it has no cached answers, and `cancel` ends only this lookup.
+    // A resolver for each lookup: it has no cached responses, and `cancel` ends only this lookup.
     const resolver = new dns.promises.Resolver({ timeout: 1000, tries: 2 });
     const lookup: Lookup = { resolver, system, isCancelled: this.#isClosed };
     const cancelTimer = clock.schedule(clock.now() + timeouts.handshakeMs, () => cancel(lookup));
@@ -166,7 +166,7 @@ async function queryAddresses(name: string, lookup: Lookup): Promise<readonly st
 }
 
 /**
- * Runs one query. Rejects for every failure except an absent name, because a partial answer would
+ * Runs one query. Rejects for every failure except an absent name, because a partial response would
  * hide servers from a bootstrapping cluster.
  */
 async function query<Found>(lookup: Lookup, ask: () => Promise<Found[]>): Promise<Found[]> {

@@ -158,7 +158,7 @@ test("the queue is dropped when an attempt to connect fails, so that a peer gets
   await using stage = new Stage();
   const backoff = { minMs: 3_600_000, maxMs: 3_600_000 };
   await using peer = await RawServer.listen("n2");
-  peer.answer = ({ socket }) => socket.destroy();
+  peer.respond = ({ socket }) => socket.destroy();
   const n1 = await stage.start("n1", { peers: { n2: peer.address }, backoff });
   n1.transport.send(beat("n1", "n2"));
   expect(n1.transport.queuedBytes("n2")).toBeGreaterThan(0);

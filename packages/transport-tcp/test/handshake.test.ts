@@ -46,7 +46,7 @@ test("the failure for a mistyped peer address names the server that responded", 
   expect(eventOf(n1, "peerUnreachable")).toMatchObject({
     code: "QUORATE_NODE_MISMATCH",
     reason: "peer",
-    detail: `dialled 127.0.0.1:${addressOf(n3).port} expecting n2, but n3 answered`,
+    detail: `dialled 127.0.0.1:${addressOf(n3).port} expecting n2, but n3 responded`,
   });
   expect(eventOf(n1, "peerUnreachable")).not.toHaveProperty("isRejection");
   expect(eventOf(n3, "peerRejected")).toMatchObject({
@@ -63,7 +63,7 @@ test("a server detects that a peer address is its own", async () => {
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
-    /expecting n2, but n1, this server itself, answered/,
+    /expecting n2, but n1, this server itself, responded/,
   );
 });
 
@@ -107,7 +107,12 @@ test.each([
 );
 
 test.each([
-  ["another node", { nodeId: "n5" }, "QUORATE_NODE_MISMATCH/peer", /expecting n2, but n5 answered/],
+  [
+    "another node",
+    { nodeId: "n5" },
+    "QUORATE_NODE_MISMATCH/peer",
+    /expecting n2, but n5 responded/,
+  ],
   [
     "another cluster",
     { clusterName: "x" },
@@ -127,7 +132,7 @@ test.each([
     await using stage = new Stage();
     await using peer = await RawServer.listen("n2");
     const welcome = { clusterName: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
-    peer.answer = ({ socket }) =>
+    peer.respond = ({ socket }) =>
       socket.write(encodeFrame("welcome", Buffer.from(JSON.stringify(welcome))));
     const n1 = await stage.start("n1", { peers: { n2: peer.address } });
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());

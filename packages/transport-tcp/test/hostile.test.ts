@@ -215,7 +215,7 @@ test("idle connections do not displace a server that is not a peer yet", async (
   expect(joining.isClosed).toBe(false);
 });
 
-test("a dialler that never reads its answers does not make memory grow", async () => {
+test("a dialler that never reads its responses does not make memory grow", async () => {
   await using stage = new Stage();
   const { n1, target } = await attackedServer(stage);
   const peer = await RawPeer.dial(target);

@@ -43,7 +43,7 @@ describe("a connection that we opened", () => {
     );
   });
 
-  test("carries a ping when it is quiet, and lives as long as there are answers", async () => {
+  test("carries a ping when it is quiet, and lives as long as there are responses", async () => {
     await using stage = new Stage();
     await using peer = await RawServer.listen("n2");
     const { clock, n1 } = await dialledPeer(stage, peer);
@@ -129,7 +129,7 @@ describe("a connection that was opened to us", () => {
     expect(peer.count("rejection")).toBe(0);
   });
 
-  test("answers pings, so that the dialler can tell that it is alive", async () => {
+  test("responds to pings, so that the dialler can tell that it is alive", async () => {
     await using stage = new Stage();
     const { clock, peer } = await acceptedPeer(stage);
     for (let round = 1; round <= 5; round += 1) {

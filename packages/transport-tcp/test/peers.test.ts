@@ -45,14 +45,14 @@ describe("a server that becomes a peer", () => {
   test("receives the next message at the address at which an earlier attempt failed", async () => {
     await using stage = new Stage();
     await using n2 = await RawServer.listen("n2");
-    const welcome = n2.answer;
-    n2.answer = ({ socket }) => socket.destroy();
+    const welcome = n2.respond;
+    n2.respond = ({ socket }) => socket.destroy();
     const n1 = await stage.start("n1", { ...patient, peers: () => n2.address });
     n1.transport.send(beat("n1", "n2"));
     await eventually(() => expect(n2.connections.filter((raw) => raw.isClosed)).toHaveLength(3));
     await eventually(() => expect(n1.transport.queuedBytes("n2")).toBe(0));
     n2.connections.splice(0);
-    n2.answer = welcome;
+    n2.respond = welcome;
     n1.transport.setPeers(new Map([["n2", undefined]]));
     n1.transport.send(beat("n1", "n2"));
     await eventually(() => expect(n2.lane("control")?.count("message")).toBe(1));

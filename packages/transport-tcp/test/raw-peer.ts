@@ -91,17 +91,17 @@ export function messageBytes(
 export class RawServer {
   readonly connections: RawPeer[] = [];
   /** Responds to a new connection. Tests may replace it. */
-  answer: (peer: RawPeer) => void;
+  respond: (peer: RawPeer) => void;
   readonly #server: Server;
 
   private constructor(nodeId: string) {
     const welcome = { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i`, version: 1 };
-    this.answer = (peer) =>
+    this.respond = (peer) =>
       peer.socket.write(encodeFrame("welcome", Buffer.from(JSON.stringify(welcome))));
     this.#server = createServer((socket) => {
       const peer = new RawPeer(socket);
       this.connections.push(peer);
-      socket.once("data", () => this.answer(peer));
+      socket.once("data", () => this.respond(peer));
     });
   }
 

@@ -53,7 +53,7 @@ describe("dialling", () => {
   test("a server that accepts and does not respond times out", async () => {
     await using stage = new Stage();
     await using silent = await RawServer.listen("n2");
-    silent.answer = () => {};
+    silent.respond = () => {};
     const clock = new VirtualClock();
     const n1 = await stage.start("n1", { peers: { n2: silent.address }, clock });
     await eventually(() =>
@@ -74,11 +74,11 @@ describe("dialling", () => {
   test("a server of another protocol is reported as not understood", async () => {
     await using stage = new Stage();
     await using other = await RawServer.listen("n2");
-    other.answer = (peer) => peer.socket.write("HTTP/1.1 400 Bad Request\r\n\r\n");
+    other.respond = (peer) => peer.socket.write("HTTP/1.1 400 Bad Request\r\n\r\n");
     const n1 = await stage.start("n1", { peers: { n2: other.address } });
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
-      /expecting n2, but the answer is not understood/,
+      /expecting n2, but the response is not understood/,
     );
   });
 

@@ -20,9 +20,9 @@ export async function askForAction({ id, http }: Member, action: string, ...[inp
   // `fetch` would give up after five minutes, and a large import may take longer.
   const sent = httpRequest(`http://127.0.0.1:${http}/${action}`, { method: "POST", agent: false });
   const [response] = (await once(sent.end(body), "response")) as [IncomingMessage];
-  const answer = await text(response);
-  if (response.statusCode !== 200) throw new Error(`${action} failed at ${id}: ${answer}`);
-  return JSON.parse(answer);
+  const received = await text(response);
+  if (response.statusCode !== 200) throw new Error(`${action} failed at ${id}: ${received}`);
+  return JSON.parse(received);
 }
 
 export function serveActions(actions: AnyActions, port: number): void {

@@ -25,8 +25,9 @@ test("a paced sequence keeps its rate, and its pauses are not latency", async ()
 
 test("operations begin while earlier ones wait", async () => {
   let nowMs = 0;
-  const answer = Promise.withResolvers<void>();
-  const operation = async (number: number) => (number === 99 ? answer.resolve() : answer.promise);
+  const response = Promise.withResolvers<void>();
+  const operation = async (number: number) =>
+    number === 99 ? response.resolve() : response.promise;
   const clock = { now: () => nowMs, wait: async () => void (nowMs += 1) };
   expect((await openLoop(operation, { perSecond: 1000, forMs: 100 }, clock)).latenciesMs).toEqual({
     p50: 50,

@@ -13,7 +13,7 @@ export function addCounterCommands(cli: Context): void {
     .description("print the counter's value")
     .action(async (name: string, flags: ReadFlags) => {
       checkName(name);
-      const { answer: value, ...position } = await read(cli, flags, (queries, options) =>
+      const { result: value, ...position } = await read(cli, flags, (queries, options) =>
         queries.counters.get(name, options),
       );
       if (value === undefined) throw notFound();
@@ -26,7 +26,7 @@ export function addCounterCommands(cli: Context): void {
     .description("add to the counter and print its new value")
     .action(async (name: string, by: number) => {
       checkName(name);
-      const { answer: value, ...position } = await cli.write((call) =>
+      const { result: value, ...position } = await cli.write((call) =>
         call.counters.add({ name, by }),
       );
       cli.print({ name, value, ...position }, `${value}\n`);
@@ -37,7 +37,7 @@ export function addCounterCommands(cli: Context): void {
     .description("delete the counter")
     .action(async (name: string) => {
       checkName(name);
-      const { answer: _lastValue, ...position } = await cli.write((call) =>
+      const { result: _lastValue, ...position } = await cli.write((call) =>
         call.counters.delete({ name }),
       );
       cli.print({ name, ...position }, "");

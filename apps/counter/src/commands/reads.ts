@@ -8,19 +8,19 @@ import type { Context } from "./arguments.ts";
 export type Client = ReadingClient<ServiceState>;
 
 /**
- * Runs one query. Resolves with its answer, the position of the state in the log, and the level
+ * Runs one query. Resolves with its result, the position of the state in the log, and the level
  * that the node has used.
  */
-export async function read<Answer>(
+export async function read<Result>(
   cli: Context,
   flags: ReadFlags,
-  query: (queries: Client["read"], options: ClientReadOptions) => Promise<Answer>,
+  query: (queries: Client["read"], options: ClientReadOptions) => Promise<Result>,
 ) {
   await using client = cli.connect();
   let { consistency } = flags;
-  const onResult: ClientReadOptions["onResult"] = (result) => {
-    consistency = result.consistency;
+  const onResult: ClientReadOptions["onResult"] = (reported) => {
+    consistency = reported.consistency;
   };
-  const answer = await query(client.read, { ...flags, onResult });
-  return { answer, index: client.lastIndex, term: client.lastTerm, consistency };
+  const result = await query(client.read, { ...flags, onResult });
+  return { result, index: client.lastIndex, term: client.lastTerm, consistency };
 }

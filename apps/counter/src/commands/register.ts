@@ -108,17 +108,17 @@ function addWriteCommands(cli: Context, register: Command): void {
       checkName(key);
       const input = { key, ...conditionOf(flags) };
       const result = await cli.write((call) => call.registers.delete(input));
-      // The answer is undefined, so the JSON omits it.
+      // The result is undefined, so the JSON omits it.
       cli.print({ key, ...result }, "");
     });
 }
 
 async function readRegister(cli: Context, key: string, flags: ReadFlags) {
   checkName(key);
-  const { answer, ...position } = await read(cli, flags, (queries, options) =>
+  const { result: register, ...position } = await read(cli, flags, (queries, options) =>
     queries.registers.inspect(key, options),
   );
-  if (answer !== undefined) return { key, ...answer, ...position };
+  if (register !== undefined) return { key, ...register, ...position };
   throw new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
     message: "There is no such register.",
@@ -150,7 +150,7 @@ function parseComparison([first, second]: [string, string | undefined], flags: W
 
 function printWritten(cli: Context, write: Write, result: WriteResult<Written>): void {
   const { key, value, ttlMs } = write;
-  const { answer, ...position } = result;
-  const json = { key, value, revision: answer.revision, ttlMs, ...position };
+  const { result: register, ...position } = result;
+  const json = { key, value, revision: register.revision, ttlMs, ...position };
   cli.print(json, `${JSON.stringify(value)}\n`);
 }

@@ -1,8 +1,8 @@
 // `POST /v1/batch`: many writes in one request. They run in order, and each has its own result.
 
 import {
-  answer,
-  answerSchema,
+  respond,
+  responseSchema,
   type Call,
   callBatch,
   operation,
@@ -76,19 +76,19 @@ batchRoutes.post(
   operation({
     summary: "Make many writes in order. A rejected write does not undo the others.",
     kind: "write",
-    responses: { 200: answerSchema({ results: v.array(result) }) },
+    responses: { 200: responseSchema({ results: v.array(result) }) },
   }),
   validateJson({ writes }),
   async (c) => {
     const requested = c.req.valid("json").writes;
-    const outcomes = await callBatch(c, requested.map(callOf));
+    const completions = await callBatch(c, requested.map(callOf));
     const results = requested.map((each, position) => {
-      const outcome = outcomes[position];
-      return outcome?.status === "fulfilled"
-        ? resultOf(each, outcome.value)
-        : rejectionMembers(outcome?.reason);
+      const completion = completions[position];
+      return completion?.status === "fulfilled"
+        ? resultOf(each, completion.value)
+        : rejectionMembers(completion?.reason);
     });
-    return answer(c, { results });
+    return respond(c, { results });
   },
 );
 

@@ -2,10 +2,10 @@
 
 import { QuorateError } from "@quorate/contracts";
 import {
-  answer,
-  answerSchema,
+  respond,
+  responseSchema,
   callersOf,
-  emptyAnswer,
+  respondEmpty,
   nameParam,
   operation,
   pageQuery,
@@ -22,7 +22,7 @@ const { call, read } = callersOf({ counters });
 
 const counter = { name: v.string(), value: v.pipe(v.number(), v.integer()) };
 const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()) };
-const responses = { 200: answerSchema(counter) };
+const responses = { 200: responseSchema(counter) };
 
 /** The members of a watch's events: for one counter, and for a page of counters. */
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
@@ -39,9 +39,9 @@ export const counterRoutes: Hono = new Hono();
 
 counterRoutes.get(
   "/",
-  operation({ summary: "List counters", kind: "read", responses: { 200: answerSchema(page) } }),
+  operation({ summary: "List counters", kind: "read", responses: { 200: responseSchema(page) } }),
   validateQuery(pageQuery),
-  async (c) => answer(c, counterPage(await read.counters.list(c.req.valid("query"), c))),
+  async (c) => respond(c, counterPage(await read.counters.list(c.req.valid("query"), c))),
 );
 
 counterRoutes.get(
@@ -50,7 +50,7 @@ counterRoutes.get(
   async (c) => {
     const name = nameParam(c, "name");
     const value = await read.counters.get(name, c);
-    if (value !== undefined) return answer(c, { name, value });
+    if (value !== undefined) return respond(c, { name, value });
     throw new QuorateError<string>({
       code: "QUORATE_NOT_FOUND",
       message: "There is no such counter.",
@@ -72,7 +72,7 @@ counterRoutes.post(
       throw requestError("QUORATE_COUNTER_RANGE", message, { field: "by" });
     }
     const value = await call.counters.add({ name, by }, c);
-    return answer(c, { name, value });
+    return respond(c, { name, value });
   },
 );
 
@@ -81,7 +81,7 @@ counterRoutes.delete(
   operation({ summary: "Delete a counter", kind: "write", responses: { 204: null } }),
   async (c) => {
     await call.counters.delete({ name: nameParam(c, "name") }, c);
-    return emptyAnswer(c);
+    return respondEmpty(c);
   },
 );
 

@@ -2,8 +2,8 @@
 
 import type { ListOptions } from "@quorate/locks";
 import {
-  answer,
-  answerSchema,
+  respond,
+  responseSchema,
   callersOf,
   operation,
   optional,
@@ -46,12 +46,12 @@ lockRoutes.get(
   operation({
     summary: "List the locks that are held",
     kind: "read",
-    responses: { 200: answerSchema({ locks: v.array(lock), next }) },
+    responses: { 200: responseSchema({ locks: v.array(lock), next }) },
   }),
   validateQuery(pageQuery),
   async (c) => {
     const page = await read.locks.list(pageOf(c.req.valid("query")), c);
-    return answer(c, { locks: page.locks, next: page.next ?? null });
+    return respond(c, { locks: page.locks, next: page.next ?? null });
   },
 );
 
@@ -60,12 +60,12 @@ lockRoutes.get(
   operation({
     summary: "List the jobs",
     kind: "read",
-    responses: { 200: answerSchema({ jobs: v.array(job), next }) },
+    responses: { 200: responseSchema({ jobs: v.array(job), next }) },
   }),
   validateQuery(pageQuery),
   async (c) => {
     const page = await read.locks.listJobs(pageOf(c.req.valid("query")), c);
-    return answer(c, { jobs: page.jobs, next: page.next ?? null });
+    return respond(c, { jobs: page.jobs, next: page.next ?? null });
   },
 );
 

@@ -2,11 +2,11 @@
 
 import { QuorateError } from "@quorate/contracts";
 import {
-  answer,
-  answerSchema,
+  respond,
+  responseSchema,
   callersOf,
   conditionsOf,
-  emptyAnswer,
+  respondEmpty,
   nameParam,
   operation,
   optional,
@@ -55,16 +55,16 @@ export const registerWrite = v.partial(stored, ["value", "revision"]);
 /** The members of a watch's events: for one register, and for a page of registers. */
 export const registerEvents = [registerWrite.entries, { registers: v.array(stored), next }];
 
-const found = answerSchema(inspected.entries);
+const found = responseSchema(inspected.entries);
 const writeResponses = { 200: found, 201: found };
 
 export const registerRoutes: Hono = new Hono();
 
 registerRoutes.get(
   "/",
-  operation({ summary: "List registers", kind: "read", responses: { 200: answerSchema(page) } }),
+  operation({ summary: "List registers", kind: "read", responses: { 200: responseSchema(page) } }),
   validateQuery(pageQuery),
-  async (c) => answer(c, registerPage(await read.registers.inspectPage(c.req.valid("query"), c))),
+  async (c) => respond(c, registerPage(await read.registers.inspectPage(c.req.valid("query"), c))),
 );
 
 registerRoutes.get(
@@ -76,7 +76,7 @@ registerRoutes.get(
     if (register === undefined) {
       throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
     }
-    return answer(c, { key, ...register }, 200, { etag: etagOf(register.revision) });
+    return respond(c, { key, ...register }, 200, { etag: etagOf(register.revision) });
   },
 );
 
@@ -93,7 +93,7 @@ registerRoutes.put(
     const { value, ttlMs } = c.req.valid("json");
     const input = { key: nameParam(c, "key"), value, ttlMs, ...expectedRevisionOf(c) };
     const written = await withEtagOnRejection(c, call.registers.set(input, c));
-    return answerWrite(c, input, written);
+    return respondToWrite(c, input, written);
   },
 );
 
@@ -113,7 +113,7 @@ registerRoutes.post(
     const { expected, value, ttlMs } = c.req.valid("json");
     const input = { key: nameParam(c, "key"), value, ttlMs, expected };
     const written = await withEtagOnRejection(c, call.registers.compareAndSet(input, c));
-    return answerWrite(c, input, written);
+    return respondToWrite(c, input, written);
   },
 );
 
@@ -128,7 +128,7 @@ registerRoutes.delete(
   async (c) => {
     const input = { key: nameParam(c, "key"), ...expectedRevisionOf(c) };
     await withEtagOnRejection(c, call.registers.delete(input, c));
-    return emptyAnswer(c);
+    return respondEmpty(c);
   },
 );
 
@@ -154,13 +154,13 @@ function revisionsOf(tags: Tags): Revisions {
   return ofNumbers.map((tag) => Number(tag.slice(1, -1))).filter(Number.isSafeInteger);
 }
 
-function answerWrite(
+function respondToWrite(
   c: Context,
   { key, value, ttlMs }: { key: string; value: Register["value"]; ttlMs: number | undefined },
   { revision, created }: Written,
 ): Response {
   const status = created ? 201 : 200;
-  return answer(c, { key, value, revision, ttlMs }, status, { etag: etagOf(revision) });
+  return respond(c, { key, value, revision, ttlMs }, status, { etag: etagOf(revision) });
 }
 
 /** If the write is rejected because of a condition, the problem gets the current ETag. */

@@ -41,7 +41,7 @@ test("a write whose response was lost is not retried in the next cluster", async
 });
 
 test.each([["counter add hits"], ["members wait"]])(
-  "%s ends with 5 if the cluster changes after its first answer",
+  "%s ends with 5 if the cluster changes after its first response",
   async (command) => {
     const address = replacedAfter(() => true);
     const ended = await address.run(...command.split(" "));
@@ -85,7 +85,7 @@ test.each([
   );
   await eventually("a watch", async () => isWatching || undefined);
   await lost.request("n1", "POST", "/v1/counters/hits/increments");
-  // A watch without any answer has no cluster yet, and would rightly follow the next one.
+  // A watch without any response has no cluster yet, and would rightly follow the next one.
   if (argv[0] === "counter") await printed.promise;
   present = next;
   await lost.stopNode("n1");

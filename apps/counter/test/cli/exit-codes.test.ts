@@ -68,7 +68,7 @@ function responding(status: number, body: string): Fetch {
 }
 
 /** Responds in the binary protocol of @quorate/client. */
-function answering(bytes: Uint8Array): Fetch {
+function respondingWithBytes(bytes: Uint8Array): Fetch {
   const headers = { "content-type": contentType, [clusterIdHeader]: "5f0c2a9e41d7b386" };
   return () => Promise.resolve(new Response(new Uint8Array(bytes), { headers }));
 }
@@ -76,21 +76,23 @@ function answering(bytes: Uint8Array): Fetch {
 /** Fails like a node: in the binary protocol at the path of clients, and with JSON elsewhere. */
 function problem(status: number, code: string, extraDetails: object = {}): Fetch {
   const fields = { code, outcome: "none", retryable: false, ...extraDetails } as const;
-  const binary = answering(encodeFailure(new QuorateError({ ...fields, message: "failed" })));
+  const binary = respondingWithBytes(
+    encodeFailure(new QuorateError({ ...fields, message: "failed" })),
+  );
   const json = responding(status, JSON.stringify(fields));
   return (url, init) => (url.endsWith(clientPath) ? binary : json)(url, init);
 }
 
 const position = { index: 1, term: 1, replayed: false };
 
-/** Answers like a state that has rejected the call. */
+/** Responds like a state that has rejected the call. */
 function rejecting(code: string): Fetch {
-  return answering(encodeResult({ type: "rejected", code, details: {}, ...position }));
+  return respondingWithBytes(encodeResult({ type: "rejected", code, details: {}, ...position }));
 }
 
-/** Answers the query with which a client finds its cluster, so that only the write fails. */
+/** Serves the query with which a client finds its cluster, so that only the write fails. */
 function forWrites(fetch: Fetch): Fetch {
-  const leader = answering(encodeResult({ type: "answered", answer: null, ...position }));
+  const leader = respondingWithBytes(encodeResult({ type: "ok", value: null, ...position }));
   return (url, init) => (url.endsWith(clientPath) && !isCall(init) ? leader : fetch)(url, init);
 }
 
@@ -132,7 +134,7 @@ describe.each([
 });
 
 test.each(["counter add a", "members remove n2"])(
-  "%s gives its last attempt the time for an answer",
+  "%s gives its last attempt the time for a response",
   async (line) => {
     // A single deadline could fall into a pause between two attempts, and prove nothing.
     for (const timeoutMs of ["400", "440", "480", "520", "560", "600"]) {
@@ -165,7 +167,7 @@ test.each([
   [rejecting("QUORATE_PRECONDITION"), 5],
   [rejecting("QUORATE_COUNTER_RANGE"), 1],
 ])(
-  "only an answer of the state ends the doubt about an earlier attempt (%#)",
+  "only a response of the state ends the doubt about an earlier attempt (%#)",
   async (last, code) => {
     const fetch: Fetch = (url, init) => (url.includes("//a") ? timedOut : last)(url, init);
     const argv = ["register", "cas", "a", "1", "2", "--endpoints", "a:80,b:80"];

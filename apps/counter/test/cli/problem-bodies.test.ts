@@ -15,8 +15,8 @@ const busy = "error: QUORATE_BUSY: n1 has much to do.\n  Wait.\n";
 const unknown = { ...problem, outcome: "unknown" };
 const noNode = `error: QUORATE_RESPONSE_INVALID: ${endpoint} responded with status 503`;
 
-/** Runs a command against a node that gives this answer to everything. */
-function answered(argv: readonly string[], body: string) {
+/** Runs a command against a node that gives this response to everything. */
+function runAgainst(argv: readonly string[], body: string) {
   const fetch = () => Promise.resolve(new Response(body, { status: 503 }));
   return run([...argv, "--endpoints", endpoint], {}, { fetch });
 }
@@ -36,7 +36,7 @@ test.each([
     stderr: `${noNode}.\n  Check the endpoint and any proxy in front of it.\n`,
   },
   {
-    what: "that the answer has no JSON",
+    what: "that the response has no JSON",
     body: "<html>",
     exitCode: 4,
     stderr: `${noNode} and without JSON.\n  Check that the endpoint is a Quorate node.\n`,
@@ -44,7 +44,7 @@ test.each([
 ])(
   "members remove reports $what, with the exit code for its outcome",
   async ({ body, exitCode, stderr }) => {
-    expect(await answered(["members", "remove", "n2"], body)).toEqual({
+    expect(await runAgainst(["members", "remove", "n2"], body)).toEqual({
       exitCode,
       stdout: "",
       stderr,
@@ -65,7 +65,7 @@ test.each([
     stderr: `${noNode}.\n  Check that the endpoint is the HTTP address of a Quorate node.\n`,
   })),
 ])("snapshot take reports $what, and never an unknown outcome", async ({ body, stderr }) => {
-  expect(await answered(["snapshot", "take"], body)).toEqual({ exitCode: 1, stdout: "", stderr });
+  expect(await runAgainst(["snapshot", "take"], body)).toEqual({ exitCode: 1, stdout: "", stderr });
 });
 
 const brokenBody = () =>
@@ -91,7 +91,7 @@ test.each([
 test.each(["<html>", '{"message":"no route"}'])(
   "a read that gets %s has no unknown outcome",
   async (body) => {
-    expect(await answered(["counter", "get", "hits", "--timeout-ms", "1"], body)).toMatchObject({
+    expect(await runAgainst(["counter", "get", "hits", "--timeout-ms", "1"], body)).toMatchObject({
       exitCode: 1,
     });
   },

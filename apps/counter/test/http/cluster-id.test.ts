@@ -38,7 +38,7 @@ test.each([...requests, ["GET", "/v1/watch?counter=hits"]])(
 );
 
 test.each([undefined, otherId])(
-  "a node without a leader and with the cluster id %s answers no stale read of this cluster",
+  "a node without a leader and with the cluster id %s serves no stale read of this cluster",
   async (clusterId) => {
     const service = new FakeService();
     service.status = { clusterId, leaderId: undefined, role: "follower" };

@@ -4,7 +4,7 @@
 import { connect, type Socket } from "node:net";
 import { PassThrough } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { answerClientError } from "@quorate/server/src/http/responses/early-problems.ts";
+import { respondToClientError } from "@quorate/server/src/http/responses/early-problems.ts";
 import type { HttpLimits } from "@quorate/server/src/http/listener/limits.ts";
 import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener/listener.ts";
 import { eventually } from "@quorate/cli/test/support/eventually.ts";
@@ -30,7 +30,7 @@ afterEach(async () => {
   await listener.close(0);
 });
 
-/** A client whose answers grow in `text` while `socket` flows. */
+/** A client whose responses grow in `text` while `socket` flows. */
 class TestClient {
   readonly socket: Socket;
   text = "";
@@ -68,9 +68,9 @@ class TestClient {
     return [...this.text.matchAll(/HTTP\/1\.1 (\d+)/g)].map(([, status]) => Number(status));
   }
 
-  async answered(...statuses: readonly number[]): Promise<void> {
+  async received(...statuses: readonly number[]): Promise<void> {
     const expected = statuses.join();
-    await eventually(`answers ${expected}`, () =>
+    await eventually(`responses ${expected}`, () =>
       this.statuses().join() === expected ? true : undefined,
     );
   }
@@ -114,47 +114,47 @@ const snapshot = "GET /v1/cluster/snapshot";
 test("where all connections are taken, the longest idle one makes room", async () => {
   await listen({ maxConnections: 2 });
   const silent = new TestClient();
-  await new TestClient().send("GET /livez").answered(200);
-  await new TestClient().send("GET /livez").answered(200);
+  await new TestClient().send("GET /livez").received(200);
+  await new TestClient().send("GET /livez").received(200);
   expect(await silent.closed()).toBe(true);
 });
 
 test("a connection is idle since its latest response, not since it was opened", async () => {
   await listen({ maxConnections: 2 });
   const first = new TestClient().send("GET /livez");
-  await first.answered(200);
+  await first.received(200);
   const second = new TestClient().send("GET /livez");
-  await second.answered(200);
-  await first.send("GET /livez").answered(200, 200);
-  await new TestClient().send("GET /livez").answered(200);
+  await second.received(200);
+  await first.send("GET /livez").received(200, 200);
+  await new TestClient().send("GET /livez").received(200);
   expect(await second.closed()).toBe(true);
   expect(first.isClosed).toBe(false);
 });
 
 test("watches leave connections for health checks, and other requests are 503", async () => {
   await listen({ maxConnections: 3, probeConnections: 1 });
-  for (let i = 0; i < 2; i += 1) await new TestClient().send(watch).answered(200);
+  for (let i = 0; i < 2; i += 1) await new TestClient().send(watch).received(200);
   const client = new TestClient().send("GET /v1/counters/hits", "GET /livez", "GET /readyz");
-  await client.answered(503, 200, 200);
+  await client.received(503, 200, 200);
   expect(client.text).toContain('"code":"QUORATE_BUSY"');
 });
 
 test("one watch more than allowed is 503 and says what to do", async () => {
   await listen({ maxWatches: 1 });
-  await new TestClient().send(watch).answered(200);
+  await new TestClient().send(watch).received(200);
   const rejected = new TestClient().send(watch);
-  await rejected.answered(503);
+  await rejected.received(503);
   expect(rejected.text).toContain("raise http.maxWatches");
 });
 
 test("a write that arrives slowly makes room for other requests", async () => {
   await listen({ maxConnections: 3, probeConnections: 1 });
-  await new TestClient().send(watch).answered(200);
+  await new TestClient().send(watch).received(200);
   const slow = new TestClient().sendPart(1);
-  // Answered after the part has arrived.
-  await new TestClient().send("GET /livez").answered(200);
-  await new TestClient().send("GET /v1/counters/hits").answered(404);
-  await slow.answered(503);
+  // The response comes after the part has arrived.
+  await new TestClient().send("GET /livez").received(200);
+  await new TestClient().send("GET /v1/counters/hits").received(404);
+  await slow.received(503);
   expect(slow.text).toContain('"outcome":"none"');
   expect(await slow.closed()).toBe(true);
   expect(service.proposals).toBe(0);
@@ -163,17 +163,17 @@ test("a write that arrives slowly makes room for other requests", async () => {
 test("the longest of many waits makes room for other requests when it takes unusually long", async () => {
   await listen({ maxConnections: 3, probeConnections: 1 });
   const [first, second] = [new TestClient(), new TestClient()];
-  await first.send(watch).answered(200);
-  await second.send(watch).answered(200);
-  await new TestClient().send("GET /v1/counters/hits").answered(503);
+  await first.send(watch).received(200);
+  await second.send(watch).received(200);
+  await new TestClient().send("GET /v1/counters/hits").received(503);
   const now = performance.now();
   using _ = vi.spyOn(performance, "now").mockReturnValue(now + 6000);
-  await new TestClient().send("GET /v1/counters/hits").answered(404);
+  await new TestClient().send("GET /v1/counters/hits").received(404);
   expect(await first.closed()).toBe(true);
   expect(second.isClosed).toBe(false);
 });
 
-test("requests of one connection are answered one after the other, and too many of them end it", async () => {
+test("requests of one connection are served one after the other, and too many of them end it", async () => {
   await listen({ maxPipelined: 3 });
   const gate = Promise.withResolvers<void>();
   service.gate = gate.promise;
@@ -182,10 +182,10 @@ test("requests of one connection are answered one after the other, and too many 
   await eventually("the first request is under way", () =>
     service.proposals > 0 ? true : undefined,
   );
-  await new TestClient().send("GET /livez").answered(200);
+  await new TestClient().send("GET /livez").received(200);
   expect(service.proposals).toBe(1);
   gate.resolve();
-  await client.answered(200, 200, 200);
+  await client.received(200, 200, 200);
   expect(service.proposals).toBe(2);
   expect(await new TestClient().send(watch, add, add, add).closed()).toBe(true);
   expect(service.proposals).toBe(2);
@@ -196,12 +196,12 @@ test("at the limit of snapshots in progress, a further snapshot is 503", async (
   const state = endlessSnapshot();
   new TestClient({ reads: false }).send(snapshot);
   await eventually("the snapshot is being sent", () => (state.reads === 1 ? true : undefined));
-  await new TestClient().send(snapshot).answered(503);
+  await new TestClient().send(snapshot).received(503);
   expect(state).toEqual({ reads: 1, ends: 0 });
 });
 
 test("a client that does not read its snapshot is cut off, and does not keep others from theirs", async () => {
-  await listen({ maxSnapshots: 1, answerTimeoutMs: 100 });
+  await listen({ maxSnapshots: 1, responseTimeoutMs: 100 });
   const state = endlessSnapshot();
   // A poll could miss a read in progress, which lasts only until the timeout.
   new TestClient({ reads: false }).send(snapshot);
@@ -210,7 +210,7 @@ test("a client that does not read its snapshot is cut off, and does not keep oth
   await expect.poll(() => state).toEqual({ reads: 0, ends: 2 });
 });
 
-test("where clients leave too many bytes unread, the oldest answer is cut off", async () => {
+test("where clients leave too many bytes unread, the oldest response is cut off", async () => {
   await listen({ maxBufferedBytes: 1000 });
   const state = endlessSnapshot();
   new TestClient({ reads: false }).send(snapshot);
@@ -225,10 +225,10 @@ test("where clients leave too many bytes unread, the oldest answer is cut off", 
 test("where unfinished writes need too much memory, the oldest is 503", async () => {
   await listen({ maxBufferedBytes: 1000 });
   const [first, second] = [new TestClient().sendPart(600), new TestClient()];
-  await new TestClient().send("GET /livez").answered(200);
+  await new TestClient().send("GET /livez").received(200);
   expect(first.statuses()).toEqual([]);
   second.sendPart(600);
-  await first.answered(503);
+  await first.received(503);
   expect(second.statuses()).toEqual([]);
 });
 
@@ -242,7 +242,7 @@ test("an idle connection is closed after its time", async () => {
 test("a connection with an invalid request ends also if its client does not end it", () => {
   vi.useFakeTimers();
   const socket = new PassThrough({ allowHalfOpen: true });
-  answerClientError(new Error("no HTTP"), socket);
+  respondToClientError(new Error("no HTTP"), socket);
   expect(String(socket.read())).toContain("HTTP/1.1 400");
   vi.advanceTimersByTime(1000);
   expect(socket.destroyed).toBe(true);
@@ -254,8 +254,8 @@ test.each(["NONSENSE", "CONNECT a:1"])(
   async (line) => {
     await listen({});
     const client = new TestClient().send("POST /v1/counters/hits/increments", line);
-    await client.answered(400);
-    await new TestClient().send("GET /v1/counters/hits").answered(404);
+    await client.received(400);
+    await new TestClient().send("GET /v1/counters/hits").received(404);
     expect(client.text).toContain('"outcome":"none"');
     expect(service.proposals).toBe(0);
   },

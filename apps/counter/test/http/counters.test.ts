@@ -1,4 +1,4 @@
-// Counters over HTTP: every answer of the interface's table.
+// Counters over HTTP: every response of the interface's table.
 
 import { beforeEach, expect, test } from "vitest";
 import { FakeService } from "./fake-node.ts";
@@ -10,7 +10,7 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-test("an increment answers 200 with the value after it and the position in the log", async () => {
+test("an increment responds with 200 with the value after it and the position in the log", async () => {
   const reply = await service.request("POST", increments, { body: { by: 5 } });
   expect(reply.status).toBe(200);
   expect(reply.json).toEqual({ name: "hits", value: 5, index: 2, term: 2 });
@@ -33,7 +33,7 @@ test("by may be negative", async () => {
   });
 });
 
-test("reading answers the value, and 404 before the first increment", async () => {
+test("reading returns the value, and 404 before the first increment", async () => {
   expect(await service.request("GET", "/v1/counters/hits")).toMatchObject({
     status: 404,
     json: { code: "QUORATE_NOT_FOUND", outcome: "none" },
@@ -45,7 +45,7 @@ test("reading answers the value, and 404 before the first increment", async () =
   expect(reply.headers.get("raft-consistency")).toBe("linearizable");
 });
 
-test("HEAD answers like GET without the body", async () => {
+test("HEAD responds like GET without the body", async () => {
   await service.request("POST", increments);
   const reply = await service.request("HEAD", "/v1/counters/hits");
   expect(reply.status).toBe(200);

@@ -15,7 +15,7 @@ function withKey(key: string): { headers: Record<string, string> } {
   return { headers: { "idempotency-key": key } };
 }
 
-test("a retried increment gets the first answer and is marked", async () => {
+test("a retried increment gets the first response and is marked", async () => {
   const first = await service.request("POST", increments, { body: { by: 5 }, ...withKey("k") });
   await service.request("POST", increments);
   const again = await service.request("POST", increments, { body: { by: 5 }, ...withKey("k") });

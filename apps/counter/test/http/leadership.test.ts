@@ -17,7 +17,7 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-test("a transfer to a named node answers with the new leader, its address and its term", async () => {
+test("a transfer to a named node responds with the new leader, its address and its term", async () => {
   const reply = await service.request("POST", path, { body: { to: "n3" } });
   expect(reply.status).toBe(200);
   expect(reply.json).toEqual({ leader: { id: "n3", http: "http://127.0.0.1:8103" }, term: 3 });
@@ -43,7 +43,7 @@ test.each([{ body: undefined }, { body: {} }, { body: "{}" }])(
   },
 );
 
-test("a follower that is asked not to redirect answers 421", async () => {
+test("a follower that is asked not to redirect responds with 421", async () => {
   service.failure = notLeader;
   service.status = { role: "follower", leaderId: "n3", peers: [] };
   const reply = await service.request("POST", `${path}?redirect=never`);

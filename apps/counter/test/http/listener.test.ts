@@ -76,12 +76,12 @@ test.each([
     status: 400,
     code: "QUORATE_REQUEST_INVALID",
   },
-])("$name is answered with $status as a problem", async ({ request, status, code, reason }) => {
+])("$name gets $status as a problem", async ({ request, status, code, reason }) => {
   await using listener = await listen();
-  const answer = await exchange(listener, request);
-  expect(answer).toContain(`HTTP/1.1 ${status}`);
-  expect(answer.toLowerCase()).toContain("content-type: application/problem+json");
-  expect(answer).toContain(JSON.stringify({ code, reason }).slice(1, -1));
+  const response = await exchange(listener, request);
+  expect(response).toContain(`HTTP/1.1 ${status}`);
+  expect(response.toLowerCase()).toContain("content-type: application/problem+json");
+  expect(response).toContain(JSON.stringify({ code, reason }).slice(1, -1));
 });
 
 test.each(["/livez", "/readyz"])(
@@ -92,13 +92,13 @@ test.each(["/livez", "/readyz"])(
   },
 );
 
-test("an invalid request is answered with what is wrong in it", async () => {
+test("an invalid request gets a response that says what is wrong in it", async () => {
   await using listener = await listen();
-  const answer = await exchange(
+  const response = await exchange(
     listener,
     "GET /livez HTTP/1.1\r\nhost: a\r\ncontent-length: x\r\n\r\n",
   );
-  expect(answer).toContain(
+  expect(response).toContain(
     '"detail":"The request is not valid: Invalid character in Content-Length."',
   );
 });
@@ -121,9 +121,9 @@ test("headers that arrive too slowly are 408 as a problem", async () => {
 
 test("a request that arrives too slowly is 408 as a problem", async () => {
   await using listener = await listen({ headersTimeoutMs: 20, requestTimeoutMs: 40 });
-  const answer = await exchange(listener, increment);
-  expect(answer).toContain("HTTP/1.1 408");
-  expect(answer).toContain('"code":"QUORATE_REQUEST_INVALID","reason":"timeout"');
+  const response = await exchange(listener, increment);
+  expect(response).toContain("HTTP/1.1 408");
+  expect(response).toContain('"code":"QUORATE_REQUEST_INVALID","reason":"timeout"');
   expect(listener.service.proposals).toBe(0);
 });
 
@@ -138,9 +138,9 @@ test("closing waits for requests in progress, and tells their connections that t
   const closing = server.listener.close(10_000);
   socket.write("7}");
   resolve();
-  const answer = await received(socket);
-  expect(answer).toContain("HTTP/1.1 200");
-  expect(answer.toLowerCase()).toContain("connection: close");
+  const response = await received(socket);
+  expect(response).toContain("HTTP/1.1 200");
+  expect(response.toLowerCase()).toContain("connection: close");
   await closing;
   await expect(received(open(server))).rejects.toThrow("ECONNREFUSED");
 });

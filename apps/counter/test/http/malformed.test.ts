@@ -1,4 +1,4 @@
-// A thousand malformed requests from one seed: every one is answered as a problem of the client's,
+// A thousand malformed requests from one seed: every one is rejected as the client's error,
 // and none changes anything.
 
 import { expect, test } from "vitest";
@@ -32,7 +32,7 @@ test(`${count} malformed requests (seed ${seed}) are 4xx problems and change not
   expect(service.machine.stateHash()).toBe(before);
 });
 
-/** What is wrong with the answer; undefined if it is as it should be. */
+/** What is wrong with the response; undefined if it is as it should be. */
 async function verdictOn(
   service: FakeService,
   { method, path, headers, body }: Malformed,

@@ -178,14 +178,11 @@ test.each([
   { failure: rejected("noVotersLeft"), status: 422, code: "QUORATE_CHANGE_REJECTED" },
   { failure: rejected("notCaughtUp"), status: 409, code: "QUORATE_CHANGE_REJECTED" },
   { failure: timedOut, status: 504, code: "QUORATE_PROPOSAL_TIMEOUT" },
-])(
-  "a change that fails because of $failure.message is answered with $status $code",
-  async (expected) => {
-    service.failure = expected.failure;
-    const reply = await service.request("DELETE", `${members}/n2`);
-    expect(reply).toMatchObject({ status: expected.status, json: { code: expected.code } });
-  },
-);
+])("a change that fails because of $failure.message gets $status $code", async (expected) => {
+  service.failure = expected.failure;
+  const reply = await service.request("DELETE", `${members}/n2`);
+  expect(reply).toMatchObject({ status: expected.status, json: { code: expected.code } });
+});
 
 test("a follower sends whoever wants a change to the leader", async () => {
   service.status = { role: "follower", leaderId: "n3", peers: [] };
@@ -236,7 +233,7 @@ test("a member that does not exist cannot be changed", async () => {
   );
 });
 
-test("a read may ask a follower to answer itself", async () => {
+test("a read may ask a follower to respond itself", async () => {
   await service.request("POST", "/v1/counters/a/increments");
   const reply = await service.request("GET", "/v1/counters/a?forward=true");
   expect(service.lastQuery).toEqual({ consistency: "linearizable", forward: true });

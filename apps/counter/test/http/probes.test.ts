@@ -11,7 +11,7 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-/** The node's error for a read that it could not answer in time. */
+/** The node's error for a read that it could not serve in time. */
 const tooLate = new QuorateError({
   code: "QUORATE_READ_TIMEOUT",
   message: "not confirmed",
@@ -19,7 +19,7 @@ const tooLate = new QuorateError({
   retryable: true,
 });
 
-test("a node that can answer is alive and ready", async () => {
+test("a node that can respond is alive and ready", async () => {
   expect(await service.request("GET", "/livez")).toMatchObject({
     status: 200,
     json: { status: "ok" },

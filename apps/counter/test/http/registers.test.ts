@@ -1,4 +1,4 @@
-// Registers over HTTP: every answer of the interface's table.
+// Registers over HTTP: every response of the interface's table.
 
 import { beforeEach, expect, test, vi } from "vitest";
 import { FakeService } from "./fake-node.ts";
@@ -14,7 +14,7 @@ function put(value: unknown, headers: Readonly<Record<string, string>> = {}) {
   return service.request("PUT", path, { body: { value }, headers });
 }
 
-test("setting answers 201 for a new register and 200 afterwards", async () => {
+test("setting responds with 201 for a new register and 200 afterwards", async () => {
   const created = await put({ b: 1, a: [null] });
   expect(created.status).toBe(201);
   expect(created.json).toEqual({
@@ -37,7 +37,7 @@ test.each([null, false, 0, "", [], {}, "\u0000é🎉", { __proto__x: 1 }])(
   },
 );
 
-test("reading answers the value with its revision as ETag, and 404 if there is none", async () => {
+test("reading returns the value with its revision as ETag, and 404 if there is none", async () => {
   expect(await service.request("GET", path)).toMatchObject({
     status: 404,
     json: { code: "QUORATE_NOT_FOUND" },

@@ -135,7 +135,7 @@ test("a defect is 500 with an unknown outcome, and is reported", async () => {
   expect(service.defects).toHaveLength(1);
 });
 
-test("a stale read is answered by any node and labelled with its age", async () => {
+test("a stale read is served by any node and labelled with its age", async () => {
   await service.request("POST", "/v1/counters/a/increments");
   becomeFollower();
   const reply = await service.request("GET", "/v1/counters/a?consistency=stale");

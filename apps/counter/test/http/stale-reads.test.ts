@@ -14,7 +14,7 @@ async function idleCluster(): Promise<VirtualCluster> {
 }
 
 test.each(["n1", "n2"])(
-  "%s answers a read of limited age between two idle heartbeats",
+  "%s serves a read of limited age between two idle heartbeats",
   async (id) => {
     await using cluster = await idleCluster();
     expect(await cluster.settle(cluster.get(id, path))).toMatchObject({ status: 200 });

@@ -1,4 +1,4 @@
-// Answers that arrive in parts, as reverse proxies see them.
+// Responses that arrive in parts, as reverse proxies see them.
 
 import { afterEach, expect, test, vi } from "vitest";
 import { FakeService } from "./fake-node.ts";

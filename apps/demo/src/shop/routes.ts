@@ -1,4 +1,4 @@
-// The HTTP interface of the shop. Every member answers every request, so any load balancer works.
+// The HTTP interface of the shop. Every member serves every request, so any load balancer works.
 
 import { desc } from "drizzle-orm";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";

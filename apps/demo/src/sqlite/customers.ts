@@ -3,7 +3,7 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster.ts";
-import type { Outcome, SentOrder } from "./proof.ts";
+import type { Result, SentOrder } from "./proof.ts";
 
 /** The load is light, so that the members can send their heartbeats on time on a small machine. */
 const customersAtOnce = 6;
@@ -63,17 +63,17 @@ export class Customers {
       quantity: 1 + (this.#count % 4),
     };
     const sentAtMs = performance.now();
-    const outcome = await send(this.#cluster.member(id).url, order).catch(
-      (): Outcome => ({ kind: "unknown" }),
+    const result = await send(this.#cluster.member(id).url, order).catch(
+      (): Result => ({ kind: "unknown" }),
     );
-    this.orders.push({ ...order, outcome });
-    if (outcome.kind !== "acknowledged") return;
+    this.orders.push({ ...order, result });
+    if (result.kind !== "acknowledged") return;
     this.acknowledgedAtMs.push(performance.now());
     this.lastAcknowledgedSentAtMs = Math.max(this.lastAcknowledgedSentAtMs, sentAtMs);
   }
 }
 
-async function send(url: string, order: object): Promise<Outcome> {
+async function send(url: string, order: object): Promise<Result> {
   const response = await fetch(`${url}/orders`, {
     method: "POST",
     headers: { "content-type": "application/json" },

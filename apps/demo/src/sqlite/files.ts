@@ -1,5 +1,5 @@
 // Gets the database of a member as a file, and reads it with plain SQLite. The proof therefore does
-// not rely on the answers of the code that it checks.
+// not rely on the results of the code that it checks.
 
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { describeWrites, type Verdict } from "../proof.ts";
 
 /** `unknown`: the member died before it responded. `failed`: it responded with a defect. */
-export type Outcome =
+export type Result =
   | { readonly kind: "acknowledged"; readonly id: number }
   | { readonly kind: "rejected" | "unknown" }
   | { readonly kind: "failed"; readonly reason: string };
@@ -13,7 +13,7 @@ export type Outcome =
 type Order = { readonly customer: string; readonly item: string; readonly quantity: number };
 type Shelf = { readonly item: string; readonly delivered: number; readonly remaining: number };
 
-export type SentOrder = Order & { readonly outcome: Outcome };
+export type SentOrder = Order & { readonly result: Result };
 
 /** The content of one member's database, as plain SQLite reads it. */
 export type ShopFile = {
@@ -38,7 +38,7 @@ export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]
   if (unwanted.size > 0) {
     problems.push(describeWrites("rejected or never sent, but stored", unwanted));
   }
-  const failure = sent.map(({ outcome }) => outcome).find(({ kind }) => kind === "failed");
+  const failure = sent.map(({ result }) => result).find(({ kind }) => kind === "failed");
   if (failure?.kind === "failed") problems.push(`the shop has failed: ${failure.reason}`);
   problems.push(...files.flatMap((file) => problemsOfFile(file)));
   if (hashes.size > 1) problems.push(`the files differ: ${[...hashes].join(", ")}`);
@@ -52,8 +52,8 @@ export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]
   };
 }
 
-export function countOf(sent: readonly SentOrder[], kind: Outcome["kind"]): number {
-  return sent.filter(({ outcome }) => outcome.kind === kind).length;
+export function countOf(sent: readonly SentOrder[], kind: Result["kind"]): number {
+  return sent.filter(({ result }) => result.kind === kind).length;
 }
 
 /** Returns the customers whose orders are wrong in at least one file. */
@@ -61,7 +61,7 @@ function compareOrders(sent: readonly SentOrder[], files: readonly ShopFile[]) {
   const lost = new Set<string>();
   const duplicated = new Set<string>();
   const unwanted = new Set<string>();
-  const notRejected = sent.filter(({ outcome }) => outcome.kind !== "rejected");
+  const notRejected = sent.filter(({ result }) => result.kind !== "rejected");
   const mayExist = new Set(notRejected.map(({ customer }) => customer));
   for (const file of files) {
     const stored = Map.groupBy(file.orders, ({ customer }) => customer);
@@ -69,9 +69,9 @@ function compareOrders(sent: readonly SentOrder[], files: readonly ShopFile[]) {
       if (rows.length > 1) duplicated.add(customer);
       if (!mayExist.has(customer)) unwanted.add(customer);
     }
-    for (const { outcome, ...order } of sent) {
-      if (outcome.kind !== "acknowledged") continue;
-      const expected = { ...order, id: outcome.id };
+    for (const { result, ...order } of sent) {
+      if (result.kind !== "acknowledged") continue;
+      const expected = { ...order, id: result.id };
       const rows = stored.get(order.customer) ?? [];
       if (!rows.some((row) => isDeepStrictEqual({ ...row }, expected))) lost.add(order.customer);
     }

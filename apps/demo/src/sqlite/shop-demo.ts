@@ -115,11 +115,11 @@ async function orderAcknowledged({ customers, signal }: Run, sinceMs: number): P
 
 function describeShopVerdict(verdict: Verdict, sent: readonly SentOrder[]): readonly string[] {
   if (!verdict.holds) return describeVerdict(verdict, 3);
-  const unanswered = countOf(sent, "unknown");
+  const unknown = countOf(sent, "unknown");
   const details = [
     `${verdict.acknowledged} acknowledged orders, each exactly once on each of 3 members`,
     `${countOf(sent, "rejected")} rejected orders, none of them stored`,
-    ...(unanswered > 0 ? [`${unanswered} without a response, none of them stored twice`] : []),
+    ...(unknown > 0 ? [`${unknown} without a response, none of them stored twice`] : []),
     "stock and orders add up",
     `3 identical files pass integrity_check (SHA-256 ${verdict.stateHash?.slice(0, 16)})`,
   ];

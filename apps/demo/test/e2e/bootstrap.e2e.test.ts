@@ -48,7 +48,7 @@ describe.each(transports)("three processes over %s", (transport) => {
     expect(total.body).toMatchObject({ name: "hits", value: 4 });
   });
 
-  test("answer stale reads from any node, with the position of its state", async () => {
+  test("serve stale reads from any node, with the position of its state", async () => {
     const { cluster, observer, client } = await startCluster(3, transport);
     const { revision: index } = await client.call.registers.set({
       key: "greeting",

@@ -30,7 +30,7 @@ function startDemoIn(env: NodeJS.ProcessEnv, ...args: readonly string[]) {
 }
 
 /** Whether anything listens at this address. */
-async function answers(url: string): Promise<boolean> {
+async function responds(url: string): Promise<boolean> {
   return fetch(`${url}/livez`).then(
     () => true,
     () => false,
@@ -151,7 +151,7 @@ describe("the demo", () => {
       state_hash: expect.stringMatching(/^[0-9a-f]{64}$/),
     });
     expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PROOF HELD/);
-    expect(await Promise.all(urlsIn(said.stderr).map(answers))).toEqual([false, false, false]);
+    expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
   });
 
   test("explains how to install a broker if none is found", async () => {
@@ -173,7 +173,7 @@ describe("the demo", () => {
     expect(urls).toHaveLength(3);
     child.kill("SIGINT");
     expect(await ended).toBe(130);
-    expect(await Promise.all(urls.map(answers))).toEqual([false, false, false]);
+    expect(await Promise.all(urls.map(responds))).toEqual([false, false, false]);
   });
 
   test("ends its nodes even when it is killed", async () => {
@@ -183,10 +183,10 @@ describe("the demo", () => {
     );
     child.kill("SIGKILL");
     await ended;
-    const noneAnswers = async () =>
-      !(await Promise.all(urlsIn(said.stderr).map(answers))).includes(true) || undefined;
+    const noneResponds = async () =>
+      !(await Promise.all(urlsIn(said.stderr).map(responds))).includes(true) || undefined;
     await expect(
-      until({ what: "the end of all nodes", withinMs: 10_000 }, noneAnswers),
+      until({ what: "the end of all nodes", withinMs: 10_000 }, noneResponds),
     ).resolves.toBe(true);
   });
 
@@ -198,7 +198,7 @@ describe("the demo", () => {
     child.kill("SIGINT");
     child.kill("SIGINT");
     expect(await ended).toBe(130);
-    expect(await Promise.all(urlsIn(said.stderr).map(answers))).toEqual([false, false, false]);
+    expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
   });
 
   test.each([

@@ -9,7 +9,7 @@ import { Workload } from "../../src/workload.ts";
 import { ask, others, startCluster, transports } from "./harness.ts";
 
 describe.each(transports)("over %s, when the leader is killed", (transport) => {
-  test("a retry with the same Idempotency-Key gets the first answer from the next leader and has no second effect", async () => {
+  test("a retry with the same Idempotency-Key gets the first response from the next leader and has no second effect", async () => {
     const { cluster, observer, client } = await startCluster(3, transport);
     const first = await observer.leader();
     const request = { method: "POST", body: { by: 5 }, headers: { "idempotency-key": "order-1" } };
@@ -111,11 +111,11 @@ describe.each(transports)("over %s, when the leader is stopped in its tracks", (
       return term > asleep.term && performance.now() - pausedAtMs >= 2000 ? true : undefined;
     });
     cluster.resume(asleep.id);
-    const answers = await Promise.all(reads);
-    expect(answers.filter(({ body }) => body["value"] === "old")).toEqual([]);
-    expect(answers.filter(({ status, body }) => status === 200 && body["value"] !== "new")).toEqual(
-      [],
-    );
+    const responses = await Promise.all(reads);
+    expect(responses.filter(({ body }) => body["value"] === "old")).toEqual([]);
+    expect(
+      responses.filter(({ status, body }) => status === 200 && body["value"] !== "new"),
+    ).toEqual([]);
     const { lastApplied } = await observer.leader(asleep.term);
     await observer.applied(lastApplied, [asleep.id]);
   });

@@ -59,7 +59,7 @@ async function change(
   route: string,
   body?: object,
 ): Promise<void> {
-  let last = "no answer";
+  let last = "no response";
   const done = async (): Promise<true | undefined> => {
     const { leader } = await observer.leader();
     const request = { method, ...(body !== undefined && { body }) };
@@ -72,7 +72,7 @@ async function change(
   };
   await until({ what: `${method} ${route}`, withinMs: 30_000, everyMs: 100 }, done).catch(
     (error: unknown) => {
-      throw new Error(`the last answer was ${last}`, { cause: error });
+      throw new Error(`the last response was ${last}`, { cause: error });
     },
   );
 }
@@ -223,7 +223,7 @@ test("two of three initial voters bootstrap no cluster and name the missing node
   const { cluster, observer } = await prepareCluster(3);
   await Promise.all(["n1", "n2"].map((id) => cluster.start(id)));
   await diagnosis(cluster, "n1", "bootstrapping a cluster requires all 3 voters");
-  await diagnosis(cluster, "n2", "No answer: n3");
+  await diagnosis(cluster, "n2", "No response: n3");
   await until({ what: "a line in the log", withinMs: 20_000, everyMs: 100 }, () =>
     /"msg":"noLeader"/.test(cluster.process("n1")?.output ?? "") ? true : undefined,
   );

@@ -27,10 +27,10 @@ test("a node whose log is not read starts, serves and ends on SIGTERM", async ()
   onTestFinished(() => void child.kill("SIGKILL"));
   const ended = once(child, "exit");
   await until({ what: "an increment", withinMs: 60_000, everyMs: 100 }, async () => {
-    const answer = await ask(url, "/v1/counters/hits/increments", { method: "POST" }).catch(
+    const response = await ask(url, "/v1/counters/hits/increments", { method: "POST" }).catch(
       () => undefined,
     );
-    return answer?.status === 200 ? true : undefined;
+    return response?.status === 200 ? true : undefined;
   });
   child.kill("SIGTERM");
   expect(await ended).toEqual([0, null]);

@@ -1,4 +1,4 @@
-// A client's request to one node, and its outcome.
+// A client's request to one node, and its result.
 import type { NodeId } from "@quorate/core";
 import type { Command } from "./state-machine.ts";
 
@@ -7,10 +7,10 @@ export type Request =
   | { readonly kind: "read" }
   | { readonly kind: "stale read" };
 
-export type Outcome =
+export type Result =
   | { readonly kind: "waiting" }
   /** `index` is the entry of a write, or the last entry that a read includes. */
-  | { readonly kind: "answered"; readonly x: number; readonly index: number }
+  | { readonly kind: "ok"; readonly x: number; readonly index: number }
   | { readonly kind: "redirected"; readonly leaderId: NodeId }
   | { readonly kind: "no leader" }
   /** Another entry was committed at the index of this write. */
@@ -23,5 +23,5 @@ export interface Call {
   readonly id: number;
   readonly to: NodeId;
   readonly request: Request;
-  outcome: Outcome;
+  result: Result;
 }

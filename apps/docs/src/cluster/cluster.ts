@@ -97,13 +97,13 @@ export class Cluster {
     node.commitIndexAtStop = node.driver.raft.status().commitIndex;
     node.driver = undefined;
     this.#record(node, { type: "stopped" });
-    const waiting = this.calls.filter(({ to, outcome }) => to === id && outcome.kind === "waiting");
-    for (const call of waiting) call.outcome = { kind: "unknown" };
+    const waiting = this.calls.filter(({ to, result }) => to === id && result.kind === "waiting");
+    for (const call of waiting) call.result = { kind: "unknown" };
   }
 
-  call(attempt: Omit<Call, "outcome">): void {
+  call(attempt: Omit<Call, "result">): void {
     const { driver } = this.node(attempt.to);
-    const call: Call = { ...attempt, outcome: { kind: driver ? "waiting" : "unknown" } };
+    const call: Call = { ...attempt, result: { kind: driver ? "waiting" : "unknown" } };
     this.calls.push(call);
     driver?.accept(call);
   }

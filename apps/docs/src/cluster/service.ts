@@ -1,7 +1,7 @@
 // The service on one running node: it passes calls to the core, applies the committed entries, and
-// answers each call as soon as its outcome is known.
+// responds to each call as soon as its result is known.
 import type { EntryId, NodeId, Raft, Ready } from "@quorate/core";
-import type { Call, Outcome } from "./call.ts";
+import type { Call, Result } from "./call.ts";
 import type { Snapshot } from "./disk.ts";
 import { apply, commandOf, encode, type State } from "./state-machine.ts";
 
@@ -23,16 +23,16 @@ export class Service {
   accept(call: Call): void {
     const { request } = call;
     if (request.kind === "stale read") {
-      call.outcome = this.#currentValue();
+      call.result = this.#currentValue();
     } else if (request.kind === "read") {
       const read = this.#raft.readIndex({ forward: true });
       if (read.accepted) this.#unconfirmedReads.set(read.readId, call);
-      else call.outcome = redirectTo(read.leaderId);
+      else call.result = redirectTo(read.leaderId);
     } else {
       const { operator, operand } = request;
       const proposal = this.#raft.propose(encode({ callId: call.id, operator, operand }));
       if (proposal.accepted) this.#writes.set(call, proposal);
-      else call.outcome = redirectTo(proposal.leaderId);
+      else call.result = redirectTo(proposal.leaderId);
     }
   }
 
@@ -49,10 +49,10 @@ export class Service {
     }
     for (const { readId } of rejectedReads) {
       const call = this.#takeRead(readId);
-      if (call !== undefined) call.outcome = { kind: "no leader" };
+      if (call !== undefined) call.result = { kind: "no leader" };
     }
-    this.#answerWrites();
-    this.#answerReads();
+    this.#completeWrites();
+    this.#serveReads();
   }
 
   restore(snapshot: Snapshot): void {
@@ -66,30 +66,30 @@ export class Service {
     return call;
   }
 
-  #answerWrites(): void {
+  #completeWrites(): void {
     for (const [call, proposal] of this.#writes) {
       // Before that index is applied, another leader may still commit or replace the entry.
       if (proposal.index > this.appliedIndex) continue;
       this.#writes.delete(call);
       const x = this.state.results[call.id];
-      if (x === undefined) call.outcome = { kind: "lost" };
-      else call.outcome = { kind: "answered", x, index: proposal.index };
+      if (x === undefined) call.result = { kind: "lost" };
+      else call.result = { kind: "ok", x, index: proposal.index };
     }
   }
 
-  #answerReads(): void {
+  #serveReads(): void {
     for (const [call, index] of this.#confirmedReads) {
       if (index > this.appliedIndex) continue;
       this.#confirmedReads.delete(call);
-      call.outcome = this.#currentValue();
+      call.result = this.#currentValue();
     }
   }
 
-  #currentValue(): Outcome {
-    return { kind: "answered", x: this.state.x, index: this.appliedIndex };
+  #currentValue(): Result {
+    return { kind: "ok", x: this.state.x, index: this.appliedIndex };
   }
 }
 
-function redirectTo(leaderId: NodeId | undefined): Outcome {
+function redirectTo(leaderId: NodeId | undefined): Result {
   return leaderId === undefined ? { kind: "no leader" } : { kind: "redirected", leaderId };
 }

@@ -8,7 +8,7 @@ import { ClusterView } from "./view/cluster-view.tsx";
 import { Controls } from "./view/controls.tsx";
 import { EventLog, StepView } from "./view/event-log.tsx";
 import { LogGrid } from "./view/log-grid.tsx";
-import { OutcomeView } from "./view/outcome-view.tsx";
+import { EndingView } from "./view/ending-view.tsx";
 import { ScenarioForm, ScenarioView } from "./view/scenario.tsx";
 
 /** Opens the page. `startWorker` starts a worker that serves one run. */
@@ -39,7 +39,7 @@ function PlaygroundView({ playground }: PageProps): JSX.Element {
   const run = playground.run.value;
   return (
     <main>
-      <OutcomeView playground={playground} />
+      <EndingView playground={playground} />
       {run !== undefined && (
         <>
           <section class="stage" aria-label="The run, step by step">

@@ -136,7 +136,7 @@ export class Playground {
     if (report.type === "running") this.phase.value = report;
     else this.#end(report);
     // A failed run opens at its end, where the violation is.
-    if (this.run.value?.outcome.type === "broken") this.seek(Infinity);
+    if (this.run.value?.ending.type === "broken") this.seek(Infinity);
   }
 
   /** Terminates the worker, resets the position, and enters `phase`. */

@@ -76,13 +76,13 @@ export const english = {
   read: "strong read",
   "stale read": "stale read",
   retry: "Retry",
-  outcomes: {
+  results: {
     waiting: "waiting…",
     "no leader": "no leader, retry",
     lost: "lost, retry",
-    unknown: "no answer",
+    unknown: "no response",
   },
-  answered: (x: number, index: number) => `x is ${x} (index ${index})`,
+  ok: (x: number, index: number) => `x is ${x} (index ${index})`,
   redirected: (leader: string) => `redirected to ${leader}`,
 
   protections: "Protections",

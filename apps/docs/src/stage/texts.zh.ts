@@ -76,13 +76,13 @@ export const chinese: typeof english = {
   read: "强一致读",
   "stale read": "陈旧读",
   retry: "重试",
-  outcomes: {
+  results: {
     waiting: "等待中…",
     "no leader": "没有领导者，请重试",
     lost: "已丢失，请重试",
     unknown: "没有应答",
   },
-  answered: (x, index) => `x 是 ${x}（索引 ${index}）`,
+  ok: (x, index) => `x 是 ${x}（索引 ${index}）`,
   redirected: (leader) => `重定向到 ${leader}`,
 
   protections: "保护机制",

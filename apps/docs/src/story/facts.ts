@@ -1,6 +1,6 @@
 // The sentences for the `until` and the `expect` of a step.
 import type { Entry, NodeId, RaftStatus } from "@quorate/core";
-import type { Outcome } from "../cluster/call.ts";
+import type { Result } from "../cluster/call.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { LATENCY_MS } from "../cluster/network.ts";
 import { kindOf, packetKinds } from "../cluster/packet.ts";
@@ -10,7 +10,7 @@ import { type Grammar, oneOf } from "./grammar.ts";
 export type Fact = (cluster: Cluster) => boolean;
 
 const roles = ["follower", "preCandidate", "candidate", "leader"] as const;
-const outcomes = ["waiting", "redirected", "no leader", "lost", "unknown"] as const;
+const resultKinds = ["waiting", "redirected", "no leader", "lost", "unknown"] as const;
 
 export const facts: Grammar<Fact> = {
   "no node leads": () => (cluster) => cluster.leader === undefined,
@@ -33,10 +33,10 @@ export const facts: Grammar<Fact> = {
   "NODE sends WORDS to NODE": (from, kind, to) => isInFlight(from, kind, to),
   "NODE rejects NODE because WORDS": (from, to, reason) => isInFlight(from, "denial", to, reason),
   "call NUMBER returns NUMBER": (number, x) => {
-    return outcome(number, (own) => own.kind === "answered" && own.x === Number(x));
+    return callResult(number, (own) => own.kind === "ok" && own.x === Number(x));
   },
   "call NUMBER is WORDS": (number, kind) => {
-    return outcome(number, (own) => own.kind === oneOf(outcomes, kind));
+    return callResult(number, (own) => own.kind === oneOf(resultKinds, kind));
   },
 };
 
@@ -47,10 +47,10 @@ function status(id: NodeId, holds: (status: RaftStatus) => boolean): Fact {
   };
 }
 
-function outcome(number: string, holds: (outcome: Outcome) => boolean): Fact {
+function callResult(number: string, holds: (result: Result) => boolean): Fact {
   return ({ calls }) => {
     const call = calls[Number(number) - 1];
-    return call !== undefined && holds(call.outcome);
+    return call !== undefined && holds(call.result);
   };
 }
 

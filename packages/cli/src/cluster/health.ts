@@ -212,7 +212,7 @@ export function diagnosisOf({ diagnosis, conditions }: NodeStatus): readonly str
 /** Returns the line that summarizes the cluster. */
 export function summaryOf(health: ClusterHealth): string {
   const { clusterId, dispute, view, statuses, voters, quorum, connected, tolerates } = health;
-  if (view === undefined) return "no node answers";
+  if (view === undefined) return "no node responds";
   if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
   const members = membersText({ voters: voters.length, all: view.members.length });
   const absent = voters.filter((id) => !statuses.some((status) => status.id === id));

@@ -50,7 +50,7 @@ export async function sendJson(
     return sendJson(fetch, { ...attempt, endpoint: leader }, maxRedirects - 1);
   }
   const body = parseBody(text);
-  // Another service may answer every request with 200. A node always includes its term.
+  // Another service may respond to every request with 200. A node always includes its term.
   const isFromNode = headers.has("raft-term") || body?.["term"] !== undefined;
   if (response.ok && body !== undefined && isFromNode) return { body, headers };
   const problem =

@@ -79,7 +79,7 @@ function textOf(
     const isSharedWithNext = hint === findings[position + 1]?.hint;
     if (hint !== undefined && !isSharedWithNext) lines.push(`      To do: ${hint}`);
   }
-  if (health.leaderId !== undefined) lines.push("", `${health.leaderId} leads and answers.`);
+  if (health.leaderId !== undefined) lines.push("", `${health.leaderId} leads and responds.`);
   return `${lines.join("\n")}\n`;
 }
 

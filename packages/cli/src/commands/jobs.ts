@@ -52,7 +52,7 @@ function rowOf(cli: Cli, { name, state, lastRun, latestDueAt, running, incomplet
   return [
     name,
     state,
-    lastRun?.outcome,
+    lastRun?.status,
     dateText(latestDueAt),
     owners || undefined,
     incomplete.length,
@@ -78,8 +78,8 @@ function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
 
 function describeLastRun(run: ListedJob["lastRun"]): readonly string[] {
   if (run === undefined) return [];
-  const line = `${run.outcome.padEnd(12)} ${dateText(run.dueAt)} ${quoteName(run.owner)}`;
-  if (run.outcome === "succeeded") return [line];
+  const line = `${run.status.padEnd(12)} ${dateText(run.dueAt)} ${quoteName(run.owner)}`;
+  if (run.status === "succeeded") return [line];
   return [line, "             The error is in the output of that instance."];
 }
 

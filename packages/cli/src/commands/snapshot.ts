@@ -111,11 +111,11 @@ async function save(
   const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
   const message = `No node returned a snapshot. ${reasons.join(" ")}`;
   // The error of a node, such as a missing leader, explains more than an endpoint that is down.
-  const answer = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
+  const reported = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
   const hint = "Check that the nodes are running and that there is a leader.";
   throw new QuorateError({
-    code: answer?.code ?? "QUORATE_UNREACHABLE",
-    reason: reasonOf(answer),
+    code: reported?.code ?? "QUORATE_UNREACHABLE",
+    reason: reasonOf(reported),
     message,
     hint,
   });

@@ -109,7 +109,7 @@ function checkRaft(raft: Settings["raft"], problems: Problems): void {
       path: "raft.leaseReads",
       message:
         "needs raft.leaderLease, which is false: " +
-        "the others could elect a new leader while this one still answers reads",
+        "the others could elect a new leader while this one still serves reads",
       hint: "Set raft.leaderLease to true on every node, or raft.leaseReads to false.",
     });
   }

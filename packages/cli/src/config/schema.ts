@@ -216,7 +216,7 @@ const httpLimits = {
   maxHeaderBytes: "bytes of a request's URL and headers",
   headersTimeoutMs: "time limit for receiving the headers of a request",
   requestTimeoutMs: "time limit for receiving a request",
-  answerTimeoutMs: "time after which a client that does not read its response is disconnected",
+  responseTimeoutMs: "time after which a client that does not read its response is disconnected",
   keepAliveTimeoutMs: "time after which an idle connection is closed",
 } satisfies Record<keyof HttpLimits, string>;
 
@@ -285,7 +285,7 @@ const raft = section({
     protection.checkQuorum.default,
   ),
   leaseReads: v.optional(
-    described(trueOrFalse, "answer lease reads without a round trip, if a majority sets this key"),
+    described(trueOrFalse, "serve lease reads without a round trip, if a majority sets this key"),
     reads.lease.default,
   ),
   maxClockDrift: v.optional(
@@ -317,7 +317,7 @@ export const stateLimitEntries = {
   maxStateBytes: limit("memory of the state in bytes"),
   maxEffectBytes: limit("bytes of the writes and results of one request"),
   feedBytes: limit("bytes of the latest writes that the change feed keeps"),
-  maxAnswerBytes: limit("memory of the results that are kept for retried requests"),
+  maxResultBytes: limit("memory of the results that are kept for retried requests"),
   keyWindowMs: limit("how long an idempotency key is recognized", { min: 1000 }),
 } satisfies Partial<EntriesFor<StateLimits>>;
 

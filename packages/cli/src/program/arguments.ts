@@ -58,7 +58,7 @@ export function addReadOptions(command: Command): Command {
       "minimum log index of the state, such as the index of your last write",
       wholeNumber(0),
     )
-    .option("--forward", "let a follower answer; not with --consistency stale")
+    .option("--forward", "let a follower respond; not with --consistency stale")
     .hook("preAction", () => checkReadFlags(command.opts()));
 }
 
@@ -68,7 +68,7 @@ function checkReadFlags(flags: ReadFlags): void {
     throw new UsageError("--max-age-ms is only for stale reads", "Add --consistency stale.");
   }
   if (forward && !needsLeader[consistency]) {
-    const hint = "Remove it: any node answers stale reads.";
+    const hint = "Remove it: any node serves stale reads.";
     throw new UsageError("--forward is not for stale reads", hint);
   }
 }

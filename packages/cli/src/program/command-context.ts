@@ -21,11 +21,11 @@ export type CommandContext<S extends State> = {
    * after a failover. If the command fails after a call may have taken effect, the exit code is 4.
    *
    * @example
-   * const { answer } = await cli.write((call) => call.sales.add("tea"));
+   * const { result } = await cli.write((call) => call.sales.add("tea"));
    */
-  write<Answer>(
-    makeCall: (call: PlannedCalls<S>) => PlannedCall<Answer>,
-  ): Promise<WriteResult<Answer>>;
+  write<Result>(
+    makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>,
+  ): Promise<WriteResult<Result>>;
   /**
    * Adds the option `--idempotency-key` to a command, and returns the command. A key identifies one
    * call, so a second `write` of that command rejects with `QUORATE_ARGUMENT_INVALID`.
@@ -56,7 +56,7 @@ export function createCommandContext<S extends State>(
   const adoptClusterOfReaders = (): void => {
     for (const reader of readers) cli.clusterId ??= reader.clusterId;
   };
-  async function write<Answer>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Answer>) {
+  async function write<Result>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>) {
     const plan = planCall(state, makeCall);
     const hasKeyOption = keyFlags !== undefined;
     // This also applies if the user has passed no key. The hint for an unknown outcome names the
@@ -66,7 +66,7 @@ export function createCommandContext<S extends State>(
     adoptClusterOfReaders();
     const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
     const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRejection });
-    return result as WriteResult<Answer>; // the answer has the type of its command
+    return result as WriteResult<Result>; // the result has the type of its command
   }
   const writesInFlight = new Set<Promise<unknown>>();
   // The process ends after the action, so a write that was not awaited could be lost unnoticed.

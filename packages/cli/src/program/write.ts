@@ -11,9 +11,9 @@ import type { ServiceDefinition } from "../service/start-service.ts";
 import type { Cli } from "./cli.ts";
 import { describeCode } from "./exit-codes.ts";
 
-/** The answer of a command of the state, and the position of the call in the log. */
-export type WriteResult<Answer> = {
-  readonly answer: Answer;
+/** The result of a command of the state, and the position of the call in the log. */
+export type WriteResult<Result> = {
+  readonly result: Result;
   readonly index: number;
   readonly term: number;
   /** True if an earlier call had the same idempotency key, and this is the result of that call. */
@@ -61,17 +61,17 @@ export async function sendCall(
 ): Promise<WriteResult<unknown>> {
   const { idempotencyKey, describeRejection } = options;
   let position = { index: 0, term: 0, replayed: false };
-  const onResult: ClientCallOptions["onResult"] = (result) => {
-    position = result;
+  const onResult: ClientCallOptions["onResult"] = (reported) => {
+    position = reported;
   };
   await using client = connectClient(cli);
   const [definition = "", command = ""] = path.split(".");
   // A client has a function for every name.
   const call = client.call[definition]?.[command] as Caller;
   try {
-    const answer = await cli.change(() => call(input, { idempotencyKey, onResult }));
+    const result = await cli.change(() => call(input, { idempotencyKey, onResult }));
     cli.clusterId ??= client.clusterId;
-    return { answer, ...position, idempotencyKey };
+    return { result, ...position, idempotencyKey };
   } catch (error) {
     if (isQuorateError(error) && error.outcome === "unknown") throw withRemedy(error, options);
     throw explainRejection(error, describeRejection) ?? error;
@@ -79,7 +79,7 @@ export async function sendCall(
 }
 
 /**
- * Returns the error with which a node answers a rejection over HTTP. Undefined for other errors.
+ * Returns the error with which a node reports a rejection over HTTP. Undefined for other errors.
  */
 function explainRejection(
   error: unknown,

@@ -126,8 +126,8 @@ async function othersHaveLeader({
   );
   const deadlineMs = performance.now() + (others.length === 0 ? 0 : leaderWithinMs);
   for (;;) {
-    const answers = await Promise.all(others.map((url) => isReady(url, config)));
-    if (answers.includes(true)) return true;
+    const readiness = await Promise.all(others.map((url) => isReady(url, config)));
+    if (readiness.includes(true)) return true;
     if (performance.now() >= deadlineMs) return false;
     await pause(POLL_MS);
   }

@@ -37,7 +37,7 @@ export type LogDestination = DestinationStream & {
   readonly onWaiting?: () => void;
 };
 
-/** A node that answers requests. */
+/** A node that serves requests. */
 export type RunningServer = Pick<
   RunningService<State>,
   "clientUrl" | "close" | typeof Symbol.asyncDispose
@@ -50,7 +50,7 @@ export type RunningServer = Pick<
 
 type Failure = Extract<NodeEvent, { type: "failed" }>;
 
-/** Starts a node, and logs `ready` when the node answers requests. */
+/** Starts a node, and logs `ready` when the node serves requests. */
 export async function startServer<S extends State>(
   definition: ServerDefinition<S>,
   checked: CheckedConfig,

@@ -30,7 +30,7 @@ test("status and doctor confirm the leader through the endpoints", async () => {
 
   expect(status.exitCode).toBe(0);
   expect(status.stdout).toMatch(/\.test +LEADER/);
-  expect(doctor.stdout).toContain("leads and answers");
+  expect(doctor.stdout).toContain("leads and responds");
   expect(status.stderr + doctor.stdout).not.toContain("HTTP address");
 });
 
@@ -47,7 +47,7 @@ test("one endpoint confirms the leader, and the leader reports on the others", a
     expect(status.stdout.match(/^n\d/gm)?.toSorted()).toEqual(cluster.ids);
     expect((await ask(["members", "list"], [id])).stdout).toContain("3 voters");
     expect(doctor.stdout).not.toContain("has no known HTTP address");
-    expect(doctor.stdout).toMatch(/n\d leads and answers/);
+    expect(doctor.stdout).toMatch(/n\d leads and responds/);
   }
 });
 

@@ -71,7 +71,7 @@ test("show without a leader ends with 3 and prints the role of each node", async
   );
 });
 
-test("show without any answer ends with 6", async () => {
+test("show without any response ends with 6", async () => {
   const shown = await run(["leader", "show", "--endpoints", "127.0.0.1:8101"], {});
   expect(shown).toMatchObject({ exitCode: 6, stdout: "" });
   expect(shown.stderr).toContain(

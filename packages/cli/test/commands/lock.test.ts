@@ -169,7 +169,7 @@ test("without a reachable node, the program does not run", async () => {
   });
 });
 
-test("the command ends soon after its program, even if no node answers the release", {
+test("the command ends soon after its program, even if no node responds to the release", {
   timeout: 15_000,
 }, async () => {
   const fetch = (url: string, init: RequestInit) =>

@@ -177,7 +177,7 @@ function rejected(reason: string, retryable = false): QuorateError {
   });
 }
 
-test("a change that was sent and not answered ends with 4, and is not sent again", async () => {
+test("a change that was sent and got no response ends with 4, and is not sent again", async () => {
   let sent = 0;
   const fetch = (): Promise<Response> => {
     sent += 1;

@@ -66,13 +66,13 @@ test("-o json has a version and a stable form", async () => {
   });
 });
 
-test("no leader ends with 3, no answer with 6", async () => {
+test("no leader ends with 3, no response with 6", async () => {
   const { service, nodes } = oneNode();
   service.status = { role: "follower", leaderId: undefined, peers: [] };
   expect(await run(["status"], nodes)).toMatchObject({ exitCode: 3 });
   const silent = await run(["status", "--endpoints", "127.0.0.1:8101"], {});
   expect(silent.exitCode).toBe(6);
-  expect(silent.stdout).toContain("no node answers");
+  expect(silent.stdout).toContain("no node responds");
 });
 
 test.each([

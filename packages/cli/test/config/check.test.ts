@@ -411,7 +411,7 @@ const bad: readonly {
     value: { leaseReads: true, leaderLease: false },
     text:
       "n1.json: raft.leaseReads: needs raft.leaderLease, which is false: " +
-      "the others could elect a new leader while this one still answers reads",
+      "the others could elect a new leader while this one still serves reads",
     hint: "Set raft.leaderLease to true on every node, or raft.leaseReads to false.",
   },
   {

@@ -88,8 +88,8 @@ test("a retried command with the same key takes effect once, and gets the first 
   const options = { hasKeyOption: true, flags: ["--idempotency-key", "k1"] };
   const first = JSON.parse((await runAction(action, options)).stdout);
   const second = JSON.parse((await runAction(action, options)).stdout);
-  expect(first).toMatchObject({ answer: 1, replayed: false, idempotencyKey: "k1" });
-  expect(second).toMatchObject({ answer: 1, replayed: true, idempotencyKey: "k1" });
+  expect(first).toMatchObject({ result: 1, replayed: false, idempotencyKey: "k1" });
+  expect(second).toMatchObject({ result: 1, replayed: true, idempotencyKey: "k1" });
 });
 
 test("each write of a command without --idempotency-key takes effect", async () => {

@@ -53,8 +53,8 @@ function startThatFailsWith(error: Error): () => Promise<string> {
   };
 }
 
-/** Another member that answers `/readyz` with this status code, on a port of its own. */
-async function memberThatAnswers(status: number): Promise<string> {
+/** Another member that responds to `/readyz` with this status code, on a port of its own. */
+async function memberThatResponds(status: number): Promise<string> {
   const server = createServer(({ url }, response) =>
     response.writeHead(url === "/readyz?writes=optional" ? status : 401).end(),
   );
@@ -70,7 +70,7 @@ async function rebuild(
   onCorruption: "halt" | "rebuild",
   { status, error = corruption }: { readonly status: number; readonly error?: Error },
 ): Promise<string> {
-  const config = configWith(onCorruption, await memberThatAnswers(status));
+  const config = configWith(onCorruption, await memberThatResponds(status));
   const context = { config, logger, leaderWithinMs: 0 };
   return startOrRebuild(context, startThatFailsWith(error));
 }

@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 
-/** A follower's answer when it knows the leader. */
+/** A follower's response when it knows the leader. */
 export const notLeader = new QuorateError({
   code: "QUORATE_NOT_LEADER",
   message: "n1 is not the leader of term 2; n3 is",
@@ -11,7 +11,7 @@ export const notLeader = new QuorateError({
   details: { leaderId: "n3", term: 2 },
 });
 
-/** A node's answer while nobody leads. */
+/** A node's response while nobody leads. */
 export const noLeader = new QuorateError({
   code: "QUORATE_NO_LEADER",
   message: "n1 knows no leader in term 2",

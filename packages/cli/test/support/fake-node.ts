@@ -22,7 +22,7 @@ import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
 import type { Service } from "@quorate/server/src/http/service.ts";
 import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
 import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
-import { NodeAnswers, type ServedNode } from "@quorate/server/src/node/node-answers.ts";
+import { RequestHandler, type ServedNode } from "@quorate/server/src/node/request-handler.ts";
 import type { ServiceNode } from "@quorate/server/src/node/service-node.ts";
 import type { State, StateLimits } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
@@ -61,12 +61,12 @@ export class FakeService {
   /** The changes of members that were requested. */
   readonly changes: { readonly changes: readonly MembershipChange[]; readonly options: object }[] =
     [];
-  /** When n3 last answered. */
+  /** When n3 last responded. */
   peerContactMs = 480;
-  /** Whether lease reads are answered as such. */
+  /** Whether lease reads are served as such. */
   hasLease = false;
   proposals = 0;
-  /** Called while a query is answered. */
+  /** Called while a query is served. */
   onQuery: () => void = () => {};
   /** The options of the latest query. */
   lastQuery: QueryOptions | undefined;
@@ -83,8 +83,8 @@ export class FakeService {
     const service = this.#service(definition);
     // The fake has the parts of a node that calls and queries use.
     const node = service.node as unknown as ServedNode;
-    const answers = new NodeAnswers(node, () => undefined, this.clock);
-    const nodeRoutes = [clientRoutes(answers, this.clock)];
+    const handler = new RequestHandler(node, () => undefined, this.clock);
+    const nodeRoutes = [clientRoutes(handler, this.clock)];
     this.handle = createHttpApp(service, {
       ...options,
       nodeRoutes,
@@ -172,7 +172,7 @@ export class FakeService {
         if ((options?.minIndex ?? 0) > this.state.index) {
           throw indexNotReached(options?.minIndex, this.state.index);
         }
-        return { index: this.state.index, term: 2, answer: this.machine.query(query), consistency };
+        return { index: this.state.index, term: 2, result: this.machine.query(query), consistency };
       },
       changeMembership: async (changes: readonly MembershipChange[], options: object) => {
         this.changes.push({ changes, options });
@@ -236,7 +236,7 @@ export type RequestOptions = {
   readonly headers?: Readonly<Record<string, string>>;
 };
 
-/** An answer, read completely. */
+/** A response, read completely. */
 export type Reply = {
   readonly status: number;
   readonly headers: Headers;
@@ -245,7 +245,7 @@ export type Reply = {
   readonly json: Readonly<Record<string, unknown>>;
 };
 
-/** Reads an answer. */
+/** Reads a response. */
 export async function replyOf(response: Response): Promise<Reply> {
   const text = await response.text();
   const json = text === "" ? {} : JSON.parse(text);

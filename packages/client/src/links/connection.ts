@@ -35,7 +35,7 @@ import { denied, lost, type Receiver, type Sent } from "./link.ts";
  */
 class OpenRequest implements Sent {
   readonly request: EncodedRequest;
-  /** Undefined after the request was answered or discarded. */
+  /** Undefined after the request has ended or was discarded. */
   receiver: Receiver | undefined;
   /** Undefined until it is sent. */
   id: number | undefined;
@@ -64,7 +64,7 @@ const overdue: Readonly<Record<Overdue, string>> = {
 };
 const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes };
 const afterWelcome: FrameLimits = {
-  answers: maxFrameBytes,
+  responses: maxFrameBytes,
   alive: 0,
   rejection: maxHandshakeBytes,
 };
@@ -78,7 +78,7 @@ export class Connection {
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("requests");
-  /** The requests that were sent and not answered, by id. */
+  /** The requests that were sent and await a response, by id. */
   readonly #open = new RecentMap<OpenRequest>();
   /** The requests that were not sent yet, in order. */
   #queue: OpenRequest[] = [];
@@ -142,7 +142,8 @@ export class Connection {
   }
 
   /**
-   * Sends the queued requests that fit, and then ends the connection. Their answers are discarded.
+   * Sends the queued requests that fit, and then ends the connection. Their responses are
+   * discarded.
    */
   close(): void {
     if (this.#state === "ready") this.#flush();
@@ -152,10 +153,10 @@ export class Connection {
 
   /** Ends the connection, and fails all its requests with this error. */
   abandon(error: QuorateError): void {
-    const unanswered = [...this.#open.values(), ...this.#queue];
+    const pending = [...this.#open.values(), ...this.#queue];
     this.#stop();
     this.#channel.destroy();
-    for (const { receiver } of unanswered) receiver?.onLost(error);
+    for (const { receiver } of pending) receiver?.onLost(error);
   }
 
   #sendHello(): void {
@@ -209,7 +210,7 @@ export class Connection {
   }
 
   #onFrame(type: FrameType, payload: Uint8Array): void {
-    if (type === "answers") this.#onAnswers(new MessageReader(payload));
+    if (type === "responses") this.#onResponses(new MessageReader(payload));
     else if (type === "welcome") this.#onWelcome(readWelcome(payload));
     else if (type === "rejection") {
       const { code, reason, detail } = readRejection(payload);
@@ -232,7 +233,7 @@ export class Connection {
     this.#flush();
   }
 
-  #onAnswers(messages: MessageReader): void {
+  #onResponses(messages: MessageReader): void {
     for (let message = messages.next(); message !== undefined; message = messages.next()) {
       if (message.kind === clusterKind) {
         this.#nodeClusterId = new TextDecoder().decode(message.content);
@@ -246,7 +247,7 @@ export class Connection {
         this.#open.delete(message.id);
         open.receiver = undefined;
       }
-      receiver?.onAnswer(message.content, this.#nodeClusterId);
+      receiver?.onResponse(message.content, this.#nodeClusterId);
     }
     this.#scheduleFlush();
   }
@@ -261,9 +262,9 @@ export class Connection {
     const sent = this.#open.values();
     const unsent = this.#queue;
     this.#stop();
-    const unanswered = lost(this.#endpoint, reason, "unknown");
+    const inDoubt = lost(this.#endpoint, reason, "unknown");
     const unreached = denial ?? lost(this.#endpoint, reason, "none");
-    for (const { receiver } of sent) receiver?.onLost(unanswered);
+    for (const { receiver } of sent) receiver?.onLost(inDoubt);
     for (const { receiver } of unsent) receiver?.onLost(unreached);
   }
 

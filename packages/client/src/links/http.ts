@@ -37,7 +37,7 @@ const notConnected: ReadonlySet<string> = new Set([
   "UND_ERR_CONNECT_TIMEOUT",
 ]);
 
-/** Posts one request, and passes the answers in its response to the receiver. */
+/** Posts one request, and passes the results in its response to the receiver. */
 export function post(
   { clock, fetch }: ConnectSettings,
   { endpoint, request, receiver, clusterId, onKeyWindow }: Exchange,
@@ -62,34 +62,34 @@ export function post(
     cancelTimer();
     if (!isOver) cancelTimer = clock.schedule(clock.now() + maxSilenceMs, onSilence);
   };
-  const readAnswer = async (response: Response): Promise<void> => {
-    const answer = new Uint8Array(await response.arrayBuffer());
+  const readBody = async (response: Response): Promise<void> => {
+    const bytes = new Uint8Array(await response.arrayBuffer());
     if (isOver) return;
     isOver = true;
     cancelTimer();
-    receiver.onAnswer(answer, clusterIdIn(response));
+    receiver.onResponse(bytes, clusterIdIn(response));
   };
   const readStream = async (response: Response): Promise<void> => {
     if (!isOver) receiver.onOpen?.();
     await readFrames(response, (frames) => {
       expectProgress();
       for (const frame of frames) {
-        if (!isOver) receiver.onAnswer(frame, clusterIdIn(response));
+        if (!isOver) receiver.onResponse(frame, clusterIdIn(response));
       }
       return !isOver;
     });
     lose(lost(endpoint, "the response has ended", "unknown"));
   };
   const onResponse = async (response: Response): Promise<void> => {
-    const isAnswer =
+    const isFromNode =
       response.status === 200 && response.headers.get("content-type") === contentType;
-    if (!isAnswer) {
+    if (!isFromNode) {
       lose(await errorIn(response, endpoint));
       return;
     }
     const windowMs = keyWindowIn(response.headers);
     if (windowMs !== undefined) onKeyWindow(windowMs);
-    return request.kind === openStreamKind ? readStream(response) : readAnswer(response);
+    return request.kind === openStreamKind ? readStream(response) : readBody(response);
   };
   const onNoResponse = async (error: unknown): Promise<void> => {
     // Behind a load balancer, another node may have executed the request. But no command is sent
@@ -135,7 +135,7 @@ function clusterIdIn({ headers }: Response): string | undefined {
 }
 
 /**
- * Returns the error for a response without an answer. It is the rejection of a node, or comes from
+ * Returns the error for a response without a result. It is the rejection of a node, or comes from
  * a proxy, a login page or another service.
  */
 async function errorIn(response: Response, endpoint: string): Promise<QuorateError> {
@@ -151,7 +151,7 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
     code: "QUORATE_RESPONSE_INVALID",
     message:
       `${endpoint}${clientPath} responded with status ${status}, ` +
-      "and not with the answer of a node",
+      "and not with a result from a node",
     hint: "check that the endpoint is the HTTP address of a node, and check the proxies before it",
     retryable: status >= 500 || status === 408 || status === 429,
     outcome: isRejection ? "none" : "unknown",

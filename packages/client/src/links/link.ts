@@ -7,7 +7,7 @@ import { descriptionOf } from "@quorate/contracts/internal";
 /** The part of `fetch` that the client uses. It must honour `init.signal`. */
 export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
 
-/** Receives the outcome of one request. */
+/** Receives the response to one request, or its loss. */
 export type Receiver = {
   /** Called when the response to a request for a stream begins. */
   onOpen?(): void;
@@ -15,9 +15,9 @@ export type Receiver = {
    * Receives an encoded result or failure, and the id of the node's cluster if it has one. For a
    * watch, it is called repeatedly until a failure. For other requests, it is called once.
    */
-  onAnswer(answer: Uint8Array, clusterId: string | undefined): void;
+  onResponse(response: Uint8Array, clusterId: string | undefined): void;
   /**
-   * Called if no further answer will arrive. With `outcome: "none"`, the request has not reached
+   * Called if no further response will arrive. With `outcome: "none"`, the request has not reached
    * the node.
    */
   onLost(error: QuorateError): void;
@@ -62,9 +62,9 @@ export function denied(
   });
 }
 
-/** Returns the error for a request that got no answer. */
+/** Returns the error for a request that got no response. */
 export function lost(endpoint: string, reason: string, outcome: Outcome): QuorateError {
-  const message = `${endpoint} did not answer: ${reason}`;
+  const message = `${endpoint} did not respond: ${reason}`;
   return new QuorateError({ code: "QUORATE_UNREACHABLE", message, outcome, details: { endpoint } });
 }
 

@@ -3,7 +3,7 @@
 //
 // A short request starts and ends watches in the open stream. A load balancer may send that request
 // to a node that does not have the stream. The client then replaces the stream by a new one with
-// all its watches, and receives only the answers that differ.
+// all its watches, and receives only the results that differ.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { EncodedRequest } from "../protocol/requests.ts";
@@ -23,10 +23,10 @@ type Watch = {
   readonly id: number;
   readonly content: Uint8Array;
   readonly receiver: Receiver;
-  /** The digest of the latest answer, from this stream or an earlier one. */
+  /** The digest of the latest result, from this stream or an earlier one. */
   digest: string | undefined;
   /** The progress of the watch in the current stream. */
-  state: "unsent" | "sent" | "answered";
+  state: "unsent" | "sent" | "live";
 };
 
 type Stream = {
@@ -46,8 +46,8 @@ type Stream = {
  */
 const END_DELAY_MS = 100;
 /**
- * This is shorter than a watch waits for its first answer, so that a replacement stream can still
- * deliver that answer in time.
+ * This is shorter than a watch waits for its first response, so that a replacement stream can still
+ * deliver that response in time.
  */
 const CHANGE_TIMEOUT_MS = 1000;
 /** Limits the inputs of all watches together, because one request must be able to carry them. */
@@ -93,9 +93,9 @@ export class WatchStream {
   }
 
   /**
-   * Called after a watch has failed. If the node has answered no watch, fails all watches, so that
-   * they move together. Otherwise they could fail and return in turns, and keep each other at that
-   * node.
+   * Called after a watch has failed. If the node has responded to no watch, fails all watches, so
+   * that they move together. Otherwise they could fail and return in turns, and keep each other at
+   * that node.
    */
   onWatchFailed(endpoint: string, error: QuorateError): void {
     if (endpoint !== this.#endpoint || !aboutNode.test(error.code)) return;
@@ -146,8 +146,8 @@ export class WatchStream {
     } else if (stream.state === "open") {
       this.#change(stream);
     } else if (stream.state === "unreachable") {
-      // Wait for the first answers. Otherwise a busy feed would replace each stream before slower
-      // watches are answered.
+      // Wait for the first responses. Otherwise a busy feed would replace each stream before slower
+      // watches have a result.
       if (!this.#hasWatch(({ state }) => state === "sent")) this.#open();
     }
   }
@@ -160,7 +160,7 @@ export class WatchStream {
     const request = encodeStreamRequest({ type: "open", streamId, replacedId, ended: [], started });
     const response = this.#post(this.#endpoint, request, {
       onOpen: () => this.#continueAs(stream, "open"),
-      onAnswer: (frame, clusterId) => this.#onFrame(stream, frame, clusterId),
+      onResponse: (frame, clusterId) => this.#onFrame(stream, frame, clusterId),
       onLost: (error) => this.#loseAll(error),
     });
     const stream: Stream = { id: streamId, response, state: "opening", ended: [] };
@@ -189,7 +189,7 @@ export class WatchStream {
     const started = markSent(added);
     const change = { type: "change", streamId, replacedId: undefined, ended, started } as const;
     const sent = this.#post(this.#endpoint, encodeStreamRequest(change), {
-      onAnswer: ([isDone]) => (isDone === 1 ? this.#continueAs(stream, "open") : onMissed()),
+      onResponse: ([isDone]) => (isDone === 1 ? this.#continueAs(stream, "open") : onMissed()),
       onLost: (error) => (error.code === "QUORATE_RATE_LIMITED" ? onLimited(error) : onMissed()),
     });
     const cancelTimer = this.#clock.schedule(this.#clock.now() + CHANGE_TIMEOUT_MS, onMissed);
@@ -206,10 +206,10 @@ export class WatchStream {
   }
 
   #onFrame(stream: Stream, frame: Uint8Array, clusterId: string | undefined): void {
-    const { id, digest, answer } = decodeWatchFrame(frame);
+    const { id, digest, response } = decodeWatchFrame(frame);
     const watch = this.#watches.get(id);
     if (watch === undefined) return;
-    watch.state = "answered";
+    watch.state = "live";
     watch.digest = digest;
     if (digest === undefined) {
       this.#forget(watch);
@@ -218,7 +218,7 @@ export class WatchStream {
       if (!this.#hasWatch(({ state }) => state !== "unsent")) this.#disconnect();
     }
     if (stream !== this.#stream || stream.state === "unreachable") this.#deferUpdate();
-    if (answer.length > 0) watch.receiver.onAnswer(answer, clusterId);
+    if (response.length > 0) watch.receiver.onResponse(response, clusterId);
   }
 
   #hasWatch(isMatch: (watch: Watch) => boolean): boolean {

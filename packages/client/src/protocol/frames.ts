@@ -1,5 +1,5 @@
 // The frames between a client and a node. After hello and welcome, each frame carries the requests
-// or answers of one turn of the event loop. Each of these messages has the form:
+// or responses of one turn of the event loop. Each of these messages has the form:
 //
 //   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
 

@@ -1,5 +1,5 @@
 // The client protocol over HTTP. Every request is posted to one path. Its body is the kind (one
-// byte) and the content. The body of the response is the answer.
+// byte) and the content. The body of the response is the encoded result.
 //
 // Watches share a streamed response: see `watch-streams.ts`. It consists of frames, each preceded
 // by its length (4 bytes). Empty frames are heartbeats.
@@ -29,11 +29,11 @@ export function keyWindowIn(headers: Headers): number | undefined {
   return windowMs > 0 ? windowMs : undefined;
 }
 
-/** Returns an answer with its length in front, as a frame of a stream. */
-export function streamFrame(answer: Uint8Array): Uint8Array<ArrayBuffer> {
-  const frame = new Uint8Array(lengthBytes + answer.length);
-  new DataView(frame.buffer).setUint32(0, answer.length);
-  frame.set(answer, lengthBytes);
+/** Returns a response with its length in front, as a frame of a stream. */
+export function streamFrame(response: Uint8Array): Uint8Array<ArrayBuffer> {
+  const frame = new Uint8Array(lengthBytes + response.length);
+  new DataView(frame.buffer).setUint32(0, response.length);
+  frame.set(response, lengthBytes);
   return frame;
 }
 
@@ -45,29 +45,30 @@ export class StreamReader {
   /** The number of bytes that must arrive before a length or a frame can be complete. */
   #missingBytes = lengthBytes;
 
-  /** `maxBytes` is the size of the largest acceptable answer. */
+  /** `maxBytes` is the size of the largest acceptable response. */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
   /**
-   * Adds received bytes, and returns the answers that they complete. Throws `QUORATE_DECODE_FAILED`
-   * if an answer is too large.
+   * Adds received bytes, and returns the responses that they complete. Throws
+   * `QUORATE_DECODE_FAILED` if a response is too large.
    */
   push(bytes: Uint8Array): readonly Uint8Array[] {
     this.#parts.push(bytes);
     this.#missingBytes -= bytes.length;
     if (this.#missingBytes > 0) return [];
-    const answers: Uint8Array[] = [];
+    const responses: Uint8Array[] = [];
     for (let rest = concatBytes(this.#parts); ; ) {
-      const answerBytes =
+      const responseBytes =
         rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
-      if (answerBytes > this.#maxBytes) throw notUnderstood(`an answer of ${answerBytes} bytes`);
-      const end = lengthBytes + answerBytes;
+      if (responseBytes > this.#maxBytes)
+        throw notUnderstood(`a response of ${responseBytes} bytes`);
+      const end = lengthBytes + responseBytes;
       this.#parts = [rest];
       this.#missingBytes = end - rest.length;
-      if (this.#missingBytes > 0) return answers;
-      if (answerBytes > 0) answers.push(rest.subarray(lengthBytes, end));
+      if (this.#missingBytes > 0) return responses;
+      if (responseBytes > 0) responses.push(rest.subarray(lengthBytes, end));
       rest = rest.subarray(end);
     }
   }

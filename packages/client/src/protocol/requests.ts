@@ -1,15 +1,15 @@
 // The requests of clients. Each is encoded as a kind and its content. `@quorate/state` encodes the
-// calls inside them, and also every answer (`decodeResult`).
+// calls inside them, and also every response (`decodeResult`).
 
 import { QuorateError } from "@quorate/contracts";
 import { type Consistency, consistencies } from "@quorate/contracts/internal";
 import { markRetry } from "@quorate/state/internal";
 
-/** The conditions that the state must meet before a node answers a query. */
+/** The conditions that the state must meet before a node serves a query. */
 export type ReadConditions = {
   readonly consistency: Consistency;
   /**
-   * Lets followers answer `linearizable` and `lease` queries. A follower asks the leader for the
+   * Lets followers serve `linearizable` and `lease` queries. A follower asks the leader for the
    * read index, and waits until it has applied that index.
    */
   readonly forward: boolean;
@@ -20,20 +20,20 @@ export type ReadConditions = {
   readonly minIndex: number;
   /** For `stale`: how long the node may have missed commits, in ms. `Infinity` sets no limit. */
   readonly maxAgeMs: number;
-  /** How long the node may wait until it can answer, in ms. */
+  /** How long the node may wait until it can respond, in ms. */
   readonly timeoutMs: number;
 };
 
 /**
- * A request to a node. `watch` is answered repeatedly until it fails. `cancel` and `cluster` get no
- * answer. All other requests get one answer.
+ * A request to a node. `watch` gets responses until it fails. `cancel` and `cluster` get no
+ * response. All other requests get one response.
  */
 export type ClientRequest =
   /** A command or a request about a session, for the leader. See `encodeCall`. */
   | { readonly type: "write"; readonly request: Uint8Array }
   /** `call` is a query that `encodeCall` has encoded. */
   | { readonly type: "query"; readonly call: Uint8Array; readonly conditions: ReadConditions }
-  /** The answer of a query as of `minIndex` or later, then every answer that differs. */
+  /** The result of a query as of `minIndex` or later, then every result that differs. */
   | { readonly type: "watch"; readonly call: Uint8Array; readonly minIndex: number }
   /** Ends the watch with the same id, or drops that write if it is still queued. */
   | { readonly type: "cancel" }
@@ -49,7 +49,7 @@ export type EncodedRequest = { readonly kind: number; readonly content: Uint8Arr
 
 /** The position of a kind is its code on the wire. */
 const kinds = [
-  "answer",
+  "response",
   "write",
   "query",
   "watch",
@@ -76,8 +76,8 @@ const anyState = {
   timeoutMs: 0,
 } as const;
 
-/** The kind of a message that answers a request. */
-export const answerKind = 0;
+/** The kind of a message that carries a response. */
+export const responseKind = 0;
 /** The kind of a request that starts a watch. */
 export const watchKind: number = kinds.indexOf("watch");
 /** The kind of a message with a cluster id. A node also sends it, if its welcome had no id. */

@@ -8,7 +8,7 @@ import { type EncodedRequest, notUnderstood } from "./requests.ts";
 /** A watch that a request starts. */
 export type StreamedWatch = {
   readonly id: number;
-  /** The digest of the answer that the client has from an earlier stream. */
+  /** The digest of the result that the client has from an earlier stream. */
   readonly digest: string | undefined;
   /** The content of a request of the type `watch`. */
   readonly content: Uint8Array;
@@ -30,8 +30,8 @@ export type WatchFrame = {
   readonly id: number;
   /** Undefined for a failure, which ends the watch. */
   readonly digest: string | undefined;
-  /** Empty if the answer still has the digest that the client has sent. */
-  readonly answer: Uint8Array;
+  /** Empty if the result still has the digest that the client has sent. */
+  readonly response: Uint8Array;
 };
 
 /** The most watches of one stream. */
@@ -74,10 +74,10 @@ export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRe
 }
 
 /** Returns the content of a frame, without its length. */
-export function encodeWatchFrame({ id, digest, answer }: WatchFrame): Uint8Array {
+export function encodeWatchFrame({ id, digest, response }: WatchFrame): Uint8Array {
   return bytesOf((writer) => {
     writer.values(id, digest);
-    writer.raw(answer);
+    writer.raw(response);
   });
 }
 
@@ -86,7 +86,7 @@ export function decodeWatchFrame(bytes: Uint8Array): WatchFrame {
   const reader = new Decoder(bytes);
   const id = reader.wholeNumber(0);
   const digest = shortText(reader);
-  return { id, digest, answer: reader.rest() };
+  return { id, digest, response: reader.rest() };
 }
 
 function listOf<Item>(reader: Decoder, readItem: () => Item): Item[] {

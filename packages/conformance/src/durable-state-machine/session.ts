@@ -14,25 +14,25 @@ import { concatBytes } from "@quorate/contracts/internal";
 import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
 
 /** The place where one member's machine keeps its state, such as a directory. */
-export type MachineDisk<Query, Answer, Result> = {
+export type MachineDisk<Query, QueryResult, Result> = {
   /**
    * Returns a machine on this disk, whose `snapshots` are not loaded yet.
    *
    * The machine must call `step` before each operation that changes or syncs the disk, and omit the
    * operation if `step` throws. `step` throws from the moment of a simulated crash.
    */
-  open(step: () => void): DurableStateMachine<Query, Answer, Result>;
+  open(step: () => void): DurableStateMachine<Query, QueryResult, Result>;
   /** Discards data that was not synced, and releases the locks of the crashed machine. */
   crash(): void | Promise<void>;
   /** Deletes the disk. */
   dispose?(): void | Promise<void>;
 };
 
-export type DurableStateMachineConformance<Query, Answer, Result> = {
+export type DurableStateMachineConformance<Query, QueryResult, Result> = {
   /** Shown in the titles of the tests. */
   readonly name: string;
   /** Creates an empty disk. */
-  newDisk(): MachineDisk<Query, Answer, Result>;
+  newDisk(): MachineDisk<Query, QueryResult, Result>;
   /**
    * Creates a random command. Its only source of randomness must be `random`, which works like
    * `Math.random`.
@@ -83,10 +83,10 @@ export class DurableSession {
   readonly #random: SeededRandom;
   readonly #batches: readonly Batch[];
   /**
-   * For each stage, the results and answers of a machine that applies one command at a time and
-   * never restarts.
+   * For each stage, the command and query results of a machine that applies one command at a time
+   * and never restarts.
    */
-  readonly #expected: { readonly results: unknown[]; readonly answers: unknown[] }[] = [];
+  readonly #expected: { readonly results: unknown[]; readonly queryResults: unknown[] }[] = [];
   readonly #disks: Disk[] = [];
   readonly #machines: Machine[] = [];
 
@@ -102,14 +102,14 @@ export class DurableSession {
     );
   }
 
-  /** Records the expected results and answers of every stage. */
+  /** Records the expected command and query results of every stage. */
   async prepare(): Promise<void> {
     assertThat(this.#setup.queries.length > 0, "the setup has at least one query");
     const { machine } = await this.start(this.newDisk());
     for (const batch of [[], ...this.#batches]) {
       const results: unknown[] = [];
       for (const command of batch) results.push(...(await machine.apply([command])));
-      this.#expected.push({ results, answers: this.#answersOf(machine) });
+      this.#expected.push({ results, queryResults: this.#queryResultsOf(machine) });
     }
   }
 
@@ -151,8 +151,8 @@ export class DurableSession {
   }
 
   assertStage(machine: Machine, stage: number, when: string): void {
-    const what = `${when}, the answers after batch ${stage}`;
-    assertEqual(this.#answersOf(machine), this.#expected[stage]?.answers, what);
+    const what = `${when}, the results after batch ${stage}`;
+    assertEqual(this.#queryResultsOf(machine), this.#expected[stage]?.queryResults, what);
   }
 
   /** Returns the snapshot that a leader at `stage` sends. */
@@ -192,8 +192,8 @@ export class DurableSession {
     for (const disk of this.#disks) await disk.dispose?.();
   }
 
-  /** Copies the answers, because a machine may return parts of its state. */
-  #answersOf(machine: Machine): unknown[] {
+  /** Copies the results, because a machine may return parts of its state. */
+  #queryResultsOf(machine: Machine): unknown[] {
     return this.#setup.queries.map((query) => structuredClone(machine.query(query)));
   }
 }

@@ -39,9 +39,9 @@ import {
  *   queries: [{ key: 0 }, { key: 1 }],
  * });
  */
-export function durableStateMachineConformance<Query, Answer, Result>(
+export function durableStateMachineConformance<Query, QueryResult, Result>(
   framework: TestFramework,
-  options: DurableStateMachineConformance<Query, Answer, Result>,
+  options: DurableStateMachineConformance<Query, QueryResult, Result>,
 ): void {
   const inSession = (check: Check<DurableSession>) =>
     forEachSeed({ seed: options.seed ?? 1, runs: options.runs ?? 10 }, async (random) => {

@@ -1,5 +1,5 @@
 // The conformance suite for state machines. It applies the same random log in several ways, and
-// compares the results, the answers to queries, and the snapshots.
+// compares the results of commands and queries, and the snapshots.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import { snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
@@ -13,11 +13,11 @@ import {
   type TestFramework,
 } from "../harness.ts";
 
-export type StateMachineConformance<Query, Answer, Result> = {
+export type StateMachineConformance<Query, QueryResult, Result> = {
   /** Shown in the titles of the tests. */
   readonly name: string;
   /** Creates an empty state machine. */
-  newMachine(): StateMachine<Query, Answer, Result>;
+  newMachine(): StateMachine<Query, QueryResult, Result>;
   /**
    * Creates a random command. Include commands that the machine rejects. The only source of
    * randomness must be `random`, which works like `Math.random`.
@@ -48,9 +48,9 @@ const MAX_ENTRIES = 60;
  *   queries: [{ key: 0 }, { key: 1 }],
  * });
  */
-export function stateMachineConformance<Query, Answer, Result>(
+export function stateMachineConformance<Query, QueryResult, Result>(
   framework: TestFramework,
-  options: StateMachineConformance<Query, Answer, Result>,
+  options: StateMachineConformance<Query, QueryResult, Result>,
 ): void {
   const inSession = (check: Check<Sample>) =>
     forEachSeed({ seed: options.seed ?? 1, runs: options.runs ?? 50 }, (random) =>
@@ -83,7 +83,7 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   };
   const assertSameState = (actual: Machine, expected: Machine): void => {
     for (const [at, query] of queries.entries()) {
-      assertEqual(actual.query(query), expected.query(query), `the answer to query ${at}`);
+      assertEqual(actual.query(query), expected.query(query), `the result of query ${at}`);
     }
     const bytes = snapshotBytes(actual.snapshot());
     const expectedBytes = snapshotBytes(expected.snapshot());

@@ -49,7 +49,7 @@ function declareSending({ law }: TransportSuite): void {
     };
     const n2 = await start("n2");
     await n2.reach(n1);
-    await eventually(() => n2.rounds().includes(2), "the only answer arrives");
+    await eventually(() => n2.rounds().includes(2), "the only response arrives");
   });
 }
 

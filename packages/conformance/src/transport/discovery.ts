@@ -71,7 +71,7 @@ export function declareDiscovery(suite: TransportSuite): void {
     await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
   });
 
-  law("distinguishes a server of another cluster from no answer", async ({ start }) => {
+  law("distinguishes a server of another cluster from no response", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2", { clusterName: "c-2" });
     await assertRejects(identify(n1, n2), "QUORATE_CLUSTER_MISMATCH", "identify");

@@ -127,14 +127,14 @@ function declareDelivery({ law }: TransportSuite): void {
     await eventually(() => n2.rounds().includes(1), "the message arrives");
   });
 
-  law("can be answered from inside a delivery", async ({ start }) => {
+  law("can respond from inside a delivery", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     n2.onMessage = () => n2.sendHeartbeats("n1", 1);
     await eventually(() => {
       n1.sendHeartbeats("n2", 1);
       return n1.rounds().includes(1);
-    }, "the answer arrives");
+    }, "the response arrives");
   });
 }
 

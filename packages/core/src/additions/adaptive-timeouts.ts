@@ -160,7 +160,7 @@ export class AdaptiveTimeouts {
 
 /**
  * The time for which a leader has waited for one peer. With adaptive timing, the wait begins with
- * the first unanswered heartbeat: a leader that was idle or paused must not blame its peers.
+ * the first unacknowledged heartbeat: a leader that was idle or paused must not blame its peers.
  */
 export class PeerSilence {
   #awaitedSince: number | undefined;

@@ -21,7 +21,7 @@ export type LogWrite = {
   readonly entries: readonly Entry[];
 };
 
-/** A read that may be answered once the state machine has applied `index`. Thesis 6.4. */
+/** A read that may be served once the state machine has applied `index`. Thesis 6.4. */
 export type ConfirmedRead = {
   readonly readId: number;
   readonly index: number;
@@ -35,7 +35,7 @@ export type RejectedRead = {
     /** The leader changed before it responded. */
     | "leaderChanged"
     /** The leader did not respond in time, or has too many pending reads. */
-    | "unanswered";
+    | "noResponse";
 };
 
 /** Old entries that the core needs from storage. Pass them to `raft.logRead`. */
@@ -75,7 +75,7 @@ export type Ready = {
    */
   readonly snapshotChunks: readonly SnapshotRequest[];
   /** Responses of peers to snapshot chunks. */
-  readonly snapshotAnswers: readonly SnapshotResponse[];
+  readonly snapshotResponses: readonly SnapshotResponse[];
   readonly events: readonly RaftEvent[];
 };
 
@@ -149,10 +149,10 @@ export type StepResult =
   | { readonly handled: false; readonly reason: IgnoredReason };
 
 /**
- * The outcome of a proposal. An `indeterminate` entry is no longer in this log, but another server
+ * The status of a proposal. An `indeterminate` entry is no longer in this log, but another server
  * may commit it or have committed it.
  */
-export type ProposalOutcome = "pending" | "committed" | "lost" | "indeterminate";
+export type ProposalStatus = "pending" | "committed" | "lost" | "indeterminate";
 
 /** Why a change is invalid for a configuration. */
 export type InvalidChangeReason =

@@ -14,7 +14,7 @@
 import { isReplaced } from "../additions/incarnations.ts";
 import { assert, required } from "../data/errors.ts";
 import { reachedByMajority } from "../data/quorum.ts";
-import type { ProposalOutcome } from "../data/ready.ts";
+import type { ProposalStatus } from "../data/ready.ts";
 import type { Entry, EntryId } from "../data/types.ts";
 import { sizeOf } from "../state/log.ts";
 import { type Leader, progressOf } from "../state/roles.ts";
@@ -109,11 +109,11 @@ export function onEntriesForApply(server: Server, entries: readonly Entry[]): vo
 }
 
 /**
- * Returns the outcome of a proposal. An entry that was removed from this log is not lost yet,
+ * Returns the status of a proposal. An entry that was removed from this log is not lost yet,
  * because another server may have it and win an election. It is lost once another entry is
  * committed at its index.
  */
-export function outcomeOf(server: Server, proposal: EntryId): ProposalOutcome {
+export function proposalStatus(server: Server, proposal: EntryId): ProposalStatus {
   const term = server.log.termAt(proposal.index);
   const isSettled = proposal.index <= server.commitIndex;
   if (term === proposal.term) return isSettled ? "committed" : "pending";

@@ -263,7 +263,7 @@ function startPreVote(server: Server): void {
   countPreVotes(server, preCandidate);
 }
 
-/** Answers whether this server would vote for the sender. */
+/** Reports whether this server would vote for the sender. */
 export function onPreVoteRequest(
   server: Server,
   message: PreVoteRequest,

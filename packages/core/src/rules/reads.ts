@@ -1,11 +1,11 @@
 // Linearizable reads without writing to the log (ReadIndex). Thesis 6.4.
 //
-// S1 leads and is cut off. S2 is elected and commits x = 2. If S1 answered from its own state, it
+// S1 leads and is cut off. S2 is elected and commits x = 2. If S1 responded from its own state, it
 // would return x = 1 after that write has completed. So a leader takes three steps for a read:
 //
 // 1. It notes its commit index, the read index.
 // 2. It sends heartbeats. Responses from a majority prove that it still led when the read arrived.
-// 3. It answers once the state machine has applied the read index.
+// 3. It responds once the state machine has applied the read index.
 //
 // A follower requests the read index from its leader, and takes step 3 itself. If the two are a
 // majority, the request replaces step 2: see `isConfirmedByRequest`.
@@ -94,7 +94,7 @@ export function forwardReads(server: Server): void {
     const usualLimitMs = 2 * server.maxTimeoutMs + server.extensionMs;
     if (waitedMs < Math.max(usualLimitMs, Math.min(2 * reads.lastWaitMs, MAX_WAIT_MS))) return;
     reads.lastWaitMs = waitedMs;
-    reject(server, reads.closeRequest(), "unanswered");
+    reject(server, reads.closeRequest(), "noResponse");
   }
   if (reads.waiting.length === 0) return;
   reads.lastRequestId ??= Math.floor(server.options.random() * 2 ** 48);
@@ -120,7 +120,7 @@ export function repeatReadRequest(server: Server): void {
   sendRequest(server, leaderId, request.requestId);
 }
 
-/** Answers a follower's request for a read index, or queues it for the next heartbeat round. */
+/** Responds to a follower's request for a read index, or queues it for the next heartbeat round. */
 export function onReadIndexRequest(
   server: Server,
   message: ReadIndexRequest,
@@ -179,7 +179,7 @@ export function onReadIndexResponse(
   server.forwardedReads.lastWaitMs = server.now - request.askedAt;
   const readIds = server.forwardedReads.closeRequest();
   if (index === undefined) {
-    reject(server, readIds, "unanswered");
+    reject(server, readIds, "noResponse");
     return undefined;
   }
   for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
@@ -199,7 +199,7 @@ function sendRequest(server: Server, to: NodeId, requestId: number): void {
 function respond(
   server: Server,
   to: NodeId,
-  answer: Pick<ReadIndexResponse, "requestId" | "index">,
+  response: Pick<ReadIndexResponse, "requestId" | "index">,
 ): void {
-  server.send({ type: "readIndexResponse", from: server.id, to, term: server.term, ...answer });
+  server.send({ type: "readIndexResponse", from: server.id, to, term: server.term, ...response });
 }

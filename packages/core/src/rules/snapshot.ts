@@ -57,7 +57,7 @@ export function onSnapshotResponse(
   message: SnapshotResponse,
 ): IgnoredReason | undefined {
   if (progress.mode !== "snapshot") return "staleResponse";
-  server.output.snapshotAnswers.push(message);
+  server.output.snapshotResponses.push(message);
   return undefined;
 }
 

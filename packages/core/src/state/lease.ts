@@ -1,7 +1,7 @@
-// The lease that lets a leader answer reads without a heartbeat round. Thesis 6.4.1.
+// The lease that lets a leader serve reads without a heartbeat round. Thesis 6.4.1.
 //
 // S2 receives a heartbeat from S1, and then refuses to vote for a while. Once a majority has made
-// that promise, no other leader can be elected until it ends. So S1 may answer reads from its own
+// that promise, no other leader can be elected until it ends. So S1 may serve reads from its own
 // state.
 //
 // S1 counts from when it *sent* the heartbeat, and subtracts the maximum clock drift. If it counted

@@ -163,7 +163,7 @@ export class Progress {
     this.matchIndex = Math.max(this.matchIndex, matchIndex);
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
     this.#freeUpTo(this.matchIndex);
-    // A response below matchIndex is delayed, and does not answer the current probe.
+    // A response below matchIndex is delayed, and does not belong to the current probe.
     if (this.mode !== "replicate" && matchIndex >= this.matchIndex) {
       this.#enter("replicate", this.matchIndex + 1);
     }

@@ -307,7 +307,7 @@ function emptyOutput(): Output {
     compactTo: undefined,
     snapshotNeeded: [],
     snapshotChunks: [],
-    snapshotAnswers: [],
+    snapshotResponses: [],
     events: [],
   };
 }

@@ -289,7 +289,9 @@ function exchangeHeartbeats(server: LoneServer, responding: readonly NodeId[]): 
   respond(server, server.messages(), responding);
 }
 
-/** Grants votes and answers heartbeats. Entries get no response, so a change stays uncommitted. */
+/**
+ * Grants votes and responds to heartbeats. Entries get no response, so a change stays uncommitted.
+ */
 function respond(server: LoneServer, sent: readonly Message[], responding: readonly NodeId[]) {
   for (const request of sent.filter(({ to }) => responding.includes(to))) {
     const header = { from: request.to, term: request.term };

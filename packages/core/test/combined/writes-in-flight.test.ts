@@ -1,5 +1,5 @@
 // The rules of durability while several writes are in flight. A shortcut that is right for one
-// write fails here, such as answering a duplicate at once because it needs no write of its own.
+// write fails here, such as responding to a duplicate at once because it needs no write of its own.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, type Entry, type Message } from "../../src/index.ts";
 import {

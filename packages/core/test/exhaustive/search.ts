@@ -173,7 +173,7 @@ class Search {
         return step;
       }
     }
-    return "messages are answered";
+    return "messages get a response";
   }
 
   /** Returns every step that is possible in a state, with its description. */

@@ -95,7 +95,7 @@ test("P08 a leader commits without its own disk if its followers are a majority"
   expect(server.raft.status().lastApplied).toBe(2);
 });
 
-test("P09 an acknowledgement covers only durable entries, also the answer to an empty append", () => {
+test("P09 an acknowledgement covers only durable entries, also the response to an empty append", () => {
   const server = new LoneServer();
   const append = { type: "appendRequest", from: "n2", to: "n1", term: 1, leaderCommit: 0 } as const;
   server.raft.step({ ...append, prevLogIndex: 0, prevLogTerm: 0, entries: logOf(1, 1) }, 0);

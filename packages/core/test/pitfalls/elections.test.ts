@@ -71,18 +71,18 @@ describe("P29 servers with different protections", () => {
 test("P30 a pre-vote response names the proposed term, so a voter of an older term is counted", () => {
   const server = new LoneServer({ term: 7 });
   server.wait(225);
-  const answer = {
+  const response = {
     type: "preVoteResponse",
     from: "n2",
     term: 3,
     campaignTerm: 8,
     granted: true,
   } as const;
-  server.tell(answer);
+  server.tell(response);
   expect(server.raft.status()).toMatchObject({ role: "candidate", term: 8 });
 });
 
-test("P30 a server that missed a term answers the pre-vote that brings the cluster back", () => {
+test("P30 a server that missed a term responds to the pre-vote that brings the cluster back", () => {
   const cluster = new Cluster({ size: 4 });
   cluster.electThis("s1");
   cluster.run(100);
@@ -95,13 +95,13 @@ test("P30 a server that missed a term answers the pre-vote that brings the clust
 });
 
 describe("P31 pre-votes and votes never mix", () => {
-  test("P31 a pre-vote that is answered late does not count as a vote", () => {
+  test("P31 a pre-vote with a late response does not count as a vote", () => {
     const server = new LoneServer({ members: ["n1", "n2", "n3", "n4", "n5"] });
     server.wait(225);
-    const answer = { type: "preVoteResponse", term: 0, campaignTerm: 1, granted: true } as const;
-    for (const from of ["n2", "n3"]) server.tell({ ...answer, from });
+    const response = { type: "preVoteResponse", term: 0, campaignTerm: 1, granted: true } as const;
+    for (const from of ["n2", "n3"]) server.tell({ ...response, from });
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
-    for (const from of ["n2", "n3", "n4", "n5"]) server.tell({ ...answer, from });
+    for (const from of ["n2", "n3", "n4", "n5"]) server.tell({ ...response, from });
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1, votedFor: "n1" });
   });
 
@@ -211,7 +211,7 @@ test("P64 a new leader holds reads until it has committed an entry of its own te
   expect(rounds).not.toEqual([]);
 });
 
-test("P66 the answer to the newest round releases all earlier reads, in order", () => {
+test("P66 the response to the newest round releases all earlier reads, in order", () => {
   const server = new LoneServer();
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });

@@ -46,7 +46,7 @@ const grants = [
 ];
 
 describe("P81 a voter rejects votes for the minimum election timeout after it accepted a message of a leader", () => {
-  test("P81 even if a late answer to its pre-vote has moved it to a later term", () => {
+  test("P81 even if a late response to its pre-vote has moved it to a later term", () => {
     const voter = promisingVoter();
     voter.tell({
       type: "preVoteResponse",
@@ -63,7 +63,7 @@ describe("P81 a voter rejects votes for the minimum election timeout after it ac
     expect(askForVotes(voter)).toMatchObject(grants);
   });
 
-  test("P81 even if a late answer to its vote request has moved it to a later term", () => {
+  test("P81 even if a late response to its vote request has moved it to a later term", () => {
     const voter = promisingVoter(false);
     voter.tell({ type: "voteResponse", from: "n3", term: 2, granted: false, reason: "olderTerm" });
     expect(voter.raft.status()).toMatchObject({ leaderId: undefined, term: 2 });

@@ -32,7 +32,7 @@ describe("P67 the lease", () => {
     expect(server.raft.leaseReadIndex(sentAt + leaseMs)).toBeUndefined();
   });
 
-  test("P67 does not cover the moment after a pause of the leader, however the answer was computed", () => {
+  test("P67 does not cover the moment after a pause of the leader, however the response was computed", () => {
     const server = leader();
     expect(server.raft.leaseReadIndex(server.now), "before the read").toBe(1);
     expect(

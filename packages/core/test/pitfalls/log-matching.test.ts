@@ -171,11 +171,11 @@ test("P23 a tail of ten thousand entries of three terms is passed in at most fiv
   let rejections = 0;
   let waiting = leader.wait(50);
   for (let round = 0; round < 200 && waiting.length > 0; round++) {
-    const answers = waiting.flatMap((message) => follower.tell(message));
-    rejections += answers.filter(
-      (answer) => answer.type === "appendResponse" && !answer.accepted,
+    const responses = waiting.flatMap((message) => follower.tell(message));
+    rejections += responses.filter(
+      (response) => response.type === "appendResponse" && !response.accepted,
     ).length;
-    waiting = answers.flatMap((answer) => leader.tell(answer));
+    waiting = responses.flatMap((response) => leader.tell(response));
   }
   expect(follower.disk.length).toBe(leader.disk.length);
   expect(rejections).toBeGreaterThan(0);
@@ -206,7 +206,7 @@ test("P24 a window whose messages were all lost opens again after a heartbeat", 
   for (let round = 0; round < 40 && waiting.length > 0; round++) {
     waiting = waiting
       .flatMap((message) => follower.tell(message))
-      .flatMap((answer) => server.tell(answer));
+      .flatMap((response) => server.tell(response));
   }
   expect(follower.raft.status().lastIndex).toBe(11);
   expect(server.raft.status().commitIndex).toBe(11);

@@ -228,7 +228,7 @@ describe("joint consensus", () => {
   });
 });
 
-test("P35 a server that does not know yet that it may vote answers by the candidate's view", () => {
+test("P35 a server that does not know yet that it may vote responds by the candidate's view", () => {
   const initialVoters = { voters: ["n1", "n2"], learners: ["n3"] };
   const learner = new LoneServer({ id: "n3", members: ["n1", "n2"], configuration: initialVoters });
   const request = {
@@ -348,7 +348,7 @@ describe("P39 new servers", () => {
   });
 });
 
-test("a change after which the servers that answer would be no majority is rejected, unless forced", () => {
+test("a change after which the servers that respond would be no majority is rejected, unless forced", () => {
   const server = leader();
   for (let round = 1; round <= 4; round++) {
     server.wait(100);

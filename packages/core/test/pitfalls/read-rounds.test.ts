@@ -3,20 +3,20 @@
 import { expect, test } from "vitest";
 import { LoneServer } from "../support/lone-server.ts";
 
-test("an answer to a heartbeat of an older term confirms no round of the present one", () => {
+test("a response to a heartbeat of an older term confirms no round of the present one", () => {
   const follower = new LoneServer({ id: "n2", term: 4 });
   follower.tell({ type: "heartbeatRequest", from: "n1", term: 11, commitIndex: 0, round: 6 });
-  const [answer] = follower.tell({
+  const [response] = follower.tell({
     type: "heartbeatRequest",
     from: "n1",
     term: 4,
     commitIndex: 0,
     round: 7,
   });
-  expect(answer).toMatchObject({ type: "heartbeatResponse", to: "n1", term: 11, round: 0 });
+  expect(response).toMatchObject({ type: "heartbeatResponse", to: "n1", term: 11, round: 0 });
 });
 
-test("a read waits for an answer that was given after it came", () => {
+test("a read waits for a response that was given after it came", () => {
   const follower = new LoneServer({ id: "n2", term: 0 });
   const leader = new LoneServer({ id: "n1" });
   leader.elect();

@@ -78,7 +78,7 @@ describe("P55 one message at a time", () => {
   test("P55 a pre-vote from another store does not start an election", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
-    const answer = {
+    const response = {
       type: "preVoteResponse",
       to: "n1",
       term: 1,
@@ -86,7 +86,7 @@ describe("P55 one message at a time", () => {
       granted: true,
     } as const;
     expect(
-      server.raft.step({ ...answer, from: "n3", incarnation: "n3 b" }, server.now),
+      server.raft.step({ ...response, from: "n3", incarnation: "n3 b" }, server.now),
     ).toMatchObject({
       reason: "incarnationMismatch",
     });
@@ -137,7 +137,7 @@ describe("P55 one message at a time", () => {
       reason: "noContactYet",
       id: "n4",
     });
-    answerHeartbeat(server, "n4", "n4 a");
+    respondToHeartbeat(server, "n4", "n4 a");
     server.tell(
       { type: "appendResponse", from: "n4", term: 1, accepted: true, matchIndex: 2 },
       "n4 a",
@@ -168,7 +168,7 @@ describe("P55 one message at a time", () => {
 });
 
 /** Responds to the leader's next heartbeat as the server `from` with this store. */
-function answerHeartbeat(server: LoneServer, from: string, store: string): void {
+function respondToHeartbeat(server: LoneServer, from: string, store: string): void {
   const heartbeats = server
     .wait(50)
     .flatMap((said) => (said.type === "heartbeatRequest" ? [said.round] : []));
@@ -221,9 +221,9 @@ describe("P82 a member that was removed and added again in one term", () => {
     });
   });
 
-  test("P82 is promoted with the store that answers now, despite delayed messages of its earlier store", () => {
+  test("P82 is promoted with the store that responds now, despite delayed messages of its earlier store", () => {
     const server = withReturnedMember();
-    answerHeartbeat(server, "n3", "n3 b");
+    respondToHeartbeat(server, "n3", "n3 b");
     acknowledge(server, "n3", "n3 a");
     server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round: 2 }, "n3 a");
     expect(server.raft.status().configuration.learners).toEqual(["n3"]);

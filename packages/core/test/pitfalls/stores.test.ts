@@ -157,8 +157,8 @@ describe("P55 a wiped voter", () => {
     const records = [{ id: "n1", incarnation: "n1, store 1" }];
     const configuration = { voters: ["n1"], learners: ["n2", "n3"], records };
     server.raft.snapshotInstalled({ index: 7, term: 3, configuration });
-    const answer = { type: "preVoteResponse", from: "n2", term: 3, campaignTerm: 4 } as const;
-    server.tell({ ...answer, granted: false, reason: "logBehind" });
+    const response = { type: "preVoteResponse", from: "n2", term: 3, campaignTerm: 4 } as const;
+    server.tell({ ...response, granted: false, reason: "logBehind" });
     server.wait(1_000);
     expect(server.raft.status().role).toBe("follower");
   });

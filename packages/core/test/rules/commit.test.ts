@@ -27,7 +27,7 @@ test("a proposal whose index was compacted is not reported as lost", () => {
   const server = following();
   server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
   server.raft.compact(2);
-  expect(server.raft.outcomeOf({ index: 1, term: 1 })).toBe("indeterminate");
+  expect(server.raft.proposalStatus({ index: 1, term: 1 })).toBe("indeterminate");
 });
 
 test("a commit beyond the end of the log violates an invariant", () => {

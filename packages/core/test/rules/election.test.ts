@@ -107,7 +107,7 @@ describe("a voter", () => {
     { campaignTerm: 2, votedFor: "n3", reason: undefined },
     { campaignTerm: 3, votedFor: "n2", reason: undefined },
   ])(
-    "of term 2 answers a pre-vote of n3 as it would answer the vote: %j",
+    "of term 2 responds to a pre-vote of n3 as it would respond to the vote: %j",
     ({ campaignTerm, votedFor, reason }) => {
       const server = new LoneServer({ term: 2, votedFor });
       const [response] = server.tell({ ...preVoteRequest, term: campaignTerm - 1, campaignTerm });

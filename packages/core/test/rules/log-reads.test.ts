@@ -7,7 +7,7 @@ import {
   elected,
   following,
   heartbeat,
-  rejectedOutcome,
+  rejectedAppend,
   step,
   tickAfter,
 } from "./situations.ts";
@@ -19,7 +19,7 @@ describe("no read from storage is needed for", () => {
     const server = following();
     server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
     server.elect();
-    step(server, rejectedOutcome(server, "n3"));
+    step(server, rejectedAppend(server, "n3"));
     expect(server.ready()).toMatchObject({ logReads: [], messages: [{ prevLogIndex: 0 }] });
   });
 
@@ -50,7 +50,7 @@ describe("a peer that lacks many tiny entries receives 8192 at a time", () => {
   test("from storage", () => {
     const server = new LoneServer({ log, term: 1 });
     server.elect();
-    step(server, rejectedOutcome(server, "n3"));
+    step(server, rejectedAppend(server, "n3"));
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 1, lastIndex: 8192 }]);
   });
 
@@ -58,14 +58,14 @@ describe("a peer that lacks many tiny entries receives 8192 at a time", () => {
     const server = following({ limits: { maxAppendBytes: 2 ** 23 } });
     server.tell({ ...append, entries: log });
     server.elect();
-    step(server, rejectedOutcome(server, "n3"));
+    step(server, rejectedAppend(server, "n3"));
     expect(server.ready().messages[0]).toHaveProperty("entries.length", 8192);
   });
 });
 
 test("tiny entries from storage stay within maxAppendBytes, although the storage counts less", () => {
   const server = elected({ log: logOf(1, 1, 1, 1), term: 1, limits: { maxAppendBytes: 150 } });
-  expect(server.tell(rejectedOutcome(server, "n3"))).toMatchObject([{ entries: logOf(1, 1) }]);
+  expect(server.tell(rejectedAppend(server, "n3"))).toMatchObject([{ entries: logOf(1, 1) }]);
 });
 
 describe("entries to apply", () => {
@@ -111,7 +111,7 @@ describe("entries that were read for a peer are not sent", () => {
     const server = readingForPeer();
     tickAfter(server, 300);
     server.elect();
-    step(server, rejectedOutcome(server, "n3"));
+    step(server, rejectedAppend(server, "n3"));
     server.raft.ready();
     server.raft.logRead(1, logOf(1, 1));
     expect(server.messages()).toEqual([]);
@@ -131,7 +131,7 @@ describe("entries that were read for a peer are not sent", () => {
 /** A restarted leader whose read number 1, of the whole log for n3, is pending. */
 function readingForPeer(): LoneServer {
   const server = elected({ log: logOf(1, 1), term: 1 });
-  step(server, rejectedOutcome(server, "n3"));
+  step(server, rejectedAppend(server, "n3"));
   server.raft.ready();
   return server;
 }

@@ -67,7 +67,7 @@ describe("a follower", () => {
     read(server, 100);
     expect(server.raft.ready(100 + limitMs - 1).rejectedReads).toEqual([]);
     expect(server.raft.ready(100 + limitMs)).toMatchObject({
-      rejectedReads: [{ readId: 1, reason: "unanswered" }],
+      rejectedReads: [{ readId: 1, reason: "noResponse" }],
       messages: [],
     });
   });
@@ -79,7 +79,7 @@ describe("a follower", () => {
     server.tell(response);
     read(server, 500);
     expect(server.raft.ready(1_299).rejectedReads).toEqual([]);
-    expect(server.raft.ready(1_300).rejectedReads).toEqual([{ readId: 2, reason: "unanswered" }]);
+    expect(server.raft.ready(1_300).rejectedReads).toEqual([{ readId: 2, reason: "noResponse" }]);
   });
 });
 
@@ -115,7 +115,7 @@ describe("a leader", () => {
   const fromPeer = { ...request, from: "n3" };
   const round = [{ type: "heartbeatRequest" }, { type: "heartbeatRequest" }];
 
-  test("answers no request before it has committed in its term", () => {
+  test("serves no request before it has committed in its term", () => {
     expect(elected().tell(fromPeer)).toEqual([]);
   });
 
@@ -149,7 +149,7 @@ describe("a leader", () => {
 
   test.each([
     ["entries", leading],
-    ["probe", withUnansweredProbe],
+    ["probe", withProbeInFlight],
   ])(
     "repairs its lost %s once in each heartbeat interval, however many reads it has",
     (_, start) => {
@@ -171,13 +171,13 @@ function idle(): LoneServer {
   return server;
 }
 
-function withUnansweredProbe(): LoneServer {
+function withProbeInFlight(): LoneServer {
   const server = elected();
   server.tell(acknowledgement(server, "n3"));
   return server;
 }
 
-/** Returns all messages of a leader whose heartbeats n2 answers at once. */
+/** Returns all messages of a leader whose heartbeats n2 acknowledges at once. */
 function readInEveryMs(server: LoneServer, ms: number): readonly Message[] {
   const sent: Message[] = [];
   for (let passedMs = 0; passedMs < ms; passedMs += 1) {

@@ -63,7 +63,7 @@ export function acknowledgement({ raft }: LoneServer, from: string, index?: numb
 }
 
 /** Returns the response of a peer with an empty log to the present probe. */
-export function rejectedOutcome({ raft }: LoneServer, from: string): Incoming {
+export function rejectedAppend({ raft }: LoneServer, from: string): Incoming {
   const { term, peers } = raft.status();
   const prevLogIndex = (peers.find(({ id }) => id === from)?.nextIndex ?? 1) - 1;
   const hint = { hintIndex: 0, hintTerm: 0 };

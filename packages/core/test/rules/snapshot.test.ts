@@ -8,7 +8,7 @@ import {
   configurationEntry,
   elected,
   following,
-  rejectedOutcome,
+  rejectedAppend,
   step,
   threeVoters,
 } from "./situations.ts";
@@ -40,7 +40,7 @@ describe("compaction", () => {
 });
 
 describe("a snapshot", () => {
-  test("of an older term is answered with the present term", () => {
+  test("of an older term gets the present term", () => {
     const chunk = { lastIncludedIndex: 2, sequence: 7 };
     const messages = new LoneServer({ term: 3 }).tell({
       type: "snapshotRequest",
@@ -79,11 +79,11 @@ describe("a snapshot", () => {
     expect(server.raft.status().isRemoved).toBe(false);
   });
 
-  test("is requested once, however many heartbeats the peer answers", () => {
+  test("is requested once, however many heartbeats the peer acknowledges", () => {
     const server = elected({ log: logOf(1, 1), term: 1 });
     server.tell(acknowledgement(server, "n2"));
     server.raft.compact(2);
-    step(server, rejectedOutcome(server, "n3"));
+    step(server, rejectedAppend(server, "n3"));
     expect(server.ready().snapshotNeeded).toEqual(["n3"]);
     step(server, { type: "heartbeatResponse", from: "n3", term: 2, round: 1 });
     expect(server.ready()).toMatchObject({ snapshotNeeded: [], messages: [] });

@@ -62,7 +62,7 @@ describe("S26 a read at the leader", () => {
       { type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round: round - 1 },
       server.now,
     );
-    expect(server.ready().confirmedReads, "an answer to an earlier round proves nothing").toEqual(
+    expect(server.ready().confirmedReads, "a response to an earlier round proves nothing").toEqual(
       [],
     );
     server.raft.step(
@@ -139,7 +139,7 @@ test("S27 a command that is retried after its leader crashed takes effect once",
   cluster.propose(second, "client 7, number 3: add 1");
   cluster.run(100);
   expect(cluster.applied(second), "the log holds the command twice").toHaveLength(2);
-  expect(applyOnce(cluster.applied(second))).toEqual({ sum: 1, answers: [1, 1] });
+  expect(applyOnce(cluster.applied(second))).toEqual({ sum: 1, results: [1, 1] });
 });
 
 /**
@@ -148,18 +148,18 @@ test("S27 a command that is retried after its leader crashed takes effect once",
  */
 function applyOnce(commands: readonly string[]): {
   readonly sum: number;
-  readonly answers: readonly number[];
+  readonly results: readonly number[];
 } {
-  const sessions = new Map<string, { readonly number: string; readonly answer: number }>();
+  const sessions = new Map<string, { readonly number: string; readonly result: number }>();
   let sum = 0;
-  const answers = commands.map((command) => {
+  const results = commands.map((command) => {
     const [, client = "", number = "", amount] =
       /client (\d+), number (\d+): add (\d+)/.exec(command) ?? [];
     const known = sessions.get(client);
-    if (known?.number === number) return known.answer;
+    if (known?.number === number) return known.result;
     sum += Number(amount);
-    sessions.set(client, { number, answer: sum });
+    sessions.set(client, { number, result: sum });
     return sum;
   });
-  return { sum, answers };
+  return { sum, results };
 }

@@ -25,7 +25,7 @@ function offer(
 }
 
 describe("S16 a write at the leader", () => {
-  test("S16 is appended, not applied, then replicated, stored by a majority, committed, applied, answered", () => {
+  test("S16 is appended, not applied, then replicated, stored by a majority, committed, applied, acknowledged", () => {
     const server = new LoneServer();
     server.elect();
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
@@ -48,7 +48,7 @@ describe("S16 a write at the leader", () => {
 
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 });
     expect(server.raft.status()).toMatchObject({ commitIndex: 2, lastApplied: 2 });
-    expect(server.raft.outcomeOf({ index: 2, term: 1 })).toBe("committed");
+    expect(server.raft.proposalStatus({ index: 2, term: 1 })).toBe("committed");
   });
 
   test("S16 followers apply when they learn the commit index", () => {
@@ -114,7 +114,7 @@ describe("S17 the commit index travels", () => {
     ]);
   });
 
-  test("S17 at once to every follower that has the whole log, without asking for an answer", () => {
+  test("S17 at once to every follower that has the whole log, without asking for a response", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.elect();
     cluster.run(100);
@@ -236,7 +236,7 @@ test("S21 an uncommitted entry is replaced by the new leader's, and its proposer
   cluster.isolate("s1");
   const b = cluster.propose("s1", "b");
   const proposal = { index: b.accepted ? b.index : 0, term: b.accepted ? b.term : 0 };
-  expect(cluster.raft("s1").outcomeOf(proposal)).toBe("pending");
+  expect(cluster.raft("s1").proposalStatus(proposal)).toBe("pending");
   cluster.runUntil(() => cluster.leaders().some((id) => id !== "s1"));
   const next = cluster.leaders().find((id) => id !== "s1") ?? "";
   cluster.run(20);
@@ -246,7 +246,7 @@ test("S21 an uncommitted entry is replaced by the new leader's, and its proposer
   cluster.heal();
   cluster.runUntil(() => cluster.applied("s1").includes("c"));
   expect(cluster.stored("s1")).toEqual(["c"]);
-  expect(cluster.raft("s1").outcomeOf(proposal)).toBe("lost");
+  expect(cluster.raft("s1").proposalStatus(proposal)).toBe("lost");
   expect(cluster.events("s1")).toContainEqual(
     expect.objectContaining({
       type: "entriesTruncated",
@@ -259,9 +259,9 @@ test("S21 an uncommitted entry is replaced by the new leader's, and its proposer
 test("S21 an entry that was only removed here is not called lost: another server may still commit it", () => {
   const server = new LoneServer({ term: 1, log: logOf(1, 1) });
   server.tell(offer(2, 1, 1, [entryOf(2, 2)]));
-  expect(server.raft.outcomeOf({ index: 2, term: 1 })).toBe("indeterminate");
+  expect(server.raft.proposalStatus({ index: 2, term: 1 })).toBe("indeterminate");
   server.tell(offer(2, 2, 2, [], 2));
-  expect(server.raft.outcomeOf({ index: 2, term: 1 })).toBe("lost");
+  expect(server.raft.proposalStatus({ index: 2, term: 1 })).toBe("lost");
 });
 
 describe("S22 a follower that is far behind or diverges", () => {
@@ -290,11 +290,11 @@ describe("S22 a follower that is far behind or diverges", () => {
     let requests: readonly Message[] = [];
     for (; rounds < 1_000 && !isDone(); rounds++) {
       if (requests.length === 0) requests = leader.wait(50);
-      const answers = requests.flatMap((request) => follower.tell(request));
-      rejections += answers.filter(
-        (answer) => answer.type === "appendResponse" && !answer.accepted,
+      const responses = requests.flatMap((request) => follower.tell(request));
+      rejections += responses.filter(
+        (response) => response.type === "appendResponse" && !response.accepted,
       ).length;
-      requests = answers.flatMap((answer) => leader.tell(answer));
+      requests = responses.flatMap((response) => leader.tell(response));
     }
     return { rejections, follower: follower.disk.map((entry) => entry.term) };
   }
@@ -314,7 +314,7 @@ describe("S22 a follower that is far behind or diverges", () => {
     expect(follower.slice(0, -1)).toEqual(leader);
   });
 
-  test("S22 then entries stream in batches, several messages ahead of the answers", () => {
+  test("S22 then entries stream in batches, several messages ahead of the responses", () => {
     const server = new LoneServer({
       members: ["n1", "n2"],
       limits: { maxAppendBytes: 1_000, maxInflightMessages: 4 },

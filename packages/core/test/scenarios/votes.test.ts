@@ -7,7 +7,7 @@ function ask(term: number, lastLogIndex = 0, lastLogTerm = 0, from = "n2") {
   return { type: "voteRequest", from, term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
 }
 
-test("S10 a vote request with a lower term is rejected, and the answer carries the newer term", () => {
+test("S10 a vote request with a lower term is rejected, and the response carries the newer term", () => {
   const server = new LoneServer({ term: 5 });
   expect(server.tell(ask(4, 100, 4))).toEqual([
     { type: "voteResponse", from: "n1", to: "n2", term: 5, granted: false, reason: "olderTerm" },
@@ -40,8 +40,8 @@ describe("S11 a vote request with a higher term", () => {
     "S11 moves the receiver to that term without its vote with %s",
     (_, lastLogIndex, lastLogTerm) => {
       const server = new LoneServer({ term: 2, log });
-      const answer = server.tell(ask(5, lastLogIndex, lastLogTerm));
-      expect(answer).toMatchObject([{ term: 5, granted: false, reason: "logBehind" }]);
+      const response = server.tell(ask(5, lastLogIndex, lastLogTerm));
+      expect(response).toMatchObject([{ term: 5, granted: false, reason: "logBehind" }]);
       expect(server.raft.status()).toMatchObject({
         role: "follower",
         term: 5,
@@ -71,7 +71,7 @@ describe("S12 two vote requests in one term", () => {
     ]);
   });
 
-  test("S12 the vote and its term are durable before the answer leaves", () => {
+  test("S12 the vote and its term are durable before the response leaves", () => {
     const server = new LoneServer();
     server.raft.step({ ...ask(1), to: "n1" }, 0);
     const ready = server.ready();
@@ -105,7 +105,7 @@ describe("S13 a candidate hears a leader", () => {
 
   test("S13 that appends in its own term: it follows and takes the entries", () => {
     const server = candidate();
-    const answer = server.tell({
+    const response = server.tell({
       type: "appendRequest",
       from: "n3",
       term: 5,
@@ -114,20 +114,20 @@ describe("S13 a candidate hears a leader", () => {
       entries: logOf(5),
       leaderCommit: 0,
     });
-    expect(answer).toMatchObject([{ type: "appendResponse", accepted: true, matchIndex: 1 }]);
+    expect(response).toMatchObject([{ type: "appendResponse", accepted: true, matchIndex: 1 }]);
     expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n3", lastIndex: 1 });
   });
 
-  test("S13 of an older term: it ignores it and answers with its term", () => {
+  test("S13 of an older term: it ignores it and responds with its term", () => {
     const server = candidate();
-    const answer = server.tell({
+    const response = server.tell({
       type: "heartbeatRequest",
       from: "n3",
       term: 4,
       commitIndex: 0,
       round: 1,
     });
-    expect(answer).toMatchObject([{ type: "heartbeatResponse", term: 5 }]);
+    expect(response).toMatchObject([{ type: "heartbeatResponse", term: 5 }]);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 5 });
   });
 });
@@ -165,11 +165,11 @@ describe("S14 a message with a higher term makes any server a follower of that t
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 1, leaderId: "n3" });
   });
 
-  test("S14 and a pre-vote request does not, whatever its answer", () => {
+  test("S14 and a pre-vote request does not, whatever its response", () => {
     const server = new LoneServer({ term: 3 });
     const request = { type: "preVoteRequest", from: "n2", term: 8, campaignTerm: 9 } as const;
-    const answer = server.tell({ ...request, lastLogIndex: 0, lastLogTerm: 0 });
-    expect(answer).toMatchObject([{ term: 3, campaignTerm: 9, granted: true }]);
+    const response = server.tell({ ...request, lastLogIndex: 0, lastLogTerm: 0 });
+    expect(response).toMatchObject([{ term: 3, campaignTerm: 9, granted: true }]);
     expect(server.raft.status()).toMatchObject({ term: 3, votedFor: undefined });
   });
 });
@@ -193,9 +193,9 @@ test("S15 a leader that learns of a higher term steps down, ends its reads and f
   expect(ready.events).toContainEqual(
     expect.objectContaining({ type: "steppedDown", reason: "higherTerm" }),
   );
-  expect(server.raft.outcomeOf({ index: proposal.accepted ? proposal.index : 0, term: 1 })).toBe(
-    "pending",
-  );
+  expect(
+    server.raft.proposalStatus({ index: proposal.accepted ? proposal.index : 0, term: 1 }),
+  ).toBe("pending");
   expect(server.raft.propose(new Uint8Array(1))).toMatchObject({
     accepted: false,
     reason: "notLeader",

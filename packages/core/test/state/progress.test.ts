@@ -60,7 +60,7 @@ describe("a heartbeat", () => {
     expect(progress.speed.transferDelayMs).toBe(40);
   });
 
-  test("allows another probe once it is answered", () => {
+  test("allows another probe once it gets a response", () => {
     const progress = probing();
     progress.onSent(5, 100);
     expect(progress.isPaused(defaultLimits)).toBe(true);
@@ -93,7 +93,7 @@ describe("an acknowledgement", () => {
     expect([3, 4, 5].map((index) => streaming().onAccepted(index))).toEqual([false, false, true]);
   });
 
-  test("below matchIndex does not answer a probe", () => {
+  test("below matchIndex does not end a probe", () => {
     const progress = streaming();
     progress.onRejected(6, 5);
     progress.onAccepted(3);

@@ -213,10 +213,10 @@ export class StoryWorld {
       this.#write(server, ready.write);
       this.#apply(server, ready.committed);
       for (const { readId, index } of ready.confirmedReads) {
-        this.tell(id, `may answer read ${readId} as of ${index}`);
+        this.tell(id, `may serve read ${readId} as of ${index}`);
       }
       for (const { readId, reason } of ready.rejectedReads) {
-        this.tell(id, `cannot answer read ${readId}: ${reason}`);
+        this.tell(id, `cannot serve read ${readId}: ${reason}`);
       }
       for (const chunk of ready.snapshotChunks) {
         this.#install(server, this.server(chunk.from).snapshot);

@@ -195,16 +195,16 @@ describe("3.6.2 committing entries from previous terms", () => {
 });
 
 describe("3.7 follower and candidate crashes", () => {
-  test("3.7 a request that was handled before a crash is answered the same after it", () => {
+  test("3.7 a request that was handled before a crash gets the same response after it", () => {
     const append = offer(1, 0, 0, logOf(1, 1));
     const before = new LoneServer();
-    const [answer] = before.tell(append);
+    const [response] = before.tell(append);
     const after = new LoneServer({ term: 1, log: before.disk });
-    expect(after.tell(append)).toEqual([answer]);
+    expect(after.tell(append)).toEqual([response]);
     expect(after.disk).toEqual(before.disk);
   });
 
-  test("3.7 a repeated vote request gets the same answer", () => {
+  test("3.7 a repeated vote request gets the same response", () => {
     const request = {
       type: "voteRequest",
       from: "n2",

@@ -160,7 +160,7 @@ describe("6.1 and 6.2 finding the leader", () => {
   });
 });
 
-test("6.3 a command whose answer was lost and that is sent again is in the log twice: sessions make it count once", () => {
+test("6.3 a command whose response was lost and that is sent again is in the log twice: sessions make it count once", () => {
   const cluster = new Cluster({ size: 3 });
   const first = cluster.elect();
   cluster.propose(first, "add 1");
@@ -210,7 +210,7 @@ describe("6.4 read-only queries", () => {
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 5 }]);
   });
 
-  test("6.4 step 3: it waits for a round of heartbeats that a majority answers", () => {
+  test("6.4 step 3: it waits for a round of heartbeats that a majority acknowledges", () => {
     const server = leader();
     server.raft.readIndex();
     const round =
@@ -230,7 +230,7 @@ describe("6.4 read-only queries", () => {
     expect(new Set(rounds.map(({ round }) => round)).size).toBe(1);
   });
 
-  test("6.4 a follower asks the leader for the index, waits until it has applied it, and answers itself", () => {
+  test("6.4 a follower asks the leader for the index, waits until it has applied it, and responds itself", () => {
     const cluster = new Cluster({ size: 3 });
     const leading = cluster.elect();
     cluster.run(100);

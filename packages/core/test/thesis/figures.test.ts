@@ -108,7 +108,7 @@ describe("figure 2, rules for servers", () => {
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 8 });
   });
 
-  test("figure 2, followers: they answer candidates and leaders", () => {
+  test("figure 2, followers: they respond to candidates and leaders", () => {
     const server = new LoneServer();
     expect(server.tell(ask(1, 0, 0))).toMatchObject([{ type: "voteResponse" }]);
     expect(server.tell(offer(1, 0, 0))).toMatchObject([{ type: "appendResponse" }]);
@@ -175,7 +175,7 @@ describe("figure 7: whatever a follower's log looks like, it becomes the leader'
     for (let round = 0; round < 20 && requests.length > 0; round++) {
       requests = requests
         .flatMap((request) => follower.tell(request))
-        .flatMap((answer) => leader.tell(answer));
+        .flatMap((response) => leader.tell(response));
     }
     expect(follower.disk.map(({ term }) => term)).toEqual([...leaderTerms, 8]);
     expect(follower.disk).toEqual(leader.disk);

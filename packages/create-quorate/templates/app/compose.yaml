@@ -6,7 +6,7 @@ x-node: &node
     QUORATE_PEERS: peers:7100
     QUORATE_SECRET: ${QUORATE_SECRET:?write it to .env, as the README shows}
     QUORATE_BOOTSTRAP_UNTIL: ${QUORATE_BOOTSTRAP_UNTIL:?write it to .env, as the README shows}
-  # Docker's DNS answers this name with the addresses of all nodes.
+  # Docker's DNS resolves this name to the addresses of all nodes.
   networks: { default: { aliases: [peers] } }
   healthcheck:
     test:

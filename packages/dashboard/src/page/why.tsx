@@ -6,7 +6,7 @@ import { useState } from "preact/hooks";
 import {
   causeOf,
   lostTermsOf,
-  outcomeOf,
+  impactOf,
   type Step,
   stepsOf,
   stepsWithoutLeader,
@@ -82,7 +82,7 @@ type Props = Choice & {
 export function Why({ picture, election, choose, currentStep }: Props): JSX.Element {
   const { conditions, details = [] } = picture;
   const steps = election === undefined ? stepsWithoutElection(picture) : stepsOf(election);
-  const outcome = election && outcomeOf(election);
+  const impact = election && impactOf(election);
   const timeOf = (atMs: number) => formatDuration(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
   return (
     <section class="why" aria-label={texts().why} tabIndex={0}>
@@ -102,9 +102,9 @@ export function Why({ picture, election, choose, currentStep }: Props): JSX.Elem
           </li>
         ))}
       </ol>
-      {outcome && (
-        <p class={election?.writes?.lost ? "outcome bad" : "outcome good"}>
-          {texts().sentence(outcome)}
+      {impact && (
+        <p class={election?.writes?.lost ? "impact bad" : "impact good"}>
+          {texts().sentence(impact)}
         </p>
       )}
       <Elections picture={picture} election={election} choose={choose} />

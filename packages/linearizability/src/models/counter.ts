@@ -21,13 +21,13 @@ export function counter(initial = 0): Model<number> {
     name: "counter",
     initial,
     step: (state, action) => {
-      if (action.outcome.kind === "unknown") return state + delta(action);
+      if (action.completion.kind === "unknown") return state + delta(action);
       return state === valueBefore(action) ? state + delta(action) : undefined;
     },
     ignores: (action) => {
       const isUnseen =
-        action.outcome.kind === "unknown" && (action.f === "read" || delta(action) === 0);
-      return action.outcome.kind === "fail" || isUnseen;
+        action.completion.kind === "unknown" && (action.f === "read" || delta(action) === 0);
+      return action.completion.kind === "fail" || isUnseen;
     },
     isReadOnly: (action) => delta(action) === 0,
     identify: (state) => state,
@@ -39,10 +39,10 @@ export function counter(initial = 0): Model<number> {
 }
 
 function hints(operations: readonly Operation[]): Hints<number> {
-  const isKnown = operations.every(({ outcome }) => outcome.kind !== "unknown");
+  const isKnown = operations.every(({ completion }) => completion.kind !== "unknown");
   const onlyGrows = operations.every((each) => delta(each) >= 0);
   const always: Hints<number> = {
-    requires: (action) => (action.outcome.kind === "ok" ? valueBefore(action) : undefined),
+    requires: (action) => (action.completion.kind === "ok" ? valueBefore(action) : undefined),
     isReachable: (from, to) => !onlyGrows || to >= from,
     bridge: (from, to, pending) => subsetsWithSum(to - from, pending, delta),
   };
@@ -58,8 +58,8 @@ function delta({ f, input }: Action): number {
   return f === "add" && typeof input === "number" ? input : 0;
 }
 
-function valueAfter({ f, outcome }: Action): number {
-  const value = outcome.kind === "ok" ? outcome.value : undefined;
+function valueAfter({ f, completion }: Action): number {
+  const value = completion.kind === "ok" ? completion.value : undefined;
   const after = f === "add" && isList(value) ? value[1] : (value ?? 0);
   if (typeof after !== "number") throw new Error(`ok of ${f} without a number`);
   return after;
@@ -95,7 +95,7 @@ function problemWithResult(
 }
 
 function describeAction(action: Action): string {
-  const { f, outcome } = action;
-  const result = outcome.kind === "ok" ? String(valueAfter(action)) : outcome.kind;
+  const { f, completion } = action;
+  const result = completion.kind === "ok" ? String(valueAfter(action)) : completion.kind;
   return f === "read" ? `read -> ${result}` : `add ${delta(action)} -> ${result}`;
 }

@@ -21,27 +21,27 @@ export type LockState = { readonly holder: string | null; readonly token: number
 export function lock(options: { readonly expires?: boolean } = {}): Model<LockState> {
   checkArgument(isObject(options), "options must be an object");
   const { expires = false } = options;
-  const step = (state: LockState, { f, input, outcome }: Action): LockState | undefined => {
+  const step = (state: LockState, { f, input, completion }: Action): LockState | undefined => {
     const holds = state.holder === input;
     if (f === "release") return holds ? { ...state, holder: null } : state;
-    if (f === "check") return holds === (outcome.kind === "ok") ? state : undefined;
-    if (outcome.kind === "fail") return state.holder === null ? undefined : state;
+    if (f === "check") return holds === (completion.kind === "ok") ? state : undefined;
+    if (completion.kind === "fail") return state.holder === null ? undefined : state;
     if ((state.holder !== null && !expires) || typeof input !== "string") return undefined;
-    if (outcome.kind === "unknown") return { ...state, holder: input };
-    return Number(outcome.value) > state.token
-      ? { holder: input, token: Number(outcome.value) }
+    if (completion.kind === "unknown") return { ...state, holder: input };
+    return Number(completion.value) > state.token
+      ? { holder: input, token: Number(completion.value) }
       : undefined;
   };
   return {
     name: expires ? "expiring-lock" : "lock",
     initial: { holder: null, token: 0 },
     step,
-    ignores: ({ f, outcome }) => {
-      if (outcome.kind === "ok") return false;
-      if (outcome.kind === "fail") return expires || f === "release";
+    ignores: ({ f, completion }) => {
+      if (completion.kind === "ok") return false;
+      if (completion.kind === "fail") return expires || f === "release";
       return f === "check" || (expires && f === "release");
     },
-    isReadOnly: ({ f, outcome }) => f === "check" || outcome.kind === "fail",
+    isReadOnly: ({ f, completion }) => f === "check" || completion.kind === "fail",
     problemWithCall,
     problemWithResult: (f, _input, result) =>
       f !== "acquire" || (Number.isSafeInteger(result) && Number(result) > 0)

@@ -17,8 +17,8 @@ export function register(initial: Json = null): Model<Json> {
     name: "register",
     initial,
     step,
-    ignores: ({ f, outcome }) =>
-      (f === "read" && outcome.kind !== "ok") || (f === "write" && outcome.kind === "fail"),
+    ignores: ({ f, completion }) =>
+      (f === "read" && completion.kind !== "ok") || (f === "write" && completion.kind === "fail"),
     isReadOnly,
     problemWithCall,
     problemWithResult,
@@ -28,28 +28,29 @@ export function register(initial: Json = null): Model<Json> {
   };
 }
 
-function step(state: Json, { f, input, outcome }: Action): Json | undefined {
-  if (f === "read") return outcome.kind === "ok" && equal(state, outcome.value) ? state : undefined;
+function step(state: Json, { f, input, completion }: Action): Json | undefined {
+  if (f === "read")
+    return completion.kind === "ok" && equal(state, completion.value) ? state : undefined;
   if (f === "write") return input;
   const { expected, next } = comparison(input);
   const matches = equal(state, expected);
-  if (outcome.kind === "ok") return matches ? next : undefined;
-  if (outcome.kind === "fail") return matches ? undefined : state;
+  if (completion.kind === "ok") return matches ? next : undefined;
+  if (completion.kind === "fail") return matches ? undefined : state;
   return matches ? next : state;
 }
 
 const hints: Hints<Json> = {
-  requires: ({ f, input, outcome }) => {
-    if (outcome.kind !== "ok" || f === "write") return undefined;
-    return f === "read" ? outcome.value : comparison(input).expected;
+  requires: ({ f, input, completion }) => {
+    if (completion.kind !== "ok" || f === "write") return undefined;
+    return f === "read" ? completion.value : comparison(input).expected;
   },
   mayProduce: (action, state) => !isReadOnly(action) && equal(written(action), state),
   sets: written,
   isReachable: equal,
-  mayMatter: ({ f, input, outcome }, state) => {
+  mayMatter: ({ f, input, completion }, state) => {
     if (f === "write") return false;
-    if (f === "read") return outcome.kind === "ok" && equal(outcome.value, state);
-    return equal(comparison(input).expected, state) !== (outcome.kind === "fail");
+    if (f === "read") return completion.kind === "ok" && equal(completion.value, state);
+    return equal(comparison(input).expected, state) !== (completion.kind === "fail");
   },
 };
 
@@ -59,9 +60,9 @@ const hints: Hints<Json> = {
  */
 function standInFor(operations: readonly Action[]): (state: Json) => Json {
   const seen = new Set(
-    operations.flatMap(({ f, input, outcome }) => {
+    operations.flatMap(({ f, input, completion }) => {
       if (f === "cas") return [canonicalText(comparison(input).expected)];
-      return f === "read" && outcome.kind === "ok" ? [canonicalText(outcome.value)] : [];
+      return f === "read" && completion.kind === "ok" ? [canonicalText(completion.value)] : [];
     }),
   );
   let unseen = "unseen";
@@ -91,14 +92,14 @@ function problemWithResult(
     : undefined;
 }
 
-function describeAction({ f, input, outcome }: Action): string {
+function describeAction({ f, input, completion }: Action): string {
   if (f === "read") {
-    return outcome.kind === "ok" ? `read -> ${canonicalText(outcome.value)}` : "read";
+    return completion.kind === "ok" ? `read -> ${canonicalText(completion.value)}` : "read";
   }
   const values = f === "cas" && isList(input) ? input : [input];
   const what = `${f} ${values.map(canonicalText).join(" to ")}`;
-  if (outcome.kind === "unknown") return `${what} -> unknown`;
-  return outcome.kind === "fail" ? `${what} -> differs` : what;
+  if (completion.kind === "unknown") return `${what} -> unknown`;
+  return completion.kind === "fail" ? `${what} -> differs` : what;
 }
 
 function comparison(input: Json | undefined): { readonly expected: Json; readonly next: Json } {
@@ -108,14 +109,14 @@ function comparison(input: Json | undefined): { readonly expected: Json; readonl
 }
 
 /** The value that an action writes if it takes effect. */
-function written({ f, input, outcome }: Action): Json | undefined {
-  if (f === "read" || outcome.kind === "fail") return undefined;
+function written({ f, input, completion }: Action): Json | undefined {
+  if (f === "read" || completion.kind === "fail") return undefined;
   return f === "write" ? input : comparison(input).next;
 }
 
 /** Reads and failed actions change nothing, and neither does a cas that writes what it expects. */
-function isReadOnly({ f, input, outcome }: Action): boolean {
-  if (f === "read" || outcome.kind === "fail") return true;
+function isReadOnly({ f, input, completion }: Action): boolean {
+  if (f === "read" || completion.kind === "fail") return true;
   return f === "cas" && equal(comparison(input).expected, comparison(input).next);
 }
 

@@ -12,11 +12,13 @@ export function stringMap(): Model<string> {
   return {
     name: "string-map",
     initial: "",
-    step: (state, { f, input, outcome }) => {
-      if (f === "get") return outcome.kind === "ok" && outcome.value === state ? state : undefined;
+    step: (state, { f, input, completion }) => {
+      if (f === "get")
+        return completion.kind === "ok" && completion.value === state ? state : undefined;
       return f === "put" ? text(input) : state + text(input);
     },
-    ignores: ({ f, outcome }) => outcome.kind === "fail" || (f === "get" && outcome.kind !== "ok"),
+    ignores: ({ f, completion }) =>
+      completion.kind === "fail" || (f === "get" && completion.kind !== "ok"),
     isReadOnly: ({ f, input }) => f === "get" || (f === "append" && input === ""),
     identify: (state) => state,
     problemWithCall,
@@ -59,8 +61,8 @@ function standInFor(operations: readonly Action[]): (state: string) => string {
 }
 
 /** The string that a get returned. */
-function observed({ f, outcome }: Action): string | undefined {
-  return f === "get" && outcome.kind === "ok" ? text(outcome.value) : undefined;
+function observed({ f, completion }: Action): string | undefined {
+  return f === "get" && completion.kind === "ok" ? text(completion.value) : undefined;
 }
 
 function text(value: Json | undefined): string {
@@ -85,7 +87,8 @@ function problemWithResult(
   return typeof result === "string" ? undefined : 'ok of get must carry a string, "" for absent';
 }
 
-function describeAction({ f, input, outcome }: Action): string {
-  if (f === "get") return outcome.kind === "ok" ? `get -> ${canonicalText(outcome.value)}` : "get";
-  return `${f} ${canonicalText(input)}${outcome.kind === "unknown" ? " -> unknown" : ""}`;
+function describeAction({ f, input, completion }: Action): string {
+  if (f === "get")
+    return completion.kind === "ok" ? `get -> ${canonicalText(completion.value)}` : "get";
+  return `${f} ${canonicalText(input)}${completion.kind === "unknown" ? " -> unknown" : ""}`;
 }

@@ -13,7 +13,7 @@ type Done = {
 };
 
 /**
- * Returns the possible states after an operation. Empty if its outcome is impossible in `state`.
+ * Returns the possible states after an operation. Empty if its completion is impossible in `state`.
  */
 export type Rule = (state: Json, operation: Done) => readonly Json[];
 

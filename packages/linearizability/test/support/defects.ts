@@ -1,11 +1,11 @@
 // Simulated objects with typical replication bugs. A bug shows rarely, and with plausible results.
 
 import type { Json } from "../../src/index.ts";
-import type { Answer, Simulated } from "./objects.ts";
+import type { Response, Simulated } from "./objects.ts";
 import { type Random, seeded } from "./random.ts";
 
 export type Defect =
-  /** A read is answered by a replica that is some changes behind. */
+  /** A read is served by a replica that is some changes behind. */
   | "stale read"
   /** A change is acknowledged and has no effect. */
   | "lost change"
@@ -27,12 +27,12 @@ export function defective(
     apply: (states, call) => {
       // The cast holds because only `initial` and this function produce these states.
       const past = states as readonly [Json, ...Json[]];
-      const { state, answer } = object.apply(past[0], call);
+      const { state, response } = object.apply(past[0], call);
       const isChange = JSON.stringify(state) !== JSON.stringify(past[0]);
       calls += 1;
       const isWrong = calls > plan.after && random.chance(plan.share);
-      if (!isWrong) return { state: isChange ? [state, ...past.slice(0, kept)] : past, answer };
-      return wrong(plan.defect, { object, past, state, answer, isChange, call, random });
+      if (!isWrong) return { state: isChange ? [state, ...past.slice(0, kept)] : past, response };
+      return wrong(plan.defect, { object, past, state, response, isChange, call, random });
     },
   };
 }
@@ -43,19 +43,19 @@ function wrong(
     readonly object: Simulated;
     readonly past: readonly [Json, ...Json[]];
     readonly state: Json;
-    readonly answer: Answer;
+    readonly response: Response;
     readonly isChange: boolean;
     readonly call: Parameters<Simulated["apply"]>[1];
     readonly random: Random;
   },
-): { readonly state: Json; readonly answer: Answer } {
-  const { object, past, state, answer, isChange, call, random } = details;
+): { readonly state: Json; readonly response: Response } {
+  const { object, past, state, response, isChange, call, random } = details;
   if (defect === "stale read" && !isChange) {
-    return { state: past, answer: object.apply(random.pick(past), call).answer };
+    return { state: past, response: object.apply(random.pick(past), call).response };
   }
-  if (defect === "lost change" && isChange) return { state: past, answer };
+  if (defect === "lost change" && isChange) return { state: past, response };
   const changed = isChange ? ([state, ...past.slice(0, kept)] as const) : past;
-  if (defect !== "repeated change" || !isChange) return { state: changed, answer };
+  if (defect !== "repeated change" || !isChange) return { state: changed, response };
   const again = object.apply(state, call).state;
-  return { state: [again, ...changed.slice(0, kept)], answer };
+  return { state: [again, ...changed.slice(0, kept)], response };
 }

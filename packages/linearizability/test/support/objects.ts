@@ -5,15 +5,18 @@ import type { Json } from "../../src/index.ts";
 import type { Random } from "./random.ts";
 
 export type Call = { readonly f: string; readonly value?: Json };
-export type Answer = { readonly type: "ok" | "fail"; readonly value?: Json };
+export type Response = { readonly type: "ok" | "fail"; readonly value?: Json };
 
 export type Simulated = {
   readonly initial: Json;
   readonly call: (random: Random) => Call;
   /** Applies a call to a state. */
-  readonly apply: (state: Json, call: Call) => { readonly state: Json; readonly answer: Answer };
+  readonly apply: (
+    state: Json,
+    call: Call,
+  ) => { readonly state: Json; readonly response: Response };
   /** Returns a random result of the right shape, which may be wrong. */
-  readonly invent: (call: Call, random: Random) => Answer;
+  readonly invent: (call: Call, random: Random) => Response;
 };
 
 export function simulatedRegister(value: (random: Random) => Json, casShare = 0.3): Simulated {
@@ -24,13 +27,13 @@ export function simulatedRegister(value: (random: Random) => Json, casShare = 0.
       return random.chance(0.5) ? { f: "read" } : { f: "write", value: value(random) };
     },
     apply: (state, call) => {
-      if (call.f === "read") return { state, answer: { type: "ok", value: state } };
-      if (call.f === "write") return { state: call.value ?? null, answer: { type: "ok" } };
+      if (call.f === "read") return { state, response: { type: "ok", value: state } };
+      if (call.f === "write") return { state: call.value ?? null, response: { type: "ok" } };
       const [expected, next] = call.value as readonly [Json, Json];
       if (JSON.stringify(state) !== JSON.stringify(expected)) {
-        return { state, answer: { type: "fail" } };
+        return { state, response: { type: "fail" } };
       }
-      return { state: next, answer: { type: "ok", value: call.value ?? null } };
+      return { state: next, response: { type: "ok", value: call.value ?? null } };
     },
     invent: (call, random) => {
       if (call.f === "read") {
@@ -47,9 +50,9 @@ export function simulatedCounter(delta: (random: Random) => number, readShare = 
     call: (random) =>
       random.chance(readShare) ? { f: "read" } : { f: "add", value: delta(random) },
     apply: (state, call) => {
-      if (call.f === "read") return { state, answer: { type: "ok", value: state } };
+      if (call.f === "read") return { state, response: { type: "ok", value: state } };
       const after = Number(state) + Number(call.value);
-      return { state: after, answer: { type: "ok", value: [Number(call.value), after] } };
+      return { state: after, response: { type: "ok", value: [Number(call.value), after] } };
     },
     invent: (call, random) => {
       const value = random.below(7);
@@ -66,9 +69,9 @@ export function simulatedString(piece: (random: Random) => string, longest = Inf
       return { f: random.chance(0.3) ? "put" : "append", value: piece(random) };
     },
     apply: (state, call) => {
-      if (call.f === "get") return { state, answer: { type: "ok", value: state } };
+      if (call.f === "get") return { state, response: { type: "ok", value: state } };
       const next = call.f === "put" ? textOf(call.value) : textOf(state) + textOf(call.value);
-      return { state: next, answer: { type: "ok" } };
+      return { state: next, response: { type: "ok" } };
     },
     invent: (call, random) => {
       if (call.f !== "get") return { type: "ok" };

@@ -2,7 +2,7 @@
 // between its call and its return, or, if its outcome is unknown, at any later moment or never.
 
 import type { HistoryEvent, Json } from "../../src/index.ts";
-import type { Answer, Call, Simulated } from "./objects.ts";
+import type { Response, Call, Simulated } from "./objects.ts";
 import { type Random, seeded } from "./random.ts";
 
 export type Plan = {
@@ -12,7 +12,7 @@ export type Plan = {
   readonly operations: number;
   /** Default: one object without a key. */
   readonly keys?: number;
-  /** Share of operations whose outcome stays unknown. */
+  /** Share of operations whose completion stays unknown. */
   readonly unknownShare?: number;
   /** Share of operations that are rejected without effect. */
   readonly failShare?: number;
@@ -24,7 +24,7 @@ type Open = {
   readonly process: number;
   readonly key: string | undefined;
   readonly call: Call;
-  answer?: Answer;
+  response?: Response;
 };
 
 export function simulate(plan: Plan): readonly HistoryEvent[] {
@@ -38,14 +38,14 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
   const processOf = Array.from({ length: plan.clients }, (_, client) => client);
 
   const takeEffect = (open: Open): void => {
-    const { state, answer } = plan.object.apply(
+    const { state, response } = plan.object.apply(
       states.get(open.key) ?? plan.object.initial,
       open.call,
     );
     states.set(open.key, state);
-    open.answer = random.chance(plan.inventedShare ?? 0)
+    open.response = random.chance(plan.inventedShare ?? 0)
       ? plan.object.invent(open.call, random)
-      : answer;
+      : response;
   };
 
   while (invoked < plan.operations || clients.some((open) => open !== undefined)) {
@@ -68,21 +68,21 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
       history.push(eventOf(started, "invoke", started.call.value));
     } else if (random.chance(plan.unknownShare ?? 0)) {
       if (random.chance(0.5)) history.push(eventOf(open, "info", undefined));
-      if (open.answer === undefined && random.chance(0.6)) lost.push(open);
+      if (open.response === undefined && random.chance(0.6)) lost.push(open);
       clients[client] = undefined;
       processOf[client] = nextProcess;
       nextProcess += 1;
     } else if (
-      open.answer === undefined &&
+      open.response === undefined &&
       open.call.f !== "cas" &&
       random.chance(plan.failShare ?? 0)
     ) {
       history.push(eventOf(open, "fail", open.call.value));
       clients[client] = undefined;
-    } else if (open.answer === undefined) {
+    } else if (open.response === undefined) {
       takeEffect(open);
     } else {
-      history.push(eventOf(open, open.answer.type, open.answer.value));
+      history.push(eventOf(open, open.response.type, open.response.value));
       clients[client] = undefined;
     }
   }

@@ -108,9 +108,9 @@ export class Runner {
         // it. So may this instance, because its calls arrive in any order after an election.
         const awaitsPrevious =
           clock.now() < awaitsUntilMs || this.#requestedLocks.has(previousLock);
-        const answer = await caller.call.locks.startRun({ ...input, awaitsPrevious }, callOptions);
-        wasToldToWait = answer.retryInMs !== undefined;
-        return answer;
+        const result = await caller.call.locks.startRun({ ...input, awaitsPrevious }, callOptions);
+        wasToldToWait = result.retryInMs !== undefined;
+        return result;
       }, input.ttlMs);
     } catch (error) {
       // A due time that fails during closing is skipped. The scheduler must not log it as a

@@ -32,7 +32,7 @@ const RENEWALS_PER_TTL = 3;
  */
 const WATCH_AFTER_MS = 250;
 /** The shortest time for the first response, so that a `waitMs` of 0 still gets a free lock. */
-const MIN_ANSWER_MS = 1000;
+const MIN_RESPONSE_MS = 1000;
 /** A caller with a limited time for retries gives up after this many grants that came too late. */
 const MAX_LATE_GRANTS = 3;
 const MIN_PAUSE_MS = 20;
@@ -133,7 +133,7 @@ export class Lease {
   limitWait(waitMs: number): void {
     const { clock } = this.#parts;
     this.#waitLimit = { waitMs, untilMs: clock.now() + waitMs };
-    const giveUpMs = clock.now() + Math.max(waitMs, MIN_ANSWER_MS);
+    const giveUpMs = clock.now() + Math.max(waitMs, MIN_RESPONSE_MS);
     // The grant of the lock replaces this timer with the timer of the expiry.
     this.#cancelExpiry = clock.schedule(giveUpMs, () => this.#giveUp());
   }
@@ -174,11 +174,11 @@ export class Lease {
       const leftMs = countdown(clock, claim.ttlMs * (1 - maxClockDrift));
       this.#callsInDoubt += 1;
       try {
-        const answer = await request({ signal });
+        const result = await request({ signal });
         this.#callsInDoubt = 0;
         this.#lastError = undefined;
         signal.throwIfAborted();
-        return { answer, leftMs };
+        return { result, leftMs };
       } catch (error) {
         signal.throwIfAborted();
         if (isQuorateError(error) && error.outcome === "none") this.#callsInDoubt -= 1;
@@ -196,13 +196,13 @@ export class Lease {
     const { ttlMs } = this.claim;
     let lateGrants = 0;
     while (lateGrants < MAX_LATE_GRANTS || retryForMs === Number.POSITIVE_INFINITY) {
-      const { answer, leftMs } = await this.send(request, retryForMs);
-      const { token, retryInMs, watchKey: key } = answer;
+      const { result, leftMs } = await this.send(request, retryForMs);
+      const { token, retryInMs, watchKey: key } = result;
       if (retryInMs !== undefined) {
         await this.#waitForTurn(retryInMs, key);
       } else if (key === undefined || token === undefined) {
         this.end("QUORATE_LOCK_LOST", "held by another owner");
-        return answer;
+        return result;
       } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
         this.#extend(leftMs);
         this.#stopWatching();
@@ -210,13 +210,13 @@ export class Lease {
         inEmptyContext(() => this.#keepRenewed({ key, token })).catch((error: unknown) =>
           this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
         );
-        return answer;
+        return result;
       } else {
         // The grant has arrived with little or no time left. The next request renews the claim.
         lateGrants += 1;
       }
     }
-    const reason = `the cluster answers too slowly for a time to live of ${ttlMs} ms`;
+    const reason = `the cluster responds too slowly for a time to live of ${ttlMs} ms`;
     this.end("QUORATE_LOCK_LOST", reason);
     throw this.signal.reason;
   }
@@ -254,7 +254,7 @@ export class Lease {
     while (this.check()) {
       void this.#watch({ key, token });
       await this.#pauseUnlessCallDue(untilRenewalMs());
-      const { answer: isRenewed, leftMs } = await this.send((options) =>
+      const { result: isRenewed, leftMs } = await this.send((options) =>
         caller.call.locks.renew({ name, id, token }, options),
       );
       if (isRenewed) {

@@ -27,7 +27,7 @@ export type FinishedRun = {
   readonly owner: string;
   /** Read from the leader's clock. */
   readonly finishedAt: number;
-  readonly outcome: "succeeded" | "failed";
+  readonly status: "succeeded" | "failed";
 };
 
 /** A run that has started and not finished. */
@@ -175,13 +175,13 @@ export function finishRun(tables: Writable, input: FinishInput, { now }: Context
   const job = tables.lockJobs.get(name);
   const run = job?.running.find((each) => each.id === id);
   if (job === undefined || run === undefined) return;
-  const outcome = input.hasFailed === true ? "failed" : "succeeded";
+  const status = input.hasFailed === true ? "failed" : "succeeded";
   release(tables, { name: lockOfRun(name, run), id });
   tables.lockJobs.set(name, {
     ...job,
     running: job.running.filter((each) => each !== run),
     finishedRun: Math.max(job.finishedRun, run.number),
-    lastRun: { dueAt: run.dueAt, owner: run.owner, finishedAt: now, outcome },
+    lastRun: { dueAt: run.dueAt, owner: run.owner, finishedAt: now, status },
   });
 }
 

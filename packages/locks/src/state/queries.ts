@@ -109,7 +109,7 @@ function describeJob(
   context: Context,
 ): JobInfo {
   const { running, interrupted } = runsOf(tables, name, row);
-  const hasFailed = row.lastRun?.outcome === "failed";
+  const hasFailed = row.lastRun?.status === "failed";
   // A job that ends its process each time never finishes a run, and is often `running`.
   const wasInterrupted =
     interrupted.some(({ number }) => number > row.finishedRun) ||

@@ -6,10 +6,10 @@
 // 1. Submit. `submit` below passes the request to the leader's queue (leader/leader.ts).
 // 2. Run. In its next turn, the leader runs the queued requests in an engine (leader/pipeline.ts).
 //    Their writes are "pending": later calls see them, but queries do not.
-// 3. Seal. The effects and answers of those calls form an effect batch, which names its
+// 3. Seal. The effects and results of those calls form an effect batch, which names its
 //    predecessor. The leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
 // 4. Apply. Raft commits the batch, and `apply` below receives it. The leader confirms its pending
-//    writes, so that queries see them, and answers the callers. A follower copies the effects.
+//    writes, so that queries see them, and responds to the callers. A follower copies the effects.
 //
 // If a proposal fails or the leader changes, a pending batch may never commit. The leader then
 // drops all pending writes, which is called an undo. Every member skips a batch whose predecessor
@@ -30,7 +30,7 @@ import {
   QuorateError,
 } from "@quorate/contracts";
 import { type CallRequest, CallStart, type Place } from "@quorate/state/internal";
-import type { AnswersSize } from "./committed/answer-cache.ts";
+import type { ResultsSize } from "./committed/result-cache.ts";
 import { CommittedState } from "./committed/committed-state.ts";
 import { decodeEffectBatch } from "./format/effect-batch.ts";
 import { type BatchName, decodeEntry, type Fragment } from "./format/entries.ts";
@@ -87,8 +87,8 @@ export class CallLayer {
     return this.#leader?.blockedCalls ?? 0;
   }
 
-  get size(): AnswersSize {
-    return this.#committed.answers.size;
+  get size(): ResultsSize {
+    return this.#committed.results.size;
   }
 
   /** The name, the revision and the time of the last batch that was applied. */
@@ -146,13 +146,18 @@ export class CallLayer {
     this.#leader?.wake();
   }
 
-  /** Returns the committed answer to a call in this member's own session, if it is cached. */
+  /** Returns the committed result of a call in this member's own session, if it is cached. */
   committedResult({ requestId }: CallRequest): EncodedResult | undefined {
-    const session = requestId && this.#committed.answers.sessions.get(requestId.session);
+    const session = requestId && this.#committed.results.sessions.get(requestId.session);
     if (requestId === undefined || session?.opened.secret !== requestId.secret) return undefined;
-    const answer = session.answers.get(requestId.sequence);
-    if (answer?.outcome === undefined) return undefined;
-    return { index: answer.index, term: answer.term, outcome: answer.outcome, replayed: true };
+    const result = session.results.get(requestId.sequence);
+    if (result?.completion === undefined) return undefined;
+    return {
+      index: result.index,
+      term: result.term,
+      completion: result.completion,
+      replayed: true,
+    };
   }
 
   /** Notes that a call with an idempotency key begins now. */

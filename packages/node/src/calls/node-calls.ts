@@ -1,8 +1,8 @@
 // Connects the call layer to a Raft node. Requests enter in three ways:
 //
-//   call      a call of this member, retried until it is answered    callers/member-calls.ts
+//   call      a call of this member, retried until it completes      callers/member-calls.ts
 //   clients   a request of a client, tried once                      callers/client-requests.ts
-//   answer    the requests that a follower has forwarded             callers/forwarding.ts
+//   respond   to the requests that a follower has forwarded             callers/forwarding.ts
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -20,7 +20,7 @@ import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { ClientRequests } from "./callers/client-requests.ts";
 import {
-  answerForwarded,
+  handleForwarded,
   Forwarder,
   type MessageLimits,
   messageLimits,
@@ -87,7 +87,7 @@ export class NodeCalls {
     ending.addEventListener("abort", () => this.#close());
   }
 
-  /** Sends a call to the current leader, and retries it until it is answered or times out. */
+  /** Sends a call to the current leader, and retries it until it gets a response or times out. */
   call(call: Omit<CallRequest, "requestId">, options: MemberCallOptions): Promise<CallResult> {
     const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
@@ -107,10 +107,10 @@ export class NodeCalls {
     return this.#memberCalls.submit({ type: "keepSession" }, options);
   }
 
-  /** Answers the requests that another member has forwarded. Rejects if they are malformed. */
-  answer(message: Uint8Array): Promise<Uint8Array> {
+  /** Serves the requests that another member has forwarded. Rejects if they are malformed. */
+  respond(message: Uint8Array): Promise<Uint8Array> {
     const { id, layer } = this.#dependencies;
-    return answerForwarded(message, {
+    return handleForwarded(message, {
       node: this.#dependencies,
       layer,
       callers: this.#remoteCallers,

@@ -10,8 +10,8 @@ import {
   traceBytesOf,
 } from "@quorate/state/internal";
 
-/** A committed outcome, still as bytes. A provisional outcome has the index 0. */
-export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
+/** A committed completion, still as bytes. A provisional completion has the index 0. */
+export type EncodedResult = Place & { readonly completion: Uint8Array; readonly replayed: boolean };
 
 /**
  * One attempt of a request. It ends with one call of `onResult` or `onFailure`, unless it is

@@ -37,9 +37,9 @@ export async function migrate(migrator: Migrator, options: CallOptions): Promise
   let mayHaveEffect = false;
   const call: Migrator["call"] = async (slice, bounds) => {
     try {
-      const answer = await migrator.call(slice, bounds);
+      const result = await migrator.call(slice, bounds);
       mayHaveEffect = true;
-      return answer;
+      return result;
     } catch (error) {
       if (!isQuorateError(error) || error.outcome !== "none") mayHaveEffect = true;
       throw error;
@@ -105,8 +105,8 @@ async function runSlice(migrator: Migrator, step: Step, options: CallOptions): P
     await read(emptyQuery, options);
     if (isPending()) await requireOnAllMembers(member, step.name);
   }
-  const answer = await call({ path: migratePath, input: step.name }, options);
-  return (answer as { isDone: boolean }).isDone; // the answer of `migratePath`
+  const result = await call({ path: migratePath, input: step.name }, options);
+  return (result as { isDone: boolean }).isDone; // the result of `migratePath`
 }
 
 function isTemporary(error: unknown): error is QuorateError {
@@ -120,7 +120,7 @@ function isTemporary(error: unknown): error is QuorateError {
 
 /**
  * Throws `QUORATE_MIGRATION_BLOCKED` unless the release of every member has the step. Learners
- * count too, because they answer queries and may become voters.
+ * count too, because they serve queries and may become voters.
  */
 async function requireOnAllMembers(member: Member, step: string): Promise<void> {
   const { voters, learners, outgoing = [] } = member.raft.currentStatus().configuration;
@@ -145,7 +145,7 @@ function blocked(details: { step: string; lacking: NodeId[]; silent: NodeId[] })
   const { step, lacking, silent } = details;
   const reasons = [
     ...lacking.map((id) => `the release of ${id} lacks it`),
-    ...silent.map((id) => `${id} does not answer`),
+    ...silent.map((id) => `${id} does not respond`),
   ];
   const message = `the breaking migration ${step} needs every member, but ${reasons.join(", ")}`;
   const hint = "deploy the release to every member, remove those that will not return, and migrate";

@@ -10,7 +10,7 @@ import type { Member } from "./member.ts";
 type Confirmed = { readonly index: number };
 
 const MAX_STEP_MS = 200;
-/** A pause, a question and a read take one step each. A further step remains for the caller. */
+/** A pause, a request and a read take one step each. A further step remains for the caller. */
 const STEPS = 4;
 
 /**
@@ -51,8 +51,8 @@ async function readIfBlocked(
 ): Promise<Confirmed | undefined> {
   const { leaderId } = raft.currentStatus();
   if (leaderId === undefined || leaderId === id) return undefined;
-  const question = Uint8Array.of(callTypes.leaderReport);
-  const report = await peers.call(leaderId, question, bounds).catch(() => undefined);
+  const request = Uint8Array.of(callTypes.leaderReport);
+  const report = await peers.call(leaderId, request, bounds).catch(() => undefined);
   if (report !== undefined) return undefined;
   return raft.query(emptyQuery, { forward: true }).catch(() => undefined);
 }

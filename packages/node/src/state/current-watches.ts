@@ -67,8 +67,8 @@ export class CurrentWatches {
    * Starts a watch, and returns the function that ends it. The watcher is never called
    * synchronously.
    *
-   * The first answer includes every write that was acknowledged before this call. So it is not
-   * older than any earlier answer of another member.
+   * The first result includes every write that was acknowledged before this call. So it is not
+   * older than any earlier result of another member.
    *
    * The watch ends with `QUORATE_STALE_TOO_OLD` when its patience is used up. It also ends with the
    * error of its query, or with the error that stopped the member.
@@ -127,10 +127,10 @@ export class CurrentWatches {
     const onError = (error: unknown): void => this.#fail(watch, error);
     // The state's index may be lower than the confirmed index, because the state does not see
     // entries without a command.
-    const onAnswer = (answer: unknown, index: number): void =>
-      watch.watcher.onAnswer(answer, Math.max(index, confirmedIndex));
+    const onResult = (result: unknown, index: number): void =>
+      watch.watcher.onResult(result, Math.max(index, confirmedIndex));
     try {
-      watch.stop = this.#parts.machine.watch(watch.call, { onAnswer, onError });
+      watch.stop = this.#parts.machine.watch(watch.call, { onResult, onError });
     } catch (error) {
       onError(error);
     }

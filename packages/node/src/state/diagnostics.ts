@@ -20,7 +20,7 @@ type Observed = {
   readonly divergence: Condition | undefined;
   readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
   readonly database: Engine | undefined;
-  size(): Readonly<Record<"keys" | "bytes" | "sessions" | "answerBytes", number>>;
+  size(): Readonly<Record<"keys" | "bytes" | "sessions" | "resultBytes", number>>;
   reachedLimit(): keyof StateLimits | undefined;
   jobs(): readonly Job[];
 };
@@ -72,18 +72,18 @@ function stateMetrics(machine: Observed): MetricTable {
       () => Array.from(machine.effects, ([command, { runs }]) => [{ command }, runs]),
     ],
     quorate_effect_bytes_total: [
-      "Size of the writes and answers of those runs",
+      "Size of the writes and results of those runs",
       () => Array.from(machine.effects, ([command, { sizeBytes }]) => [{ command }, sizeBytes]),
     ],
     quorate_sessions: ["Open sessions", () => machine.size().sessions],
     quorate_sessions_limit: ["The quota of sessions", () => machine.limits.maxSessions],
-    quorate_answers_bytes: [
-      "Size of the answers that are kept for retried calls",
-      () => machine.size().answerBytes,
+    quorate_results_bytes: [
+      "Size of the results that are kept for retried calls",
+      () => machine.size().resultBytes,
     ],
-    quorate_answers_limit_bytes: [
-      "The quota of those answers",
-      () => machine.limits.maxAnswerBytes,
+    quorate_results_limit_bytes: [
+      "The quota of those results",
+      () => machine.limits.maxResultBytes,
     ],
   };
 }

@@ -1,7 +1,7 @@
 // Stops a member whose records differ from those of a majority.
 //
 // A follower notices that its hash differs from the leader's, but either of the two may be wrong.
-// So it asks all voters for their hashes at one revision. The question has its own hash, so that a
+// So it asks all voters for their hashes at one revision. The request has its own hash, so that a
 // wrong leader learns of the difference, and asks too. A member stops only itself.
 
 import { QuorateError } from "@quorate/contracts";
@@ -35,9 +35,9 @@ export class DivergenceCheck {
   }
 
   /** Responds with this member's hash at the revision of a sample, or with null. */
-  answer(question: Uint8Array): Uint8Array {
+  respond(request: Uint8Array): Uint8Array {
     // `decodeJson` validates the value.
-    const sample = decodeJson(question.subarray(1), sampleSchema) as Sample | undefined;
+    const sample = decodeJson(request.subarray(1), sampleSchema) as Sample | undefined;
     const hash = sample && this.#member.machine.tables.hashAt(sample.revision);
     if (hash !== undefined && hash !== sample?.hash) void this.#run();
     return encodeJson(hash ?? null);
@@ -62,9 +62,9 @@ export class DivergenceCheck {
     const { id, raft, peers, machine } = this.#member;
     const { voters } = raft.currentStatus().configuration;
     const others = voters.filter((voter) => voter !== id);
-    const question = { type: callTypes.stateHash, about: sample, timeoutMs: TIMEOUT_MS };
+    const request = { type: callTypes.stateHash, about: sample, timeoutMs: TIMEOUT_MS };
     const hashes = await Promise.all(
-      others.map((to) => ask<string>(peers, { ...question, to, expected: schema.text })),
+      others.map((to) => ask<string>(peers, { ...request, to, expected: schema.text })),
     );
     // A snapshot may have replaced the state meanwhile.
     if (machine.tables.hashAt(sample.revision) !== sample.hash) return;

@@ -108,7 +108,7 @@ export class LeaderReports {
   }
 
   /** Responds to `request` of another node. */
-  answer(): Uint8Array {
+  respond(): Uint8Array {
     return encodeJson(this.#ownReport());
   }
 

@@ -25,7 +25,7 @@ import {
   Watches,
 } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";
-import type { AnswersSize } from "../calls/committed/answer-cache.ts";
+import type { ResultsSize } from "../calls/committed/result-cache.ts";
 import type { TimeLimit } from "../calls/poison-guard/time-limit.ts";
 import { HangNotices } from "../calls/poison-guard/hang-notices.ts";
 import { LongWork } from "../worker/long-work.ts";
@@ -51,14 +51,14 @@ export type ReplicatedStateParts = {
 };
 
 /** The size of a state. */
-export type StateSize = AnswersSize & {
+export type StateSize = ResultsSize & {
   /** The number of keys in all tables. */
   readonly keys: number;
   /** The memory of all records, which `maxStateBytes` limits. */
   readonly bytes: number;
 };
 
-/** The runs of one command on this member, and the size of their writes and answers. */
+/** The runs of one command on this member, and the size of their writes and results. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
 /** One member's copy of the state: its records, sessions, limits and watches. */
@@ -174,7 +174,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     };
   }
 
-  /** Returns undefined for each entry, because the call layer answers the callers itself. */
+  /** Returns undefined for each entry, because the call layer responds to the callers itself. */
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
     if (this.#isInUserCode) return this.#applyLater(entries);
     const results = entries.map(() => undefined);
@@ -190,7 +190,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /**
-   * Answers a query. Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_INPUT_INVALID/notPlainData`, or
+   * Serves a query. Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_INPUT_INVALID/notPlainData`, or
    * its own error.
    */
   query(call: Call): unknown {
@@ -222,7 +222,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /**
-   * Answers a query now and whenever its answer changes. Returns a function that ends the watch.
+   * Serves a query now and whenever its result changes. Returns a function that ends the watch.
    */
   watch(call: Call, watcher: Watcher): () => void {
     return this.#watches.add(call, watcher);
@@ -235,7 +235,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return combined.toString(16).padStart(16, "0");
   }
 
-  /** Returns the first jobs by name, or no jobs while this member cannot answer queries. */
+  /** Returns the first jobs by name, or no jobs while this member cannot serve queries. */
   jobs(): readonly Job[] {
     const canRead = !this.#isRestoring && this.outdated === undefined;
     if (this.nameOfLocks === undefined || !canRead) return [];
@@ -247,9 +247,9 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   }
 
   /** Returns the limit that makes this member reject writes while it leads, if any. */
-  reachedLimit(): "maxStateBytes" | "maxAnswerBytes" | undefined {
+  reachedLimit(): "maxStateBytes" | "maxResultBytes" | undefined {
     if (this.tables.isFull) return "maxStateBytes";
-    return this.layer.size.answerBytes >= this.limits.maxAnswerBytes ? "maxAnswerBytes" : undefined;
+    return this.layer.size.resultBytes >= this.limits.maxResultBytes ? "maxResultBytes" : undefined;
   }
 
   /** Ends the timers of the watches. */

@@ -1,4 +1,4 @@
-// Presents a watch as an async iterable. A slow reader misses answers, but never the latest answer.
+// Presents a watch as an async iterable. A slow reader misses results, but never the latest result.
 
 import { isQuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
@@ -20,8 +20,8 @@ type Shared = {
 };
 
 /**
- * Returns the function that watches a query. A watch yields the present answer, and then every
- * answer that differs. It throws the errors of `CurrentWatches.add`, and the reason of its signal
+ * Returns the function that watches a query. A watch yields the present result, and then every
+ * result that differs. It throws the errors of `CurrentWatches.add`, and the reason of its signal
  * if that reason is a `QuorateError`.
  */
 export function queryWatcher(
@@ -44,11 +44,11 @@ async function* watchQuery(
   let latest: unknown;
   let ending: { readonly error: unknown } | "aborted" | undefined;
   let news = Promise.withResolvers<void>();
-  const onAnswer = (answer: unknown): void => {
-    latest = answer;
+  const onResult = (result: unknown): void => {
+    latest = result;
     news.resolve();
   };
-  // Releases everything at once, because the reader may never ask for the next answer.
+  // Releases everything at once, because the reader may never ask for the next result.
   const end = (how: NonNullable<typeof ending>): void => {
     ending ??= how;
     stop();
@@ -61,7 +61,7 @@ async function* watchQuery(
     end(isQuorateError(reason) ? { error: reason } : "aborted");
   };
   const patience = { startMs: timeoutMs ?? DEFAULT_TIMEOUT_MS, outageMs: timeoutMs };
-  const stop = watches.add(call, { onAnswer, onError: (error) => end({ error }) }, patience);
+  const stop = watches.add(call, { onResult, onError: (error) => end({ error }) }, patience);
   open.add(onAbort);
   signal?.addEventListener("abort", onAbort);
   if (closing.aborted || signal?.aborted === true) onAbort();

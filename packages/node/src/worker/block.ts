@@ -90,7 +90,7 @@ export class Block {
 }
 
 const hints = {
-  read: "add an index or read fewer rows: a member answers no other request during a read",
+  read: "add an index or read fewer rows: a member serves no other request during a read",
   write:
     "split the write, or give its call a timeoutMs that suffices: all other writes wait for it",
   command: "look for an endless loop in the command, or split its work into several calls",

@@ -100,7 +100,7 @@ export type ApplicationMethods = {
   readonly install: (snapshot: StoredSnapshot) => Promise<void>;
   /** All commands up to this index precede this message. It follows a report of a new index. */
   readonly sentUpTo: (index: number) => void;
-  readonly answerPeer: (data: Uint8Array) => Promise<Uint8Array>;
+  readonly handlePeerCall: (data: Uint8Array) => Promise<Uint8Array>;
   readonly report: (report: Report) => void;
   readonly event: (timed: TimedEvent) => void;
   readonly election: (election: ElectionCompleted) => void;

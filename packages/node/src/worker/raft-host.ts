@@ -121,7 +121,7 @@ export class RaftHost {
       forwardsChanges: true,
       clock,
       wallClock,
-      onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)),
+      onCall: (data) => channel.call("handlePeerCall", withOwnBuffer(data)),
       onEvent: ({ type }) => {
         if (type === "failed") this.#stopTimers();
       },
@@ -151,7 +151,7 @@ export class RaftHost {
     this.#machine.expectReads();
     const queried = await this.#raft.query(undefined, options);
     if (needsLeader[queried.consistency] || options.maxAgeMs === undefined) return queried;
-    // The caller may show the age of the status beside its answer.
+    // The caller may show the age of the status beside its result.
     this.#running?.reporter.report();
     const { stateAgeMs = 0 } = this.#raft.currentStatus();
     return { ...queried, contactAtMs: this.#parts.clock.now() - stateAgeMs };

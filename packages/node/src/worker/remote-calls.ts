@@ -62,7 +62,7 @@ export class RemoteCalls {
       return this.#askWorker(query, options);
     }
     const { index, term } = replica.last;
-    return { answer: replica.query(query), index, term, consistency };
+    return { result: replica.query(query), index, term, consistency };
   }
 
   async #askWorker(query: Call, options: QueryOptions): Promise<Queried<unknown>> {
@@ -79,7 +79,7 @@ export class RemoteCalls {
       startMs,
       options,
       outcome: "none",
-      finish: () => this.#answer(query, confirmed, options),
+      finish: () => this.#respond(query, confirmed, options),
       timeout: (timeoutMs) =>
         readTimeout(id(), { timeoutMs, minIndex, lastApplied: replica.last.index }),
     });
@@ -89,17 +89,17 @@ export class RemoteCalls {
    * The worker has confirmed the read after it began, with a majority or under its lease. So that
    * state and every later one are valid for it, however late the query runs.
    */
-  #answer(query: Call, confirmed: Confirmed, options: QueryOptions): Queried<unknown> {
+  #respond(query: Call, confirmed: Confirmed, options: QueryOptions): Queried<unknown> {
     const { id, replica, clock } = this.#parts;
     const { consistency, contactAtMs } = confirmed;
     const { maxAgeMs = Infinity } = options;
     replica.advanceTo(confirmed);
-    const answer = replica.query(query);
+    const result = replica.query(query);
     // This thread may have been blocked since the worker checked the age.
     const ageMs = contactAtMs === undefined ? 0 : clock.now() - contactAtMs;
     if (ageMs > maxAgeMs) throw tooOld(id(), { ageMs, maxAgeMs });
     const { index, term } = replica.last;
-    return { answer, index, term, consistency };
+    return { result, index, term, consistency };
   }
 
   #whenApplied<Value>(call: Decided<Value>): Value | Promise<Value> {

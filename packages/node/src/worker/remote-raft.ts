@@ -232,7 +232,7 @@ export class RemoteRaft implements StateRaft {
       persist: (position) => this.#replica.persist(position),
       install: (snapshot) => this.#replica.install(snapshot),
       sentUpTo: (index) => this.#replica.add({ run: () => this.#mirror.onApplied(index) }),
-      answerPeer: (data) => this.#setup.onCall(data).then(withOwnBuffer),
+      handlePeerCall: (data) => this.#setup.onCall(data).then(withOwnBuffer),
       report: (report) => {
         this.#activeTime.onContact();
         this.#setup.monitor.adopt(report.readings);

@@ -77,7 +77,9 @@ export class Reporter extends NodeMonitor {
     return { hasEvents };
   }
 
-  /** Called when the application has answered a ping, which shows that it reads its messages. */
+  /**
+   * Called when the application has responded to a ping, which shows that it reads its messages.
+   */
   onPong(): void {
     this.#unread = { events: 0, reports: 0 };
     const wasBlocked = this.#clock.now() - this.#reportedAtMs > this.timing.heartbeatMs;

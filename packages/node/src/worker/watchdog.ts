@@ -113,8 +113,8 @@ export class Watchdog {
   }
 
   /**
-   * The target has just answered a notice. So its application is not blocked, and it will not run
-   * the write that blocks this member.
+   * The target has just responded to a notice. So its application is not blocked, and it will not
+   * run the write that blocks this member.
    */
   #transferTo(voter: NodeId): void {
     const { raft } = this.#parts;

@@ -8,7 +8,7 @@ type Naming = (session: CallerSession, amount: number) => CallIdentity;
 
 /** Each digit of the sum counts the effects of one call. */
 const amounts = [1, 10, 100];
-const answers = [1, 11, 111];
+const results = [1, 11, 111];
 const limits = { keyWindowMs: 1000 };
 const KEYS_GONE_MS = 3000;
 
@@ -21,8 +21,8 @@ describe.each<[string, Naming]>([
     test("get their first results", async () => {
       const { log, leader, follower, first, sendAll } = await pending(naming, committed);
       const retried = await sendAll(leader);
-      expect(answersOf(first)).toEqual(answers.slice(0, committed));
-      expect(answersOf(retried.slice(committed))).toEqual([]);
+      expect(resultsOf(first)).toEqual(results.slice(0, committed));
+      expect(resultsOf(retried.slice(committed))).toEqual([]);
       await log.commitAll();
       expect(retried).toEqual(
         first.map(({ result }) => ({ result: { ...result, replayed: true } })),
@@ -39,7 +39,7 @@ describe.each<[string, Naming]>([
         await log.commitAll();
         const retried = await sendAll(leader);
         await log.commitAll();
-        expect(answersOf(retried)).toHaveLength(3);
+        expect(resultsOf(retried)).toHaveLength(3);
         expect([leader.read(), follower.read()]).toEqual([111, 111]);
       },
     );
@@ -50,7 +50,7 @@ describe.each<[string, Naming]>([
       const retried = await sendAll(leader);
       await log.commit(late);
       await log.commitAll();
-      expect(answersOf(retried)).toEqual(answers);
+      expect(resultsOf(retried)).toEqual(results);
       expect([leader.read(), follower.read()]).toEqual([111, 111]);
     });
 
@@ -60,7 +60,7 @@ describe.each<[string, Naming]>([
       await log.elect(follower);
       const retried = await sendAll(follower);
       await log.commitAll();
-      expect(answersOf(retried)).toEqual(answers);
+      expect(resultsOf(retried)).toEqual(results);
       expect([leader.read(), follower.read()]).toEqual([111, 111]);
     });
 
@@ -72,7 +72,7 @@ describe.each<[string, Naming]>([
       await log.elect(restored);
       const retried = await sendAll(restored);
       await log.commitAll();
-      expect(answersOf(retried)).toEqual(answers);
+      expect(resultsOf(retried)).toEqual(results);
       expect(restored.read()).toBe(111);
     });
   });
@@ -107,7 +107,7 @@ describe.each([
     const opened = await leader.submit({ type: "openSession" });
     await sendOthers(leader, behind);
     const next = await leader.openSession();
-    expect(opened.result).toMatchObject({ answer: { session: 2 } });
+    expect(opened.result).toMatchObject({ value: { session: 2 } });
     expect(next.next()).toMatchObject({ session: 3 });
   });
 
@@ -118,14 +118,14 @@ describe.each([
     expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
   });
 
-  test("a key gives its answer to a number, which keeps it after the key has expired", async () => {
+  test("a key gives its result of a number, which keeps it after the key has expired", async () => {
     const { log, leader, session } = await started(before);
     const name = { requestId: session.next(), key: "k" };
     await leader.send(add(1), { key: "k" });
     await sendOthers(leader, behind);
     await leader.call(add(1), name);
     await log.pass(KEYS_GONE_MS);
-    expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
+    expect(await leader.call(add(1), name)).toMatchObject({ value: 1, replayed: true });
   });
 
   test("a rejection is replayed, although the call could succeed now", async () => {
@@ -175,6 +175,6 @@ async function pending(naming: Naming, committed: number) {
   return { log, leader, follower, first, sendAll };
 }
 
-function answersOf(attempts: readonly Attempt[]): unknown[] {
-  return attempts.flatMap(({ result }) => (result?.type === "answered" ? [result.answer] : []));
+function resultsOf(attempts: readonly Attempt[]): unknown[] {
+  return attempts.flatMap(({ result }) => (result?.type === "ok" ? [result.value] : []));
 }

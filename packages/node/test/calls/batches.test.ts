@@ -18,7 +18,7 @@ test("calls that arrive while two batches are in flight share the next entry", a
   await log.commitAll();
   expect(log.entries.length - entriesBefore).toBe(3);
   expect(calls.map(({ result }) => result)).toMatchObject(
-    calls.map((_, at) => ({ answer: at + 1 })),
+    calls.map((_, at) => ({ value: at + 1 })),
   );
   expect(follower.read()).toBe(10);
 });
@@ -44,7 +44,7 @@ test("a batch is skipped even if it commits before the leader learns of the reje
   await log.commit();
   await log.reject("none", rejected);
   expect(second).toMatchObject({ error: { code: "QUORATE_PROPOSAL_DROPPED" } });
-  expect(await leader.call(add(100))).toMatchObject({ answer: 100 });
+  expect(await leader.call(add(100))).toMatchObject({ value: 100 });
 });
 
 test("a batch that timed out cannot stand in for its replacement", async () => {
@@ -82,12 +82,12 @@ test("the outcome is unknown after an undo, because the next leader may commit t
   expect([leader.read(), follower.read()]).toEqual([1, 1]);
 });
 
-test("a batch that commits after its leader has stepped down is still answered", async () => {
+test("a batch that commits after its leader has stepped down still gets a response", async () => {
   const { log, leader, follower } = await started();
   const call = await leader.send(add(1));
   await log.elect(follower);
   await log.commitAll();
-  expect(call).toMatchObject({ result: { answer: 1 } });
+  expect(call).toMatchObject({ result: { value: 1 } });
 });
 
 test("a query on the leader never sees a pending write", async () => {
@@ -99,14 +99,14 @@ test("a query on the leader never sees a pending write", async () => {
   expect(leader.read()).toBe(1);
 });
 
-test("a commit keeps the newer pending writes and answers", async () => {
+test("a commit keeps the newer pending writes and results", async () => {
   const { log, leader } = await started();
   await leader.send(add(1));
   await leader.send(add(10), { key: "second" });
   await log.commit();
   const retried = await leader.send(add(10), { key: "second" });
-  expect(await leader.call(add(100))).toMatchObject({ answer: 111 });
-  expect(retried.result).toMatchObject({ answer: 11, replayed: true });
+  expect(await leader.call(add(100))).toMatchObject({ value: 111 });
+  expect(retried.result).toMatchObject({ value: 11, replayed: true });
 });
 
 test("after a failed proposal, the leader continues from the committed state", async () => {
@@ -117,7 +117,7 @@ test("after a failed proposal, the leader continues from the committed state", a
   const proposals = [log.take(), log.take()];
   for (const proposal of proposals) await log.reject("none", proposal);
   await log.commitAll();
-  expect(unsealed.result).toMatchObject({ answer: 100 });
+  expect(unsealed.result).toMatchObject({ value: 100 });
 });
 
 test("a new leader runs nothing until the batches of earlier terms are decided", async () => {
@@ -127,7 +127,7 @@ test("a new leader runs nothing until the batches of earlier terms are decided",
   const call = await follower.send(add(10));
   expect(log.proposals, "the old batch and the barrier").toHaveLength(2);
   await log.commitAll();
-  expect(call.result).toMatchObject({ answer: 11 });
+  expect(call.result).toMatchObject({ value: 11 });
 });
 
 test("a batch that enters the log in a later term than its own is skipped", async () => {
@@ -146,7 +146,7 @@ test("calls fail without effect while the leader cannot propose, and then run ag
   const call = await follower.send(add(1));
   await log.reject("unknown");
   expect(call).toMatchObject({ error: { outcome: "none" } });
-  expect(await follower.call(add(1))).toMatchObject({ answer: 1 });
+  expect(await follower.call(add(1))).toMatchObject({ value: 1 });
 });
 
 test("a large batch travels in a window of fragments, and takes effect with the last", async () => {
@@ -186,7 +186,7 @@ test("foreign bytes in the log are ignored, but an entry of a later Quorate stop
   const { log, leader } = await started();
   await log.append(new TextEncoder().encode("hello"));
   await log.append(new Uint8Array(0));
-  expect(await leader.call(add(1))).toMatchObject({ answer: 1 });
+  expect(await leader.call(add(1))).toMatchObject({ value: 1 });
   await expect(log.append(Uint8Array.of(0x3f))).rejects.toMatchObject({
     code: "QUORATE_VERSION_MISMATCH",
     details: { reason: "log" },
@@ -200,5 +200,5 @@ test("a full queue still takes the acknowledgements of a session", async () => {
   for (let count = 0; count < 20; count += 1) await leader.send(add(1));
   const acknowledgement = await leader.submit(session.keepRequest());
   await log.commitAll();
-  expect(acknowledgement).toMatchObject({ result: { type: "answered" } });
+  expect(acknowledgement).toMatchObject({ result: { type: "ok" } });
 });

@@ -1,6 +1,6 @@
 // The call layer as a state machine: its role, what it reports, and how it applies entries.
 import { defineState } from "@quorate/state";
-import { decodeOutcome } from "@quorate/state/internal";
+import { decodeCompletion } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { encodeEntry, restoreCommand } from "../../src/calls/format/entries.ts";
 import { task } from "../support/scripted-caller.ts";
@@ -70,7 +70,7 @@ test("blocked calls are counted until their engine wakes the leader", async () =
   expect(tape.committed).toEqual([1]);
 });
 
-test("a follower finds a committed answer only by its session, secret and number", async () => {
+test("a follower finds a committed result only by its session, secret and number", async () => {
   const log = new ScriptedLog();
   const { layer } = log.add();
   const leader = await log.addLeader();
@@ -79,7 +79,7 @@ test("a follower finds a committed answer only by its session, secret and number
   await leader.call(add(5), { requestId });
   const found = layer.committedResult({ ...task, requestId });
   expect(found).toMatchObject({ index: 3, term: 1, replayed: true });
-  expect(found && decodeOutcome(found.outcome)).toEqual({ type: "answered", answer: 5 });
+  expect(found && decodeCompletion(found.completion)).toEqual({ type: "ok", value: 5 });
   for (const other of [{ session: 2 }, { secret: "guessed" }, { sequence: 2 }]) {
     expect(
       layer.committedResult({ ...task, requestId: { ...requestId, ...other } }),
@@ -123,7 +123,7 @@ test("a leader continues from a batch that commits after it was given up", async
   // This batch lacks the write of the late one, so no further call may build on it.
   await leader.send(add(10));
   await log.commit(late);
-  expect(await leader.call(add(100))).toMatchObject({ answer: 101 });
+  expect(await leader.call(add(100))).toMatchObject({ value: 101 });
 });
 
 test("a leader drops the writes of its own batch if that batch is skipped", async () => {
@@ -131,10 +131,10 @@ test("a leader drops the writes of its own batch if that batch is skipped", asyn
   const leader = await log.addLeader();
   await leader.send(add(1));
   await log.commit({ ...log.take(), term: 2 });
-  expect(await leader.call(add(10))).toMatchObject({ answer: 10 });
+  expect(await leader.call(add(10))).toMatchObject({ value: 10 });
 });
 
-test("a former leader answers a caller only when a slow engine has applied the batch", async () => {
+test("a former leader responds to a caller only when a slow engine has applied the batch", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader({ moreEngines: [new Tape()] });
   const attempt = await leader.submit(toTape(1));

@@ -25,7 +25,7 @@ async function nearEndOfWindow() {
 
 const isCall = ({ type }: Message) => type === "callRequest";
 
-test("a retry that arrives shortly after the window gets the first answer", async () => {
+test("a retry that arrives shortly after the window gets the first result", async () => {
   const { cluster, follower, loseFor } = await nearEndOfWindow();
   const retry = follower.call.counters.add(hit, keyed);
   await loseFor(1000, isCall);

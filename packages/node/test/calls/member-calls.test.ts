@@ -10,7 +10,7 @@ import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
 let cluster = new Cluster();
 
-/** `add` answers with a string of the length `by`. */
+/** `add` responds with a string of the length `by`. */
 const wordy = defineState({
   ...counters,
   commands: { add: (_tables, { by }: typeof hit) => "x".repeat(by) },
@@ -48,13 +48,13 @@ test("the calls of one turn share one message and one entry", async () => {
   const { lastIndex } = leader.raft.currentStatus();
   const calls = Array.from({ length: 100 }, () => follower.call.counters.add(hit));
   await Promise.resolve();
-  const answers = await cluster.settle(Promise.all(calls));
-  expect(answers).toEqual(calls.map((_, at) => at + 1));
+  const results = await cluster.settle(Promise.all(calls));
+  expect(results).toEqual(calls.map((_, at) => at + 1));
   expect(requests).toHaveLength(1);
   expect(leader.raft.currentStatus().lastIndex).toBe(lastIndex + 1);
 });
 
-test("answers that are too large for a message reach a follower's callers through the log", async () => {
+test("results that are too large for a message reach a follower's callers through the log", async () => {
   const { follower } = await started(wordy);
   let largest = 0;
   cluster.onSend = (message) => {
@@ -63,8 +63,8 @@ test("answers that are too large for a message reach a follower's callers throug
   const calls = [3_000_000, 20_000, 20_000].map((by) =>
     follower.call.counters.add({ name: "", by }),
   );
-  const answers: unknown[] = await cluster.settle(Promise.all(calls));
-  expect(answers.map((answer) => String(answer).length)).toEqual([3_000_000, 20_000, 20_000]);
+  const results: unknown[] = await cluster.settle(Promise.all(calls));
+  expect(results.map((result) => String(result).length)).toEqual([3_000_000, 20_000, 20_000]);
   expect(largest).toBeLessThan(40_000);
 });
 
@@ -81,7 +81,7 @@ test.each([
   expect(await cluster.settle(Promise.all(calls))).toContain(128);
 });
 
-test("large forwarded answers need no response that is too large for the transport", async () => {
+test("large forwarded results need no response that is too large for the transport", async () => {
   const { follower } = await started(wordy, { limits: { maxCommandBytes: 4096 } });
   let largest = 0;
   cluster.onSend = (message) => {
@@ -94,11 +94,11 @@ test("large forwarded answers need no response that is too large for the transpo
   expect(largest).toBeLessThanOrEqual(4096);
 });
 
-test("an idle member acknowledges large answers, so that they do not fill the memory", async () => {
+test("an idle member acknowledges large results, so that they do not fill the memory", async () => {
   const { leader, follower } = await started(wordy);
   await cluster.settle(follower.call.counters.add({ name: "", by: 100_000 }));
   await cluster.clock.run(1500);
-  expect(leader.machine.size().answerBytes).toBe(0);
+  expect(leader.machine.size().resultBytes).toBe(0);
 });
 
 test("a new command is retried until a leader has it", async () => {
@@ -124,7 +124,7 @@ test("a call that is retried in an ended session has an unknown outcome", async 
   await cluster.clock.run(100);
   cluster.isLost = ({ from, to }) => to === follower.id || from === follower.id;
   await cluster.clock.run(4000);
-  // The follower receives the answer to its retried call before it receives the log.
+  // The follower receives the result of its retried call before it receives the log.
   cluster.isLost = ({ type, to }) => to === follower.id && type === "appendRequest";
   expect(await cluster.settle(call)).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
@@ -144,8 +144,8 @@ test("a transfer of leadership under load leaves no call of a client with an unk
     });
   });
   expect(await cluster.settle(ends)).toMatchObject([
-    { value: { result: { answer: 1 } } },
-    { value: { result: { answer: 2 } } },
+    { value: { result: { value: 1 } } },
+    { value: { result: { value: 2 } } },
     { reason: { outcome: "none" } },
     { value: { leaderId: follower.id } },
   ]);
@@ -175,7 +175,7 @@ test("the calls of a bundle end independently, and an unknown command delays no 
   const ends: unknown[] = [];
   for (const call of calls) {
     call.then(
-      (answer) => ends.push(answer),
+      (result) => ends.push(result),
       (error: unknown) => ends.push(codeOf(error)),
     );
   }
@@ -211,13 +211,13 @@ test("a retry takes effect although its leader hands over between its start and 
   expect(cluster.leader).toBe(follower.id);
 });
 
-test("the calls of a bundle with large answers all end, in several batches", async () => {
+test("the calls of a bundle with large results all end, in several batches", async () => {
   const { leader } = await started(wordy);
   const calls = Array.from({ length: 8 }, () =>
     leader.call.counters.add({ name: "", by: 900_000 }),
   );
-  const answers: unknown[] = await cluster.settle(Promise.all(calls));
-  expect(answers.map((answer) => String(answer).length)).toEqual(calls.map(() => 900_000));
+  const results: unknown[] = await cluster.settle(Promise.all(calls));
+  expect(results.map((result) => String(result).length)).toEqual(calls.map(() => 900_000));
 });
 
 test("a leader ends its turn between the slow calls of a bundle, and keeps their order", async () => {
@@ -257,7 +257,7 @@ test("a call that is aborted while its command runs has the outcome unknown", as
   expect(await cluster.settle(leader.call.counters.add(hit))).toBe(2);
 });
 
-test("a member rejects calls while its unanswered calls exceed their memory limit", async () => {
+test("a member rejects calls while its pending calls exceed their memory limit", async () => {
   const { follower } = await started(wordy, { limits: { maxUncommittedBytes: 2 * 1024 * 1024 } });
   const call = () => follower.call.counters.add({ name: "x".repeat(1_000_000), by: 0 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 12 }, call)));
@@ -266,15 +266,15 @@ test("a member rejects calls while its unanswered calls exceed their memory limi
   expect(await cluster.settle(call())).toBe("");
 });
 
-test("calls that were rejected by a full cache acknowledge the answers that fill it", async () => {
-  const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
+test("calls that were rejected by a full cache acknowledge the results that fill it", async () => {
+  const { follower } = await started(wordy, { stateLimits: { maxResultBytes: 25_000 } });
   const call = () => follower.call.counters.add({ name: "", by: 10_000 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 10 }, call)));
   expect(ends.filter(({ status }) => status === "rejected")).toEqual([]);
 });
 
-test("the oldest call of a session runs even if later answers fill the cache", async () => {
-  const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
+test("the oldest call of a session runs even if later results fill the cache", async () => {
+  const { follower } = await started(wordy, { stateLimits: { maxResultBytes: 25_000 } });
   cluster.isLost = ({ type }) => type === "callRequest";
   const oldest = follower.call.counters.add({ name: "", by: 1 });
   await cluster.clock.run(5);
@@ -302,5 +302,5 @@ test("an idle member repeats its acknowledgement until a leader has it", async (
   await cluster.clock.run(7000);
   cluster.isLost = () => false;
   await cluster.clock.run(9000);
-  expect(leader.machine.size().answerBytes).toBe(0);
+  expect(leader.machine.size().resultBytes).toBe(0);
 });

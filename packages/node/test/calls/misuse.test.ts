@@ -1,6 +1,6 @@
 // Commands that misuse their node, or return malformed rejections.
 import { defineState, rejection } from "@quorate/state";
-import { answerOf, encodeCall } from "@quorate/state/internal";
+import { unwrap, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
@@ -68,7 +68,7 @@ test("a command that reads through its node sees no commit while it runs", async
   const call = (): void => {
     const input = { name: String(1000 + calls.length), by: 1 };
     const proposal = leader.runRequest(encodeCall({ path: "counters.add", input }));
-    calls.push(proposal.then(({ result }) => answerOf(result)));
+    calls.push(proposal.then(({ result }) => unwrap(result)));
   };
   const callLater = (): void => {
     call();

@@ -164,13 +164,13 @@ test("a former leader rejects a forwarded request, and names the leader", async 
     writer.values(callTypes.requests, status.term, "b");
     writer.block(request);
   });
-  const response = new Decoder(await calls.answer(message));
+  const response = new Decoder(await calls.respond(message));
   response.byte(); // the kind of the reply
   expect(() => decodeResult(response.block())).toThrow("a is not the leader of term 2; b is");
 });
 
 test("a malformed message gets an empty response", async () => {
-  const handlers = { [callTypes.requests]: (data: Uint8Array) => started().calls.answer(data) };
+  const handlers = { [callTypes.requests]: (data: Uint8Array) => started().calls.respond(data) };
   expect(await dispatchCall(Uint8Array.of(callTypes.requests), handlers)).toEqual(
     new Uint8Array(0),
   );

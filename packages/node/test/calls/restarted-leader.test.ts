@@ -34,7 +34,7 @@ async function duplicated(send: (follower: Node) => Promise<unknown>, disk: "kep
   await cluster.clock.run(20);
   await cluster.node(leader).close();
   if (disk === "lost") cluster.loseDisk(leader);
-  // An election would answer a command. But a new disk admits no call before it has a leader.
+  // An election would complete a command. But a new disk admits no call before it has a leader.
   cluster.isLost = ({ type }) => disk === "kept" && /vote/i.test(type);
   await cluster.start(leader);
   await cluster.clock.run(disk === "kept" ? 20 : 2_000);

@@ -15,7 +15,7 @@ test("a duplicate of a pending call waits for the commit and gets the first resu
   expect(leader.read()).toBe(1);
 });
 
-test("a retry gets no answer from a batch that is lost", async () => {
+test("a retry gets no result from a batch that is lost", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   await leader.send(add(1), { key: "k" });
@@ -49,7 +49,7 @@ test("an unknown command is recorded under its number, but does not use up its k
     details: { reason: "command" },
   });
   expect(await updated.call(add(1), { requestId: session.next(), key: "k" })).toMatchObject({
-    answer: 1,
+    value: 1,
   });
 });
 
@@ -77,7 +77,7 @@ test("without the secret, a caller can neither use, acknowledge nor close a sess
     await leader.submit({ type: "keepSession", ...guess }),
     await leader.submit({ type: "closeSession", ...guess }),
   ];
-  expect(await leader.call(add(1), { requestId })).toMatchObject({ answer: 1, replayed: false });
+  expect(await leader.call(add(1), { requestId })).toMatchObject({ value: 1, replayed: false });
   expect(attempts).toMatchObject(
     attempts.map(() => ({ result: { code: "QUORATE_SESSION_UNKNOWN" } })),
   );
@@ -93,7 +93,7 @@ test("a number or a key that is used for another request is rejected", async () 
   expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
 
-test("a call that is answered by its key reports the index of the first answer", async () => {
+test("a call that is found by its key reports the index of the first result", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const name = { requestId: (await leader.openSession()).next(), key: "k" };
@@ -102,7 +102,7 @@ test("a call that is answered by its key reports the index of the first answer",
   expect(await leader.call(add(1), name)).toEqual({ ...first, replayed: true });
 });
 
-test("a call that is answered by a pending key reports the index of the first answer", async () => {
+test("a call that is found by a pending key reports the index of the first result", async () => {
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader();
@@ -122,12 +122,12 @@ test("a key lasts for the window of its leader, whatever the wall clock and late
   await log.clock.jump(3_600_000);
   const second = await log.addLeader({ limits: { keyWindowMs: 1000 } });
   await log.pass(4900);
-  expect(await second.call(add(1), { key: "k" })).toMatchObject({ answer: 1, replayed: true });
+  expect(await second.call(add(1), { key: "k" })).toMatchObject({ value: 1, replayed: true });
   await log.pass(3200);
-  expect(first.layer.size).toMatchObject({ idempotencyKeys: 0, answerBytes: 0 });
+  expect(first.layer.size).toMatchObject({ idempotencyKeys: 0, resultBytes: 0 });
   const late = await second.call(add(1), { key: "k", beganMs: 5000 });
   expect(late).toMatchObject({ code: "QUORATE_RESULT_DISCARDED" });
-  expect(await second.call(add(1), { key: "k", beganMs: 5001 })).toMatchObject({ answer: 2 });
+  expect(await second.call(add(1), { key: "k", beganMs: 5001 })).toMatchObject({ value: 2 });
 });
 
 test("a caller's own retry of a keyed call does not depend on the window", async () => {
@@ -137,7 +137,7 @@ test("a caller's own retry of a keyed call does not depend on the window", async
   const name = { requestId: (await leader.openSession()).next(), key: "k" };
   await leader.call(add(1), name);
   await log.pass(3000);
-  expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
+  expect(await leader.call(add(1), name)).toMatchObject({ value: 1, replayed: true });
 });
 
 test("the leader ends an unused session on all members", async () => {
@@ -155,9 +155,9 @@ test("the leader ends an unused session on all members", async () => {
   });
 });
 
-test("when the answers fill their memory, new calls are rejected until some are acknowledged", async () => {
+test("when the results fill their memory, new calls are rejected until some are acknowledged", async () => {
   const log = new ScriptedLog();
-  const leader = await log.addLeader({ limits: { maxAnswerBytes: 100, maxSessions: 1 } });
+  const leader = await log.addLeader({ limits: { maxResultBytes: 100, maxSessions: 1 } });
   const session = await leader.openSession();
   await leader.call(add(1), { requestId: session.next() });
   expect(await leader.call(add(1), { key: "k" })).toMatchObject({ code: "QUORATE_BUSY" });
@@ -165,7 +165,7 @@ test("when the answers fill their memory, new calls are rejected until some are 
   session.settle(1);
   await leader.submit(session.keepRequest());
   await log.commitAll();
-  expect(await leader.call(add(1), { key: "k" })).toMatchObject({ answer: 2 });
+  expect(await leader.call(add(1), { key: "k" })).toMatchObject({ value: 2 });
 });
 
 test("a call far ahead of its session's window is rejected, and a huge acknowledgement is cheap", async () => {
@@ -179,10 +179,10 @@ test("a call far ahead of its session's window is rejected, and a huge acknowled
     details: { reason: "sessionWindow" },
   });
   const requestId = far && { ...far, acknowledgedBelow: 2 ** 50 };
-  expect(await leader.call(add(1), { requestId })).toMatchObject({ answer: 2 });
+  expect(await leader.call(add(1), { requestId })).toMatchObject({ value: 2 });
 });
 
-test("a member that starts from a snapshot replays the answers, with their indexes", async () => {
+test("a member that starts from a snapshot replays the results, with their indexes", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader();
   const requestId = (await first.openSession()).next();
@@ -237,7 +237,7 @@ test("a caller who guesses a key cannot pass another request off as its retry", 
 test("sessions that hold back their oldest call cannot overfill the cache without limit", async () => {
   const log = new ScriptedLog();
   const wordy = { ...bank, commands: { say: (_: unknown, length: number) => "x".repeat(length) } };
-  const limits = { maxAnswerBytes: 10_000 };
+  const limits = { maxResultBytes: 10_000 };
   const leader = await log.addLeader({ state: { bank: defineState(wordy) }, limits });
   const heldBack = [];
   for (let count = 0; count < 20; count += 1) {
@@ -248,5 +248,5 @@ test("sessions that hold back their oldest call cannot overfill the cache withou
   for (const requestId of heldBack) {
     await leader.call({ path: "bank.say", input: 5000 }, { requestId });
   }
-  expect(leader.layer.size.answerBytes).toBeLessThan(30_000);
+  expect(leader.layer.size.resultBytes).toBeLessThan(30_000);
 });

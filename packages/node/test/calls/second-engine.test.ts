@@ -26,7 +26,7 @@ function send(node: Node, byte: number) {
 }
 
 test.each(["leader", "follower"] as const)(
-  "a long provisional answer reaches the %s without an entry in the log",
+  "a long provisional result reaches the %s without an entry in the log",
   async (role) => {
     const { cluster, tape, ...nodes } = await started();
     const { lastIndex } = nodes.leader.raft.currentStatus();
@@ -34,7 +34,7 @@ test.each(["leader", "follower"] as const)(
 
     const result = await cluster.settle(send(nodes[role], PEEK));
 
-    expect(result).toMatchObject({ index: 0, answer: "x".repeat(100_000) });
+    expect(result).toMatchObject({ index: 0, value: "x".repeat(100_000) });
     expect(nodes.leader.raft.currentStatus().lastIndex).toBe(lastIndex);
   },
 );
@@ -64,18 +64,18 @@ test("a forwarded call that is blocked through many attempts takes effect once",
   expect(tape.runs).toEqual([LOCK, UNLOCK, 1]);
 });
 
-test("the leader keeps only one attempt of a blocked call unanswered", async () => {
+test("the leader keeps only one attempt of a blocked call pending", async () => {
   const { cluster, leader, follower } = await started();
   await cluster.settle(send(leader, LOCK));
-  const answers = vi.spyOn(NodeCalls.prototype, "answer");
-  onTestFinished(() => answers.mockRestore());
+  const respond = vi.spyOn(NodeCalls.prototype, "respond");
+  onTestFinished(() => respond.mockRestore());
   const blocked = send(follower, 1);
 
   await cluster.clock.run(5000);
 
-  const unanswered = answers.mock.settledResults.filter(({ type }) => type === "incomplete");
-  expect(answers.mock.calls.length).toBeGreaterThan(3);
-  expect(unanswered).toHaveLength(1);
+  const pending = respond.mock.settledResults.filter(({ type }) => type === "incomplete");
+  expect(respond.mock.calls.length).toBeGreaterThan(3);
+  expect(pending).toHaveLength(1);
   await cluster.settle(Promise.all([send(leader, UNLOCK), blocked]));
 });
 
@@ -94,7 +94,7 @@ test.each(["leader", "follower"] as const)(
   },
 );
 
-test("the answers that a blocked call has kept in the cache are freed when it ends", async () => {
+test("the results that a blocked call has kept in the cache are freed when it ends", async () => {
   const { cluster, leader, follower } = await started({ stateLimits: { maxInFlight: 8 } });
   await cluster.settle(send(leader, LOCK));
   const blocked = send(follower, 1);
@@ -104,7 +104,7 @@ test("the answers that a blocked call has kept in the cache are freed when it en
   await cluster.settle(Promise.all([send(leader, UNLOCK), blocked]));
   await cluster.clock.run(100);
 
-  expect(leader.machine.layer.size.answerBytes).toBeLessThan(before.answerBytes);
+  expect(leader.machine.layer.size.resultBytes).toBeLessThan(before.resultBytes);
 });
 
 test("a client cannot call the second engine", async () => {

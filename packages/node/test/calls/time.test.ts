@@ -12,13 +12,13 @@ test("time without a leader does not count, and a new leader continues from the 
   const first = await log.addLeader();
   await log.pass(700);
   expect(await first.call(context)).toMatchObject({
-    answer: { elapsedMs: 700, now: 700, revision: 1 },
+    value: { elapsedMs: 700, now: 700, revision: 1 },
   });
   first.layer.setRole(undefined);
   await log.clock.jump(60_000);
   const second = await log.addLeader();
   await log.pass(200);
-  expect(await second.call(context)).toMatchObject({ answer: { elapsedMs: 900, revision: 2 } });
+  expect(await second.call(context)).toMatchObject({ value: { elapsedMs: 900, revision: 2 } });
 });
 
 test("the time of queries advances on every member while nothing is written", async () => {
@@ -94,7 +94,7 @@ test("a restore ends all sessions and raises the revision, and onRestore runs on
   expect(await leader.call(add(1), { requestId })).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
   });
-  expect(await leader.call(context)).toMatchObject({ answer: { revision: 1_700_000_000_000_002 } });
+  expect(await leader.call(context)).toMatchObject({ value: { revision: 1_700_000_000_000_002 } });
   expect(old.read()).toBe(100);
 });
 
@@ -113,5 +113,5 @@ test("if onRestore throws, writes are rejected until a leader has a correction",
   });
   expect(first.warnings).toEqual(["QUORATE_COMMAND_FAILED/onRestore"]);
   const second = await log.addLeader();
-  expect(await second.call(add(1))).toMatchObject({ answer: 1 });
+  expect(await second.call(add(1))).toMatchObject({ value: 1 });
 });

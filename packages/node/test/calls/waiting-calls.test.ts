@@ -1,5 +1,5 @@
-// The leader's handling of an engine that blocks calls, answers provisionally, spreads a large call
-// over several batches, or rejects its pending writes.
+// The leader's handling of an engine that blocks calls, responds provisionally, spreads a large
+// call over several batches, or rejects its pending writes.
 import type { CallRequest } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { add, ScriptedLog } from "../support/scripted-log.ts";
@@ -18,7 +18,7 @@ async function started() {
   return { log, leader, tape, follower, followerTape, call };
 }
 
-const answered = { result: { type: "answered" } };
+const ok = { result: { type: "ok" } };
 const notProposed = { error: { code: "QUORATE_NO_LEADER", outcome: "none" } };
 
 describe("blocked calls", () => {
@@ -39,7 +39,7 @@ describe("blocked calls", () => {
     await leader.submit(call(LOCK));
     const blocked = await leader.submit(call(1));
 
-    expect(await leader.call(add(5))).toMatchObject({ answer: 5 });
+    expect(await leader.call(add(5))).toMatchObject({ value: 5 });
     expect(blocked).toEqual({});
   });
 
@@ -77,7 +77,7 @@ describe("blocked calls", () => {
 
     // The duplicate has taken the place of the first attempt, which must not promise "no effect".
     expect(first).toMatchObject({ error: { outcome: "unknown", retryable: true } });
-    expect(duplicate).toMatchObject(answered);
+    expect(duplicate).toMatchObject(ok);
     expect(tape.runs).toEqual([LOCK, UNLOCK, 1, LOCK]);
   });
 
@@ -90,7 +90,7 @@ describe("blocked calls", () => {
     await leader.submit(call(UNLOCK));
     await log.commitAll();
 
-    expect(attempts[0]).toMatchObject(answered);
+    expect(attempts[0]).toMatchObject(ok);
     expect(attempts.at(-1)).toMatchObject({ error: { code: "QUORATE_BUSY", outcome: "none" } });
     expect(tape.committed).toHaveLength(attempts.filter(({ result }) => result).length);
   });
@@ -117,13 +117,13 @@ describe("blocked calls", () => {
 });
 
 describe("a provisional call", () => {
-  test("is answered before earlier writes commit, and adds nothing to the log", async () => {
+  test("gets a response before earlier writes commit, and adds nothing to the log", async () => {
     const { log, leader, call } = await started();
     const pending = await leader.submit(call(1));
 
     const provisional = await leader.submit(call(PEEK));
 
-    expect(provisional).toMatchObject({ result: { answer: "x", index: 0 } });
+    expect(provisional).toMatchObject({ result: { value: "x", index: 0 } });
     expect(pending).toEqual({});
     expect(log.proposals).toHaveLength(1);
   });
@@ -140,7 +140,7 @@ describe("a provisional call", () => {
 });
 
 describe("a large call", () => {
-  test("is answered with its last part, and so are its duplicates", async () => {
+  test("completes with its last part, and so do its duplicates", async () => {
     const { log, leader, follower, followerTape, call } = await started();
     const request = call(1, 2, 3);
     const attempts = [await leader.submit(request), await leader.submit(request)];
@@ -151,7 +151,7 @@ describe("a large call", () => {
     expect(follower.layer.committedResult(request)).toBeUndefined();
 
     await log.commitAll();
-    expect(attempts).toMatchObject([answered, answered]);
+    expect(attempts).toMatchObject([ok, ok]);
     expect(followerTape.committed).toEqual([1, 2, 3]);
   });
 
@@ -162,7 +162,7 @@ describe("a large call", () => {
 
     for (let batches = 0; batches < 3; batches += 1) await log.commit();
 
-    expect(small).toMatchObject(answered);
+    expect(small).toMatchObject(ok);
     expect(large).toEqual({});
   });
 
@@ -175,7 +175,7 @@ describe("a large call", () => {
     await log.reject("none");
     await log.commitAll();
 
-    expect(large).toMatchObject(answered);
+    expect(large).toMatchObject(ok);
     expect(followerTape.committed).toEqual([1, 2, 3, 4, 5]);
   });
 
@@ -203,7 +203,7 @@ test("a rejected seal undoes all engines, and the calls of that batch run again"
   const attempts = await Promise.all([leader.submit(call(1)), leader.send(add(5))]);
   await log.commitAll();
 
-  expect(attempts).toMatchObject([answered, { result: { answer: 5 } }]);
+  expect(attempts).toMatchObject([ok, { result: { value: 5 } }]);
   expect(tape.runs).toEqual([1, 1]);
   expect([followerTape.committed, follower.read()]).toEqual([[1], 5]);
 });

@@ -30,11 +30,11 @@ function expectEmpty(nodes: readonly Process[]): void {
 test("initial voters wait for the last one, and name it", async () => {
   const [a] = await startEach("ab");
   await site.run(10_000);
-  expect(a?.raft.explain()).toContain("requires all 3 voters. No answer: c");
+  expect(a?.raft.explain()).toContain("requires all 3 voters. No response: c");
   expect(a?.events.filter(({ type }) => type === "condition")).toMatchObject([
     {
       code: "QUORATE_NOT_BOOTSTRAPPED",
-      detail: expect.stringContaining("No answer: c"),
+      detail: expect.stringContaining("No response: c"),
       lacksInitialVoters: true,
     },
   ]);
@@ -57,7 +57,7 @@ test("a member without a majority names the missing voters, until it has a leade
   await closeAll([b, c]);
   await site.run(10_000);
   expect(a.events.filter(({ type }) => type === "condition")).toMatchObject([
-    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No answer: b, c") },
+    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No response: b, c") },
   ]);
   await site.restart(b);
   await site.settle(a.ready());

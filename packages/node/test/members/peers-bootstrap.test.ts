@@ -45,12 +45,14 @@ test("new instances behind a partition bootstrap no cluster", async () => {
   await fleet.startEach([5, 6]);
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
-  expect(reported(four)).toEqual([expect.stringContaining("no instance answers at 10.0.0.1:7100")]);
+  expect(reported(four)).toEqual([
+    expect.stringContaining("no instance responds at 10.0.0.1:7100"),
+  ]);
   // An instance without a secret only closes the connection, which looks like a partition.
   expect(reported(four)).toEqual([expect.stringContaining("secret")]);
 });
 
-test("empty instances bootstrap no cluster while one answer has data", async () => {
+test("empty instances bootstrap no cluster while one response has data", async () => {
   const [one, ...lost] = await fleet.bootstrap();
   await fleet.crash(lost);
   await fleet.run(3000);
@@ -62,7 +64,7 @@ test("empty instances bootstrap no cluster while one answer has data", async () 
   expect(reported(four)).toEqual([expect.stringContaining(`${one.id} has the data of cluster`)]);
 });
 
-test("a DNS answer that omits the cluster for 4 s bootstraps no second one", async () => {
+test("a DNS response that omits the cluster for 4 s bootstraps no second one", async () => {
   await fleet.bootstrap({ sees: () => [1, 2, 3] });
   fleet.publish([4, 5, 6]);
   await fleet.startEach([4, 5, 6]);
@@ -72,7 +74,7 @@ test("a DNS answer that omits the cluster for 4 s bootstraps no second one", asy
   expect(fleet.clusterIds).toHaveLength(1);
 });
 
-test("DNS answers that keep changing bootstrap no cluster", async () => {
+test("DNS responses that keep changing bootstrap no cluster", async () => {
   const sees = () => (fleet.clock.now() % 6000 < 3000 ? [1, 2, 3] : [1, 2, 3, 4]);
   const one = await fleet.start(1, { sees });
   await fleet.startEach([2, 3, 4], { sees });
@@ -81,7 +83,7 @@ test("DNS answers that keep changing bootstrap no cluster", async () => {
   expect(reported(one)).toEqual([expect.stringContaining("must stay the same for 5 s")]);
 });
 
-test("the leader reaches new instances whose DNS answers omit the cluster", async () => {
+test("the leader reaches new instances whose DNS responses omit the cluster", async () => {
   await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6]);
   await fleet.ready(await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] }));

@@ -98,7 +98,7 @@ describe("a list", () => {
     expect(fleet.clock.now() - startedAtMs).toBeLessThan(10_000);
   });
 
-  test("bootstraps a cluster if a host answers at only one of its two addresses", async () => {
+  test("bootstraps a cluster if a host responds at only one of its two addresses", async () => {
     fleet.network.dns.set("localhost:7100", ["[::1]:7100", addressOf(1)]);
     const one = await fleet.start(1, {
       peers: ["localhost:7100"],
@@ -198,7 +198,7 @@ describe("conditions", () => {
     expect(reported(one)).toEqual([expect.stringContaining(`${NAME} does not resolve`)]);
   });
 
-  test("a voter that answers only now and then causes no repeated condition", async () => {
+  test("a voter that responds only now and then causes no repeated condition", async () => {
     const [one, two, three] = await fleet.bootstrap();
     await fleet.crash([three]);
     fleet.isLost = ({ type, from }) => {

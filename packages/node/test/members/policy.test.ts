@@ -363,7 +363,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/ce");
   });
 
-  test("a learner is not ready while a voter has not answered the new leader yet", async () => {
+  test("a learner is not ready while a voter has not responded to the new leader yet", async () => {
     const [a] = await bootstrap();
     const d = await join("d");
     await a.close();

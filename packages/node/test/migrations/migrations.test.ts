@@ -46,7 +46,7 @@ test("steps take effect once and in order, with concurrent callers and a failove
   const names = Array.from({ length: 3000 }, (_, at) => `counter ${at}`);
   const { call, read, machine } = cluster.node("a");
   await cluster.settle(Promise.all(names.map((name) => call.counters.add({ name, by: 5 }))));
-  // A follower applies a large batch after its answers have arrived.
+  // A follower applies a large batch after its results have arrived.
   await cluster.clock.run(100);
   const begun = Promise.withResolvers<void>();
   machine.tables.subscribe({

@@ -48,7 +48,7 @@ type QueryParameters = [
 
 const add = (id: string) => cluster.settle(cluster.node(id).call.counters.add(hit));
 
-/** Returns a watch whose first answer has been read. */
+/** Returns a watch whose first result has been read. */
 async function opened(id: string, options: WatchOptions = {}) {
   const watch = cluster.node(id).watch.counters.get("hits", options);
   await cluster.settle(watch.next());
@@ -64,7 +64,7 @@ function isolate(id: string): void {
 
 const notCurrent = { code: "QUORATE_STALE_TOO_OLD", retryable: true };
 
-test("the first answer at a follower that lags includes an acknowledged write", async () => {
+test("the first result at a follower that lags includes an acknowledged write", async () => {
   const { leader, follower } = await started();
   starved = follower;
   await add(leader);
@@ -210,7 +210,7 @@ test("one write that concerns 500 scans runs only a few of them in each turn", a
   expect(Math.max(...runsOfEachTurn)).toBeLessThanOrEqual(32);
 });
 
-test("a watch that is aborted between two answers leaves no confirmations behind", async () => {
+test("a watch that is aborted between two results leaves no confirmations behind", async () => {
   const { follower } = await started();
   const ending = new AbortController();
   await opened(follower, { signal: ending.signal });

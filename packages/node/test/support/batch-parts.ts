@@ -3,7 +3,7 @@
 import type { Data } from "@quorate/state";
 import { Encoder, type OpenedSession } from "@quorate/state/internal";
 import type { EffectBatch } from "../../src/calls/format/effect-batch.ts";
-import { CacheChanges, type CachedAnswer } from "../../src/calls/format/cache-changes.ts";
+import { CacheChanges, type CachedResult } from "../../src/calls/format/cache-changes.ts";
 import type { Fragment } from "../../src/calls/format/entries.ts";
 
 /** Returns the first batch of term 1. It changes nothing unless `fields` say so. */
@@ -14,7 +14,7 @@ export function batchOf(fields: Partial<EffectBatch> = {}): EffectBatch {
     elapsedMs: 0,
     revision: 0,
     endsRestore: false,
-    answers: new CacheChanges(100),
+    results: new CacheChanges(100),
     sections: [],
     ...fields,
   };
@@ -26,9 +26,18 @@ export function fragmentOf(position: number, fields: Partial<Fragment> = {}): Fr
   return { type: "fragment", name, position, isLast: false, bytes, ...fields };
 }
 
-/** Returns a pending answer whose outcome has this many bytes. */
-export function answerOf(outcomeBytes: number, fields: Partial<CachedAnswer> = {}): CachedAnswer {
-  return { requestHash: 7, outcome: new Uint8Array(outcomeBytes), index: 0, term: 0, ...fields };
+/** Returns a pending result whose completion has this many bytes. */
+export function cachedResult(
+  completionBytes: number,
+  fields: Partial<CachedResult> = {},
+): CachedResult {
+  return {
+    requestHash: 7,
+    completion: new Uint8Array(completionBytes),
+    index: 0,
+    term: 0,
+    ...fields,
+  };
 }
 
 export function sessionOf(session: number, secret = "s"): OpenedSession {

@@ -51,7 +51,7 @@ export class Fleet {
     this.#random = seededRandom(seed);
   }
 
-  /** Sets the answer of DNS. */
+  /** Sets the DNS response. */
   publish(numbers: readonly number[]): void {
     this.network.dns.set(NAME, numbers.map(addressOf));
   }

@@ -4,7 +4,7 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import type { State, StateLimits } from "@quorate/state";
 import {
   type CallResult,
-  decodeOutcome,
+  decodeCompletion,
   decodeRequest,
   resolveLimits,
   resultOf,
@@ -54,7 +54,7 @@ export class InstantState {
       this.machine.layer.submit({
         request: decodeRequest(data),
         isCancelled: false,
-        onResult: (end) => resolve(resultOf(decodeOutcome(end.outcome), end, end.replayed)),
+        onResult: (end) => resolve(resultOf(decodeCompletion(end.completion), end, end.replayed)),
         onFailure: reject,
       });
     });

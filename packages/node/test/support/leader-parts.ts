@@ -1,7 +1,7 @@
 // Stand-ins for the callers and the engines of a leader. They record what the leader does to them.
 
 import type { Engine, EngineContext, EngineRun, QuorateError } from "@quorate/contracts";
-import { type CallRequest, encodeOutcome, type Request } from "@quorate/state/internal";
+import { type CallRequest, encodeCompletion, type Request } from "@quorate/state/internal";
 import type { EncodedResult, Submission } from "../../src/calls/submission.ts";
 
 /** Returns a call to the second engine. Its body is one byte. */
@@ -37,7 +37,7 @@ export class RecordedEngine implements Engine {
   nextDueMs = Infinity;
   unsealedBytes = 0;
   /** What each call returns. */
-  result: EngineRun = { outcome: encodeOutcome({ type: "answered", answer: 7 }), revisions: 1 };
+  result: EngineRun = { completion: encodeCompletion({ type: "ok", value: 7 }), revisions: 1 };
   /** What `seal` returns. */
   section: Uint8Array = new Uint8Array(0);
   /** The first byte of each call that has run. */

@@ -1,18 +1,18 @@
 // The calls of one member, with the test in the role of its leader: each attempt waits until the
-// test answers it.
+// test responds to it.
 
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import type { CallOptions } from "@quorate/raft";
 import { Operation } from "@quorate/raft/internal";
 import {
-  type CallOutcome,
+  type Completion,
   type CallRequest,
   type CallResult,
   CallStart,
-  encodeOutcome,
+  encodeCompletion,
   type OpenedSession,
-  rejectedOutcome,
+  rejectedWith,
   TABLES,
 } from "@quorate/state/internal";
 import type { ForwardedSubmission } from "../../src/calls/callers/forwarding.ts";
@@ -20,7 +20,7 @@ import { MemberCalls } from "../../src/calls/callers/member-calls.ts";
 import type { EncodedResult } from "../../src/calls/submission.ts";
 
 export const task = { type: "call", engine: TABLES, body: Uint8Array.of(3) } as const;
-export const done: CallOutcome = { type: "answered", answer: "done" };
+export const done: Completion = { type: "ok", value: "done" };
 export const noLeader = new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" });
 export const silence = new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "silence" });
 
@@ -36,14 +36,14 @@ export function endOf<Value>(promise: Promise<Value>): End<Value> {
   return end;
 }
 
-export function committed(outcome: CallOutcome): EncodedResult {
-  return { index: 7, term: 2, replayed: false, outcome: encodeOutcome(outcome) };
+export function committed(completion: Completion): EncodedResult {
+  return { index: 7, term: 2, replayed: false, completion: encodeCompletion(completion) };
 }
 
 /** Returns a rejection by Quorate itself. */
-export function rejected(fullCode: string): CallOutcome {
+export function rejected(fullCode: string): Completion {
   const [code = "", reason] = fullCode.split("/");
-  return rejectedOutcome(code, "rejected by the test", reason === undefined ? {} : { reason });
+  return rejectedWith(code, "rejected by the test", reason === undefined ? {} : { reason });
 }
 
 export class ScriptedCaller {
@@ -51,7 +51,7 @@ export class ScriptedCaller {
   readonly operation = new Operation(this.clock);
   /** The attempts that the test has not taken yet, oldest first. */
   readonly attempts: ForwardedSubmission[] = [];
-  /** The answers that have reached the member through the log, by sequence number. */
+  /** The results that have reached the member through the log, by sequence number. */
   readonly logged = new Map<number | undefined, EncodedResult>();
   readonly calls: MemberCalls;
   readonly #sent = new Set<ForwardedSubmission>();
@@ -91,13 +91,13 @@ export class ScriptedCaller {
     return end;
   }
 
-  /** Answers the oldest attempt, which must ask for a session. */
+  /** Responds to the oldest attempt, which must ask for a session. */
   async open(fields: Partial<OpenedSession> = {}): Promise<void> {
     const attempt = this.take();
     if (attempt.request.type !== "openSession") throw new Error("no session was requested");
     this.#sessions += 1;
     const session = { session: this.#sessions, secret: "s", maxInFlight: 8, timeoutMs: 60_000 };
-    await this.answer({ type: "answered", answer: { ...session, ...fields } }, attempt);
+    await this.respond({ type: "ok", value: { ...session, ...fields } }, attempt);
   }
 
   /** Removes the oldest attempt, so that the test can decide on it later. */
@@ -114,8 +114,8 @@ export class ScriptedCaller {
     return attempt;
   }
 
-  async answer(outcome: CallOutcome = done, attempt = this.run()): Promise<void> {
-    attempt.onResult(committed(outcome));
+  async respond(completion: Completion = done, attempt = this.run()): Promise<void> {
+    attempt.onResult(committed(completion));
     await this.clock.run(0);
   }
 

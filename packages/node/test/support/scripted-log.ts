@@ -9,7 +9,7 @@ import {
   CallerSession,
   type CallIdentity,
   type CallResult,
-  decodeOutcome,
+  decodeCompletion,
   encodeBody,
   type Request,
   resolveLimits,
@@ -188,7 +188,7 @@ export class Member {
       request,
       isCancelled: false,
       onResult(encoded) {
-        attempt.result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
+        attempt.result = resultOf(decodeCompletion(encoded.completion), encoded, encoded.replayed);
       },
       onFailure(error) {
         attempt.error = error;
@@ -212,7 +212,7 @@ export class Member {
   async openSession(): Promise<CallerSession> {
     const attempt = await this.submit({ type: "openSession" });
     await this.#log.commitAll();
-    return new CallerSession(attempt.result?.type === "answered" && attempt.result.answer);
+    return new CallerSession(attempt.result?.type === "ok" && attempt.result.value);
   }
 
   snapshot(): Buffer {

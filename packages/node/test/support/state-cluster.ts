@@ -55,8 +55,8 @@ export class Cluster {
   readonly clock = new VirtualClock();
   readonly network = memoryNetwork();
   readonly nodes = new Map<string, Node>();
-  /** While true, the answers to calls of other members get lost. */
-  losesAnswers = false;
+  /** While true, the responses to calls of other members get lost. */
+  losesResponses = false;
   isLost = (_message: Message): boolean => false;
   onSend = (_message: Message): void => {};
   /** The events of all nodes that report a problem, and which node led at that moment. */
@@ -122,7 +122,7 @@ export class Cluster {
     const send: Transport["send"] = (message) => {
       this.onSend(message);
       if (this.isLost(message)) return;
-      if (!this.losesAnswers || message.type !== "callResponse") transport.send(message);
+      if (!this.losesResponses || message.type !== "callResponse") transport.send(message);
     };
     const { maxMessageBytes } = transport;
     const start: Transport["start"] = (receiver) => transport.start(receiver);

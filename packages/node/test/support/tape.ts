@@ -1,11 +1,11 @@
 // A small engine for tests of the call layer. Its state is a list of bytes.
 
 import type { Engine, EngineRun } from "@quorate/contracts";
-import { encodeOutcome } from "@quorate/state/internal";
+import { encodeCompletion } from "@quorate/state/internal";
 
 /** A provisional call that takes the lock. The lock blocks all calls except the next two. */
 export const LOCK = 200;
-/** A provisional call whose answer has `peekBytes` bytes. */
+/** A provisional call whose result has `peekBytes` bytes. */
 export const PEEK = 201;
 export const UNLOCK = 202;
 
@@ -47,16 +47,16 @@ export class Tape implements Engine {
   run(request: Uint8Array): EngineRun {
     const [first = 0] = request;
     this.runs.push(first);
-    if (first === PEEK) return { ...answer("x".repeat(this.peekBytes)), isProvisional: true };
+    if (first === PEEK) return { ...returning("x".repeat(this.peekBytes)), isProvisional: true };
     this.isLocked = first === LOCK;
-    if (first === LOCK) return { ...answer(null), isProvisional: true };
+    if (first === LOCK) return { ...returning(null), isProvisional: true };
     if (request.length > 1) {
       this.#large = [...request];
       this.#partsLeft = request.length;
     } else if (first !== UNLOCK) {
       this.#open.push(first);
     }
-    return { ...answer(null), revisions: 1 };
+    return { ...returning(null), revisions: 1 };
   }
 
   runDue = (): number => 0;
@@ -101,6 +101,6 @@ export class Tape implements Engine {
   }
 }
 
-function answer(value: string | null): EngineRun {
-  return { outcome: encodeOutcome({ type: "answered", answer: value }), revisions: 0 };
+function returning(value: string | null): EngineRun {
+  return { completion: encodeCompletion({ type: "ok", value }), revisions: 0 };
 }

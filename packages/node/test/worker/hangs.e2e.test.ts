@@ -97,7 +97,7 @@ test("a lease read that begins after a block does not rest on the old lease", as
   expect(await cluster.settle(reading)).toBe(1);
 });
 
-test("a stale read is rejected if a block has made its answer too old", async () => {
+test("a stale read is rejected if a block has made its result too old", async () => {
   const cluster = await ThreadedCluster.start();
   const [, follower] = cluster.roles;
   const { application, worker } = cluster.thread(follower);

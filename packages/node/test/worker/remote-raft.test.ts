@@ -19,7 +19,7 @@ test("every member takes calls, and reads them at every level", async () => {
     expect(await cluster.settle(Promise.all(reads))).toEqual([3, 3, 3]);
   }
   const leased = cluster.node(cluster.leader).raft.query(getHits, { consistency: "lease" });
-  expect(await cluster.settle(leased)).toMatchObject({ answer: 3, consistency: "lease" });
+  expect(await cluster.settle(leased)).toMatchObject({ result: 3, consistency: "lease" });
 });
 
 test("a stale read needs no worker, and sees the member's own write", async () => {
@@ -39,7 +39,7 @@ test("a read waits for its index", async () => {
   const reading = cluster.node(follower).raft.query(getHits, { consistency: "stale", minIndex });
   await cluster.clock.run(50);
   await cluster.settle(cluster.node(leader).call.counters.add(hit));
-  expect(await cluster.settle(reading)).toMatchObject({ answer: 1, index: minIndex });
+  expect(await cluster.settle(reading)).toMatchObject({ result: 1, index: minIndex });
 });
 
 test("an aborted read ends in the worker too", async () => {
@@ -85,8 +85,8 @@ test("calls during transfers of leadership take effect once", async () => {
     const { term } = await cluster.settle(raft.transferLeadership(to));
     expect(raft.currentStatus()).toMatchObject({ term, leaderId: to });
   }
-  const answers = await cluster.settle(Promise.all(calls));
-  expect(answers.toSorted((a, b) => a - b)).toEqual(Array.from(calls, (_, count) => count + 1));
+  const results = await cluster.settle(Promise.all(calls));
+  expect(results.toSorted((a, b) => a - b)).toEqual(Array.from(calls, (_, count) => count + 1));
 });
 
 test("a change of membership shows in the status, the events and the explanation", async () => {

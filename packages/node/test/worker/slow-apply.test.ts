@@ -108,7 +108,7 @@ test("the reads that wait for an entry are limited", async () => {
   const read = (timeoutMs: number) => node.raft.query(getHits, { forward: true, timeoutMs });
   const ends = [];
   for (const timeoutMs of [1, 1000, 1000, 1000]) {
-    ends.push(read(timeoutMs).then(({ answer }) => answer, codeOf));
+    ends.push(read(timeoutMs).then(({ result }) => result, codeOf));
     await cluster.clock.run(5);
   }
   obstacle.resolve();

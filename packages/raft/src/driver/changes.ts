@@ -179,7 +179,7 @@ const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection
     hint: "wait until it has caught up, or force the change",
   },
   wouldLoseQuorum: {
-    problem: "the voters that answer now would be no majority afterwards",
+    problem: "the voters that respond now would be no majority afterwards",
     hint: "bring the other servers back first, or force the change if they are gone for good",
   },
   listsTooFew: {

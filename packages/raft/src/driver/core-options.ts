@@ -18,7 +18,7 @@ import { initialConfiguration, placementOf } from "../members/peers/placement.ts
 export type RaftTuning = Partial<
   TimingOptions & ProtectionOptions & Omit<ReadOptions, "lease"> & MembershipOptions
 > & {
-  /** Answers lease reads from the leader's clock: the option `reads.lease` of the core. */
+  /** Serves lease reads from the leader's clock: the option `reads.lease` of the core. */
   readonly leaseReads?: ReadOptions["lease"];
 };
 

@@ -45,7 +45,7 @@ const changedSchema = object<Changed>({
 });
 const transferredSchema = object<Transferred>({ leaderId: text, term: count });
 
-/** Both ends of the forwarding on one node: it sends as a follower, and answers as the leader. */
+/** Both ends of the forwarding on one node: it sends as a follower, and responds as the leader. */
 export class ForwardedChanges {
   readonly #raft: Raft;
   readonly #local: PendingChanges;
@@ -55,7 +55,7 @@ export class ForwardedChanges {
     this.#raft = raft;
     this.#local = local;
     this.#peers = peers;
-    peers.handle(callTypes.changes, (data) => this.#answer(data));
+    peers.handle(callTypes.changes, (data) => this.#respond(data));
   }
 
   changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
@@ -69,7 +69,7 @@ export class ForwardedChanges {
   }
 
   /** Runs the request of another member. Does not reject: errors are responses too. */
-  async #answer(data: Uint8Array): Promise<Uint8Array> {
+  async #respond(data: Uint8Array): Promise<Uint8Array> {
     // `decodeJson` validates the value.
     const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) {

@@ -42,8 +42,8 @@ export type NodeStores = {
 };
 
 /** The options of `RaftNode.start`. */
-export type RaftStartOptions<Query, Answer, Result> = Omit<
-  RaftNodeOptions<Query, Answer, Result>,
+export type RaftStartOptions<Query, QueryResult, Result> = Omit<
+  RaftNodeOptions<Query, QueryResult, Result>,
   "cluster" | "storage" | "transport"
 > & {
   /** Nodes with another name or another cluster id are rejected. Default `"quorate"`. */
@@ -65,7 +65,7 @@ export type RaftStartOptions<Query, Answer, Result> = Omit<
 };
 
 /** The options of a node, with its adapters as plain ports. */
-export type RaftNodeOptions<Query, Answer, Result> = PeersOptions &
+export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
   MembersOptions & {
     readonly cluster: string;
     /**
@@ -97,8 +97,8 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions &
      * has its own snapshot store, which the node loads and closes.
      */
     readonly stateMachine:
-      | StateMachine<Query, Answer, Result>
-      | DurableStateMachine<Query, Answer, Result>;
+      | StateMachine<Query, QueryResult, Result>
+      | DurableStateMachine<Query, QueryResult, Result>;
     /**
      * When snapshots are taken, and where they are stored. Without a store, the log is never
      * compacted. Omit `store` for a `DurableStateMachine`.
@@ -131,7 +131,7 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions &
     /** Returns milliseconds since 1970, for `bootstrapUntil`. Default: the wall time of `clock`. */
     readonly wallClock?: () => number;
     /**
-     * Answers the calls that other members make with `peerCalls`.
+     * Responds to the calls that other members make with `peerCalls`.
      *
      * @internal
      */
@@ -208,9 +208,9 @@ const durableNodeFields = {
  * Checks the options of `RaftNode.start`, and fills in their defaults. Throws
  * `QUORATE_OPTIONS_INVALID` for the first option that is wrong.
  */
-export function resolveOptions<Query, Answer, Result>(
-  given: RaftStartOptions<Query, Answer, Result>,
-): RaftNodeOptions<Query, Answer, Result> {
+export function resolveOptions<Query, QueryResult, Result>(
+  given: RaftStartOptions<Query, QueryResult, Result>,
+): RaftNodeOptions<Query, QueryResult, Result> {
   const names = Object.keys(nodeFields);
   checkOptionNames("RaftNode.start", given, { names, groups: sharedGroups() });
   // The options may be inherited, such as the getters of a class. A spread would drop those.

@@ -22,7 +22,7 @@ type PeerCallsParts = {
   readonly onCall: CallHandler | undefined;
 };
 
-type Question = {
+type JsonRequest = {
   readonly to: NodeId;
   readonly type: number;
   readonly about?: unknown;
@@ -84,7 +84,9 @@ export class PeerCalls {
     const requestId = this.#nextId++;
     const caller = new Waiting<Uint8Array>(clock.now(), options, "unknown");
     const cancel = clock.schedule(caller.deadlineMs, () => {
-      caller.reject(outcomeUnknown(`${to} did not answer a call within ${caller.timeoutMs} ms`));
+      caller.reject(
+        outcomeUnknown(`${to} did not respond to a call within ${caller.timeoutMs} ms`),
+      );
     });
     this.#waiting.set(requestId, caller);
     send({ type: "callRequest", from: nodeId, to, term: 0, requestId, data });
@@ -98,7 +100,7 @@ export class PeerCalls {
     this.#handlers[type] = handler;
   }
 
-  /** Answers a request, or resolves the call to which a response belongs. The node calls it. */
+  /** Serves a request, or resolves the call to which a response belongs. The node calls it. */
   receive(message: CallRequest | CallResponse): void {
     if (message.type === "callRequest") {
       void this.#serve(message);
@@ -149,15 +151,15 @@ export async function dispatchCall(
 }
 
 /**
- * Sends a question to a member: its type, and `about` as JSON. Resolves with the answer, or with
+ * Sends a request to a member: its type, and `about` as JSON. Resolves with the response, or with
  * undefined if no JSON that matches the schema arrives in time.
  */
-export async function ask<Answer>(
+export async function ask<Result>(
   peers: Pick<PeerCalls, "call">,
-  { to, type, about, expected, timeoutMs }: Question,
-): Promise<Answer | undefined> {
-  const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
-  const answer = await peers.call(to, question, { timeoutMs }).catch(() => undefined);
+  { to, type, about, expected, timeoutMs }: JsonRequest,
+): Promise<Result | undefined> {
+  const request = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
+  const response = await peers.call(to, request, { timeoutMs }).catch(() => undefined);
   // `decodeJson` validates the value.
-  return answer && (decodeJson(answer, expected) as Answer | undefined);
+  return response && (decodeJson(response, expected) as Result | undefined);
 }

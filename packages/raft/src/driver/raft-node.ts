@@ -77,24 +77,24 @@ import { Waiting } from "./waiting.ts";
 const EXPIRY_CHECK_MS = 25;
 
 /** A running member of a cluster: a core, its storage, its transport and a state machine. */
-export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
+export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /**
-   * Sends calls to other members, whose option `onCall` answers them.
+   * Sends calls to other members, whose option `onCall` responds to them.
    *
    * @internal
    */
   readonly peerCalls: PeerCalls;
-  readonly #options: RaftNodeOptions<Query, Answer, Result>;
+  readonly #options: RaftNodeOptions<Query, QueryResult, Result>;
   readonly #identity: StoreIdentity;
   readonly #raft: Raft;
   readonly #loop: Loop;
   readonly #turns: Turns;
   readonly #log: LogWork;
   readonly #members: Members;
-  readonly #replica: Replica<Query, Answer, Result>;
+  readonly #replica: Replica<Query, QueryResult, Result>;
   readonly #snapshots: SnapshotWork | undefined;
   readonly #proposals: Proposals<Result>;
-  readonly #reads: PendingReads<Query, Answer>;
+  readonly #reads: PendingReads<Query, QueryResult>;
   readonly #changes: PendingChanges;
   readonly #forwarded: ForwardedChanges | undefined;
   readonly #events = new Broadcast<NodeEvent>();
@@ -300,20 +300,20 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   /**
-   * Answers a query at one of the levels of `Consistency`. The result names the level that was
+   * Serves a query at one of the levels of `Consistency`. The result names the level that was
    * used.
    *
    * - `linearizable`, the default, first confirms the leadership with a majority. With `forward`, a
    *   follower asks its leader to do so. Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
    *   `QUORATE_BUSY` or `QUORATE_READ_TIMEOUT`.
    * - `lease` needs no messages while the leader's lease is valid. Otherwise it is `linearizable`.
-   * - `stale` answers from this node's state. It rejects with `QUORATE_STALE_TOO_OLD` if that state
-   *   may be older than `maxAgeMs`.
+   * - `stale` responds from this node's state. It rejects with `QUORATE_STALE_TOO_OLD` if that
+   *   state may be older than `maxAgeMs`.
    *
    * With `minIndex`, a query of any level waits until that index is applied, or rejects with
    * `QUORATE_MEMBER_BEHIND/minIndex`.
    */
-  query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
+  query(query: Query, options: QueryOptions = {}): Promise<Queried<QueryResult>> {
     try {
       checkArgument(optionsOf.query, "options", options);
       this.#beginCall(options);
@@ -507,9 +507,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * `QUORATE_STORE_OUTDATED`, `QUORATE_OPTIONS_INVALID/timeouts`, `QUORATE_OPTIONS_INVALID`, or
    * with an error of the storage or the transport.
    */
-  static async start<Query, Answer, Result>(
-    given: RaftStartOptions<Query, Answer, Result>,
-  ): Promise<RaftNode<Query, Answer, Result>> {
+  static async start<Query, QueryResult, Result>(
+    given: RaftStartOptions<Query, QueryResult, Result>,
+  ): Promise<RaftNode<Query, QueryResult, Result>> {
     const options = resolveOptions(given);
     const machine = durableMachineOf(options);
     try {
@@ -559,9 +559,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** Use {@link RaftNode.start}. */
   private constructor(
-    options: RaftNodeOptions<Query, Answer, Result>,
+    options: RaftNodeOptions<Query, QueryResult, Result>,
     recovered: Recovered,
-    machine: DurableStateMachine<Query, Answer, Result>,
+    machine: DurableStateMachine<Query, QueryResult, Result>,
   ) {
     checkConstruction(options, recovered);
     const { snapshots = {}, monitor, random = secureRandom } = options;
@@ -632,13 +632,13 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     };
   }
 
-  #newReplica(machine: DurableStateMachine<Query, Answer, Result>, lastApplied: EntryId) {
+  #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
       resume: (work) => this.#resume(work),
       onEntry: (entry, result) => this.#proposals.onApplied(entry, result),
       onApplied: (entries) => this.#onApplied(entries),
       onInstalled: (index) => this.#proposals.onSnapshotInstalled(index),
-      onIdle: () => this.#reads.answerWaiting(),
+      onIdle: () => this.#reads.serveWaiting(),
     });
   }
 

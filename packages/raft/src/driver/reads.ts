@@ -1,4 +1,4 @@
-// Answers queries at their consistency level. Thesis 6.4.
+// Serves queries at their consistency level. Thesis 6.4.
 //
 // A linearizable read has two waits. First it is unconfirmed, until a majority has confirmed the
 // leader. Then it is confirmed, and waits until the state machine has applied the index that was
@@ -14,35 +14,35 @@ import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
 import { Waiting } from "./waiting.ts";
 
-type PendingRead<Query, Answer> = {
+type PendingRead<Query, Result> = {
   readonly query: Query;
   readonly consistency: Consistency;
   /** The index that the caller requires to be applied; 0 by default. */
   readonly minIndex: number;
   readonly forward: boolean;
-  readonly caller: Waiting<Queried<Answer>>;
+  readonly caller: Waiting<Queried<Result>>;
 };
 
 const rejections = {
   leadershipLost: "lost its leadership before it could confirm the read",
   leaderChanged: "follows another leader now than the one that it asked about the read",
-  unanswered: "asked its leader about the read and got no answer",
+  noResponse: "asked its leader about the read and got no response",
 };
 
 /** The reads of one node that have not ended. */
-export class PendingReads<Query, Answer> {
+export class PendingReads<Query, Result> {
   readonly #loop: Loop;
-  readonly #replica: Replica<Query, Answer, unknown>;
+  readonly #replica: Replica<Query, Result, unknown>;
   /** They tell a caller why a suspended node has no leader. */
   readonly #conditions: () => readonly Condition[];
   readonly #leaseClock: LeaseClock;
-  readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
+  readonly #unconfirmed = new RecentMap<PendingRead<Query, Result>>();
   /** The reads that wait until the state machine has applied `index` and is not busy. */
-  #confirmed: { readonly index: number; readonly read: PendingRead<Query, Answer> }[] = [];
+  #confirmed: { readonly index: number; readonly read: PendingRead<Query, Result> }[] = [];
 
   constructor(
     loop: Loop,
-    replica: Replica<Query, Answer, unknown>,
+    replica: Replica<Query, Result, unknown>,
     conditions: () => readonly Condition[],
   ) {
     this.#loop = loop;
@@ -56,9 +56,9 @@ export class PendingReads<Query, Answer> {
   }
 
   /**
-   * Returns the answer, or a promise if the read must wait. May throw the caller's error at once.
+   * Returns the result, or a promise if the read must wait. May throw the caller's error at once.
    */
-  run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
+  run(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
     const { consistency = "linearizable" } = options;
     switch (consistency) {
       case "linearizable":
@@ -75,7 +75,7 @@ export class PendingReads<Query, Answer> {
   }
 
   /**
-   * Handles the reads that the core has confirmed or rejected, and answers the reads that are due.
+   * Handles the reads that the core has confirmed or rejected, and serves the reads that are due.
    */
   perform({ confirmedReads, rejectedReads }: Ready): void {
     for (const { readId, index } of confirmedReads) {
@@ -90,16 +90,16 @@ export class PendingReads<Query, Answer> {
       this.#unconfirmed.get(readId)?.caller.reject(error);
       this.#unconfirmed.delete(readId);
     }
-    this.answerWaiting();
+    this.serveWaiting();
   }
 
-  /** Answers the reads whose index is applied, unless the state machine is busy. */
-  answerWaiting(): void {
+  /** Serves the reads whose index is applied, unless the state machine is busy. */
+  serveWaiting(): void {
     if (this.#confirmed.length === 0 || this.#replica.isBusy) return;
     const lastApplied = this.#replica.last.index;
     const due = this.#confirmed.filter(({ index }) => index <= lastApplied);
     this.#confirmed = this.#confirmed.filter(({ index }) => index > lastApplied);
-    for (const { read } of due) this.#answer(read);
+    for (const { read } of due) this.#serve(read);
   }
 
   /** Rejects the reads whose deadline has passed, and forgets the aborted reads. */
@@ -122,7 +122,7 @@ export class PendingReads<Query, Answer> {
     this.#confirmed = [];
   }
 
-  #linearizable(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+  #linearizable(query: Query, options: QueryOptions): Promise<Queried<Result>> {
     this.#rejectBeyondLimit();
     const readId = this.#requestConfirmation(options);
     const read = this.#pending(query, "linearizable", options);
@@ -140,29 +140,29 @@ export class PendingReads<Query, Answer> {
   }
 
   /**
-   * Answers at once under the lease, or returns undefined. The lease is checked before and after
+   * Responds at once under the lease, or returns undefined. The lease is checked before and after
    * the query, because the process may be suspended at any point in between.
    */
-  #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Answer> | undefined {
+  #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Result> | undefined {
     const { raft } = this.#loop;
     const index = raft.leaseReadIndex(this.#leaseClock.now());
     if (index === undefined || this.#replica.last.index < Math.max(index, minIndex)) {
       return undefined;
     }
-    const answer = this.#replica.answer(query, "lease");
-    return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
+    const queried = this.#replica.serve(query, "lease");
+    return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : queried;
   }
 
   /**
-   * Answers after the `apply` in progress, if the lease lasts. Returns undefined without a lease.
+   * Responds after the `apply` in progress, if the lease lasts. Returns undefined without a lease.
    */
-  #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Answer>> | undefined {
+  #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Result>> | undefined {
     const index = this.#loop.raft.leaseReadIndex(this.#leaseClock.now());
     if (index === undefined) return undefined;
     return this.#waitFor(index, query, options);
   }
 
-  #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
+  #stale(query: Query, options: QueryOptions): Queried<Result> | Promise<Queried<Result>> {
     const { minIndex = 0, maxAgeMs } = options;
     const { last, isBusy } = this.#replica;
     // The core knows only the age of its commit index, and a slow machine may be far behind that.
@@ -172,16 +172,16 @@ export class PendingReads<Query, Answer> {
         return this.#afterHeartbeat(query, options);
       }
       this.#rejectIfOlder(maxAgeMs);
-      if (!isBusy && last.index >= index) return this.#replica.answer(query, "stale");
+      if (!isBusy && last.index >= index) return this.#replica.serve(query, "stale");
     }
-    return this.#waitFor(index, query, options).then((answered) => {
+    return this.#waitFor(index, query, options).then((queried) => {
       this.#rejectIfOlder(maxAgeMs);
-      return answered;
+      return queried;
     });
   }
 
-  /** Answers when the state machine has applied `index` and the caller's `minIndex`. */
-  #waitFor(index: number, query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+  /** Responds when the state machine has applied `index` and the caller's `minIndex`. */
+  #waitFor(index: number, query: Query, options: QueryOptions): Promise<Queried<Result>> {
     this.#rejectBeyondLimit();
     const read = this.#pending(query, options.consistency ?? "stale", options);
     this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
@@ -197,15 +197,15 @@ export class PendingReads<Query, Answer> {
   }
 
   /**
-   * Answers a stale read after the leader has confirmed the state. Waits for that confirmation for
+   * Serves a stale read after the leader has confirmed the state. Waits for that confirmation for
    * at most an election timeout.
    */
-  async #afterHeartbeat(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+  async #afterHeartbeat(query: Query, options: QueryOptions): Promise<Queried<Result>> {
     const [, maxTimeoutMs] = this.#loop.raft.options.timing.electionTimeoutMs;
     const timeoutMs = Math.min(maxTimeoutMs, options.timeoutMs ?? maxTimeoutMs);
     try {
-      const answered = await this.#linearizable(query, { ...options, forward: true, timeoutMs });
-      return { ...answered, consistency: "stale" };
+      const queried = await this.#linearizable(query, { ...options, forward: true, timeoutMs });
+      return { ...queried, consistency: "stale" };
     } catch (error) {
       if (options.signal?.aborted !== true) this.#rejectIfOlder(options.maxAgeMs);
       throw error;
@@ -216,7 +216,7 @@ export class PendingReads<Query, Answer> {
     query: Query,
     consistency: Consistency,
     options: QueryOptions,
-  ): PendingRead<Query, Answer> {
+  ): PendingRead<Query, Result> {
     const { minIndex = 0, forward = false } = options;
     this.#loop.scheduleTurn();
     return {
@@ -229,13 +229,13 @@ export class PendingReads<Query, Answer> {
   }
 
   /** If the state machine throws on a query, only that query is rejected. */
-  #answer(read: PendingRead<Query, Answer>): void {
+  #serve(read: PendingRead<Query, Result>): void {
     const { query, consistency, caller } = read;
     if (caller.isSettled) return;
     try {
-      const answer = this.#replica.answer(query, consistency);
+      const queried = this.#replica.serve(query, consistency);
       if (consistency === "lease" && !this.#hasLease()) this.#confirmInstead(read);
-      else caller.resolve(answer);
+      else caller.resolve(queried);
     } catch (error) {
       caller.reject(error);
     }
@@ -246,7 +246,7 @@ export class PendingReads<Query, Answer> {
   }
 
   /** Turns a lease read into a linearizable read, because the lease has ended while it waited. */
-  #confirmInstead(read: PendingRead<Query, Answer>): void {
+  #confirmInstead(read: PendingRead<Query, Result>): void {
     const readId = this.#requestConfirmation(read);
     this.#unconfirmed.set(readId, { ...read, consistency: "linearizable" });
     this.#loop.scheduleTurn();

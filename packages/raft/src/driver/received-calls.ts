@@ -1,6 +1,6 @@
 // Recognises a call of another member that the transport delivers twice.
 //
-// A duplicate must not be answered. If one copy of a call were rejected and the other copy ran, the
+// A duplicate must get no response. If one copy of a call were rejected and the other copy ran, the
 // caller could receive only the rejection, and assume that the call had no effect.
 
 import type { NodeId } from "@quorate/core";

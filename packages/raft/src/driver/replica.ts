@@ -17,16 +17,16 @@ type Host<Result> = {
   onEntry(entry: Entry, result: Result | undefined): void;
   readonly onApplied: (entries: readonly Entry[]) => void;
   readonly onInstalled: (index: number) => void;
-  /** Called between two asynchronous tasks, while the machine can answer queries. */
+  /** Called between two asynchronous tasks, while the machine can serve queries. */
   readonly onIdle: () => void;
 };
 
 /** Work that waits for the machine. */
 type Task = { readonly run: () => void; readonly onStop?: (error: Error) => void };
 
-/** Applies committed entries, installs snapshots, and answers from the state. */
-export class Replica<Query, Answer, Result> {
-  readonly machine: DurableStateMachine<Query, Answer, Result>;
+/** Applies committed entries, installs snapshots, and responds from the state. */
+export class Replica<Query, QueryResult, Result> {
+  readonly machine: DurableStateMachine<Query, QueryResult, Result>;
   /** The last entry that is in the state. During an install, the core is ahead of it. */
   last: EntryId;
   /** True while `apply` or `install` is in progress. The machine must not be called then. */
@@ -40,7 +40,7 @@ export class Replica<Query, Answer, Result> {
   #stopError: Error | undefined;
 
   constructor(
-    machine: DurableStateMachine<Query, Answer, Result>,
+    machine: DurableStateMachine<Query, QueryResult, Result>,
     last: EntryId,
     host: Host<Result>,
   ) {
@@ -96,11 +96,11 @@ export class Replica<Query, Answer, Result> {
     });
   }
 
-  /** Answers from the present state. Throws the error that the state machine throws. */
-  answer(query: Query, consistency: Consistency): Queried<Answer> {
+  /** Responds from the present state. Throws the error that the state machine throws. */
+  serve(query: Query, consistency: Consistency): Queried<QueryResult> {
     const { index, term } = this.last;
-    const answer = inEmptyContext(() => this.machine.query(query));
-    return { answer, index, term, consistency };
+    const result = inEmptyContext(() => this.machine.query(query));
+    return { result, index, term, consistency };
   }
 
   /** Begins no more work, and rejects the work that waits. */

@@ -1,8 +1,8 @@
 // Keeps a promise not to vote across a restart with other settings. Thesis 6.4.1.
 //
-// A leader answers lease reads for as long as its followers have promised not to vote. After a
+// A leader serves lease reads for as long as its followers have promised not to vote. After a
 // restart, the core rejects votes for the promise of its present settings. If the previous run
-// promised more, the node could help to elect a second leader while the first still answers reads.
+// promised more, the node could help to elect a second leader while the first still serves reads.
 
 import { type StoreIdentity, systemClock } from "@quorate/contracts";
 import { Raft } from "@quorate/core";

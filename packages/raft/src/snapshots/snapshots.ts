@@ -68,9 +68,9 @@ export class SnapshotWork {
   }
 
   /** Begins the transfers that the core requests, and passes on the messages of transfers. */
-  perform({ snapshotNeeded, snapshotAnswers, snapshotChunks }: Ready): void {
+  perform({ snapshotNeeded, snapshotResponses, snapshotChunks }: Ready): void {
     for (const peer of snapshotNeeded) this.#sender.begin(peer);
-    for (const answer of snapshotAnswers) this.#sender.onResponse(answer);
+    for (const response of snapshotResponses) this.#sender.onResponse(response);
     if (this.#isPostponed) return;
     for (const chunk of snapshotChunks) this.#receiver.onRequest(chunk);
   }

@@ -3,7 +3,7 @@
 //
 // A missing response alone never causes a chunk to be sent again, because the link or the peer's
 // disk may only be slow. It causes a probe, which is a request without data. A chunk counts as lost
-// only when a later request was answered.
+// only when a later request was acknowledged.
 
 import type { SnapshotResponse } from "@quorate/core";
 
@@ -41,7 +41,7 @@ export class SnapshotWindow {
   #probe: Request | undefined;
   #probeAtMs = 0;
   #lastSent = 0;
-  #lastAnswered = 0;
+  #lastAcknowledged = 0;
   /** The value of `#lastSent` when the peer last reported more bytes. */
   #advancedAt = 0;
   /** The value of `#lastSent` when the peer last discarded its bytes. */
@@ -97,7 +97,7 @@ export class SnapshotWindow {
     const isCurrent = this.#restartedAt < sequence && sequence <= this.#lastSent;
     const isInside = receivedBytes === 0 || receivedBytes < this.#options.sizeBytes;
     if (!isCurrent || !isInside) return;
-    this.#lastAnswered = Math.max(this.#lastAnswered, sequence);
+    this.#lastAcknowledged = Math.max(this.#lastAcknowledged, sequence);
     this.#noteArrival(sequence, nowMs);
     if (receivedBytes > this.#receivedBytes) {
       this.#advanceTo(receivedBytes);
@@ -120,12 +120,12 @@ export class SnapshotWindow {
     }
   }
 
-  /** Returns the chunks that the peer lacks, although it has answered a later request. */
+  /** Returns the chunks that the peer lacks, although it has responded to a later request. */
   #overtaken(): readonly Chunk[] {
     return this.#chunks.filter(({ state, sequence }, position) => {
       // A peer that still held the first chunk would have written it. So that chunk is gone.
       const isMissing = state === "inFlight" || (state === "held" && position === 0);
-      return isMissing && sequence < this.#lastAnswered;
+      return isMissing && sequence < this.#lastAcknowledged;
     });
   }
 
@@ -158,9 +158,9 @@ export class SnapshotWindow {
 }
 
 /**
- * The number of chunks that may be in flight. It grows while chunks are answered almost as fast as
- * a probe. A longer round trip means that chunks wait for the link or the disk. More chunks would
- * not arrive sooner, and heartbeats on the same link would wait behind them.
+ * The number of chunks that may be in flight. It grows while chunks are acknowledged almost as fast
+ * as a probe. A longer round trip means that chunks wait for the link or the disk. More chunks
+ * would not arrive sooner, and heartbeats on the same link would wait behind them.
  */
 class FlightLimit {
   readonly #heartbeatMs: number;
@@ -171,7 +171,9 @@ class FlightLimit {
   #latencyMs = Number.POSITIVE_INFINITY;
   /** The moving average of the round trips of chunks. */
   #roundTripMs: number | undefined;
-  /** Doubles with each loss until a chunk is answered: the chunks may have been slow, not lost. */
+  /**
+   * Doubles with each loss until a chunk is acknowledged: the chunks may have been slow, not lost.
+   */
   #backoff = 1;
 
   constructor(heartbeatMs: number) {

@@ -24,32 +24,32 @@ import { chunksOf, restoreFailed, CHUNK_BYTES, SnapshotChunks } from "./bytes.ts
  * `persist` and `install` reject with `QUORATE_SNAPSHOT_FAILED` if `snapshot` or `restore` throws
  * an error that is not a `QuorateError`.
  */
-export function withSnapshots<Query, Answer, Result>(
-  machine: StateMachine<Query, Answer, Result>,
+export function withSnapshots<Query, QueryResult, Result>(
+  machine: StateMachine<Query, QueryResult, Result>,
   parts: SnapshotParts,
-): DurableStateMachine<Query, Answer, Result> {
+): DurableStateMachine<Query, QueryResult, Result> {
   return new SnapshottingMachine(machine, parts);
 }
 
 /** Returns the machine that a node with these options drives. */
-export function durableMachineOf<Query, Answer, Result>(
-  options: RaftNodeOptions<Query, Answer, Result>,
-): DurableStateMachine<Query, Answer, Result> {
+export function durableMachineOf<Query, QueryResult, Result>(
+  options: RaftNodeOptions<Query, QueryResult, Result>,
+): DurableStateMachine<Query, QueryResult, Result> {
   const { stateMachine, snapshots, clock = systemClock } = options;
   if (isDurable(stateMachine)) return stateMachine;
   return withSnapshots(stateMachine, { store: snapshots?.store, clock });
 }
 
-class SnapshottingMachine<Query, Answer, Result>
-  implements DurableStateMachine<Query, Answer, Result>
+class SnapshottingMachine<Query, QueryResult, Result>
+  implements DurableStateMachine<Query, QueryResult, Result>
 {
   readonly snapshots: SnapshotStore | undefined;
-  readonly #machine: StateMachine<Query, Answer, Result>;
+  readonly #machine: StateMachine<Query, QueryResult, Result>;
   readonly #clock: Clock;
   /** The chunks of the `persist` in progress. */
   #persisting: SnapshotChunks | undefined;
 
-  constructor(machine: StateMachine<Query, Answer, Result>, { store, clock }: SnapshotParts) {
+  constructor(machine: StateMachine<Query, QueryResult, Result>, { store, clock }: SnapshotParts) {
     this.snapshots = store;
     this.#machine = machine;
     this.#clock = clock;
@@ -59,7 +59,7 @@ class SnapshottingMachine<Query, Answer, Result>
     return this.#machine.apply(commands);
   }
 
-  query(query: Query): Answer {
+  query(query: Query): QueryResult {
     return this.#machine.query(query);
   }
 

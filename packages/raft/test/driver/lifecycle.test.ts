@@ -32,7 +32,7 @@ test("P26 a sole voter that restarts applies everything committed before it serv
   await cluster.elect();
   const read = again.query("all");
   await cluster.clock.run(5);
-  expect((await read).answer).toEqual(["a", "b", "c"]);
+  expect((await read).result).toEqual(["a", "b", "c"]);
 });
 
 test("all nodes stop and start again: nothing that was acknowledged is lost", async () => {
@@ -41,7 +41,7 @@ test("all nodes stop and start again: nothing that was acknowledged is lost", as
   for (const id of cluster.ids) await cluster.start(id);
   const leader = cluster.node(await cluster.elect());
   await cluster.clock.run(100);
-  expect((await leader.query("all", { consistency: "stale" })).answer).toEqual(["a", "b", "c"]);
+  expect((await leader.query("all", { consistency: "stale" })).result).toEqual(["a", "b", "c"]);
 });
 
 test("a follower that was down for many entries is brought up to date from the leader's storage", async () => {
@@ -238,7 +238,7 @@ test.each([
   },
 );
 
-test("a leader whose process was stopped asks a majority before it answers any read", async () => {
+test("a leader whose process was stopped asks a majority before it serves any read", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
   await cluster.clock.run(500);

@@ -17,8 +17,8 @@ test("a proposal resolves with the state machine's result and its position, and 
 
   await cluster.clock.run(60);
   for (const id of cluster.ids) {
-    const { answer } = await cluster.node(id).query("all", { consistency: "stale" });
-    expect(answer).toEqual(["hello", "world"]);
+    const { result } = await cluster.node(id).query("all", { consistency: "stale" });
+    expect(result).toEqual(["hello", "world"]);
   }
 });
 

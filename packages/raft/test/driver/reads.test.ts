@@ -13,10 +13,10 @@ test("a linearizable query sees every write that was acknowledged before it", as
   const { index } = await written;
   const read = leader.query("all");
   await cluster.clock.run(5);
-  expect(await read).toEqual({ answer: ["x"], index, term: 1, consistency: "linearizable" });
+  expect(await read).toEqual({ result: ["x"], index, term: 1, consistency: "linearizable" });
 });
 
-test("a stale query answers at once from this node's state, and reports its level", async () => {
+test("a stale query responds at once from this node's state, and reports its level", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const behind = cluster.ids.find((other) => other !== id) ?? "";
@@ -25,12 +25,12 @@ test("a stale query answers at once from this node's state, and reports its leve
   await cluster.clock.run(10);
   await written;
   expect(await cluster.node(behind).query("all", { consistency: "stale" })).toMatchObject({
-    answer: [],
+    result: [],
     consistency: "stale",
   });
 });
 
-test("S26 a leader that was cut off never answers a linearizable query, and the caller learns it", async () => {
+test("S26 a leader that was cut off never serves a linearizable query, and the caller learns it", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   cluster.isolate(id);
@@ -39,7 +39,7 @@ test("S26 a leader that was cut off never answers a linearizable query, and the 
   expect(await read).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
 });
 
-test("a leader that wakes from a long pause confirms its leadership before it answers", async () => {
+test("a leader that wakes from a long pause confirms its leadership before it responds", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const paused = cluster.node(id);
@@ -47,11 +47,11 @@ test("a leader that wakes from a long pause confirms its leadership before it an
   await cluster.clock.run(250);
   cluster.network.heal();
   const read = paused.query("all").then(
-    () => "answered",
+    () => "ok",
     (error: { code: string }) => error.code,
   );
   await cluster.clock.run(1_000);
-  expect(["answered", "QUORATE_NO_LEADER"]).toContain(await read);
+  expect(["ok", "QUORATE_NO_LEADER"]).toContain(await read);
 });
 
 test("a query that no majority confirms ends at its deadline", async () => {
@@ -64,7 +64,7 @@ test("a query that no majority confirms ends at its deadline", async () => {
   expect(await read).toMatchObject({ code: "QUORATE_READ_TIMEOUT", outcome: "none" });
 });
 
-test("a query that the state machine cannot answer is rejected, and the node continues", async () => {
+test("a query that the state machine cannot serve is rejected, and the node continues", async () => {
   cluster = new TestCluster(1);
   const machine = new WordList();
   await cluster.start("n1", { stateMachine: machine });
@@ -82,10 +82,10 @@ test("a query that the state machine cannot answer is rejected, and the node con
   machine.query = query;
   const read = node.query("all");
   await cluster.clock.run(5);
-  expect((await read).answer).toEqual([]);
+  expect((await read).result).toEqual([]);
 });
 
-test("a lease read is answered at once while the lease lasts, and reports its level", async () => {
+test("a lease read is served at once while the lease lasts, and reports its level", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
   const id = await cluster.elect();
@@ -93,7 +93,7 @@ test("a lease read is answered at once while the lease lasts, and reports its le
   const leader = cluster.node(id);
   expect(await leader.query("all", { consistency: "lease" })).toMatchObject({
     consistency: "lease",
-    answer: [],
+    result: [],
   });
 
   cluster.isolate(id);
@@ -105,7 +105,7 @@ test("a lease read is answered at once while the lease lasts, and reports its le
   });
 });
 
-test("a lease read without lease reads is answered as a linearizable read, and reports that level", async () => {
+test("a lease read without lease reads is served as a linearizable read, and reports that level", async () => {
   cluster = await TestCluster.started(3);
   const leader = cluster.node(await cluster.elect());
   const read = leader.query("all", { consistency: "lease" });
@@ -113,7 +113,7 @@ test("a lease read without lease reads is answered as a linearizable read, and r
   expect(await read).toMatchObject({ consistency: "linearizable" });
 });
 
-test("P67 a leader that is stopped while it computes a lease read does not hand out the answer", async () => {
+test("P67 a leader that is stopped while it computes a lease read does not hand out the result", async () => {
   cluster = new TestCluster(3);
   const machines = new Map(cluster.ids.map((id) => [id, new WordList()]));
   for (const id of cluster.ids) {
@@ -148,9 +148,9 @@ test.each([
     await cluster.start("n1", { raft: { leaseReads: true }, stateMachine: machine });
     const leader = cluster.node(await cluster.elect());
     const read = async (): Promise<unknown> => {
-      const answer = leader.query("all", { consistency: "lease" });
+      const result = leader.query("all", { consistency: "lease" });
       await cluster.clock.run(5);
-      return (await answer).consistency;
+      return (await result).consistency;
     };
     await cluster.clock.run(60);
     expect(await read()).toBe("lease");
@@ -176,7 +176,7 @@ test("a stale read can wait for an index, to see one's own write on any node", a
   const { index } = await written;
   const read = cluster.node(other).query("all", { consistency: "stale", minIndex: index });
   await cluster.clock.run(60);
-  expect(await read).toMatchObject({ answer: ["mine"], consistency: "stale" });
+  expect(await read).toMatchObject({ result: ["mine"], consistency: "stale" });
   const never = rejectionOf(
     cluster.node(other).query("all", { consistency: "stale", minIndex: 99, timeoutMs: 100 }),
   );
@@ -190,7 +190,7 @@ test("a stale read can wait for an index, to see one's own write on any node", a
 });
 
 test.each(["linearizable", "lease"] as const)(
-  "a %s read waits for an index as well, and is not answered before it is there",
+  "a %s read waits for an index as well, and is not served before it is there",
   async (consistency) => {
     cluster = new TestCluster(3);
     for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
@@ -206,7 +206,7 @@ test.each(["linearizable", "lease"] as const)(
     await cluster.clock.run(150);
     await written;
     expect(await read).toMatchObject({
-      answer: ["mine"],
+      result: ["mine"],
       index: lastApplied + 1,
       consistency: "linearizable",
     });
@@ -229,10 +229,10 @@ test("reads that wait for an index are bounded", async () => {
   await cluster.clock.run(100);
   const notReached = { code: "QUORATE_MEMBER_BEHIND", details: { reason: "minIndex" } };
   expect(await Promise.all(waiting)).toMatchObject([notReached, notReached]);
-  expect(await node.query("all", { consistency: "stale" })).toMatchObject({ answer: [] });
+  expect(await node.query("all", { consistency: "stale" })).toMatchObject({ result: [] });
 });
 
-test("the age of a stale read is measured at its answer, even if the read had to wait", async () => {
+test("the age of a stale read is measured at its result, even if the read had to wait", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";
@@ -246,9 +246,11 @@ test("the age of a stale read is measured at its answer, even if the read had to
     .query("all", { consistency: "stale", minIndex: index, maxAgeMs: 100 });
   cluster.network.heal();
   await cluster.clock.run(400);
-  expect(await read, "it was too old when it was asked, and is not when it answers").toMatchObject({
-    answer: ["mine"],
-  });
+  expect(await read, "it was too old when it was asked, and is not when it responds").toMatchObject(
+    {
+      result: ["mine"],
+    },
+  );
 });
 
 test("a stale read can reject a state that may be too old", async () => {

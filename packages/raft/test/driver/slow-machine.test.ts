@@ -98,7 +98,7 @@ async function after<Value>(ms: number, promise: Promise<Value>): Promise<Value>
 }
 
 describe("while a batch is applied", () => {
-  test("the leader stays, commits further entries, and answers when the batch ends", async () => {
+  test("the leader stays, commits further entries, and responds when the batch ends", async () => {
     const { leader, follower } = await startThree();
     const { term, lastApplied } = leader.node.currentStatus();
     leader.machine.hold();
@@ -121,13 +121,13 @@ describe("while a batch is applied", () => {
       const { leader } = await startThree({ raft: { leaseReads: true } });
       const { clock } = cluster;
       leader.machine.wait = () => new Promise((end) => void clock.schedule(clock.now() + 5, end));
-      const answers: unknown[] = [];
+      const results: unknown[] = [];
       for (let ms = 0; ms < 40; ms += 1) {
         leader.node.propose(word("a")).catch(() => {});
-        if (ms === 12) void leader.node.query("all", { consistency }).then((a) => answers.push(a));
+        if (ms === 12) void leader.node.query("all", { consistency }).then((a) => results.push(a));
         await clock.run(1);
       }
-      expect(answers).toMatchObject([{ consistency }]);
+      expect(results).toMatchObject([{ consistency }]);
       await clock.run(20);
     },
   );
@@ -154,8 +154,8 @@ describe("while a batch is applied", () => {
       follower.node.query("all", { consistency: "stale", maxAgeMs: 400 }),
     );
     follower.machine.resume();
-    expect((await first).answer).toEqual(["a"]);
-    expect((await after(20, second)).answer).toEqual(["a", "b"]);
+    expect((await first).result).toEqual(["a"]);
+    expect((await after(20, second)).result).toEqual(["a", "b"]);
   });
 
   test("waiting reads are limited, and time out", async () => {
@@ -251,7 +251,7 @@ describe("while a snapshot is installed", () => {
     expect(node.currentStatus()).toMatchObject({ lastApplied, commitIndex, incomingSnapshot });
     const read = node.query("all", { consistency: "stale" });
     machine.resume();
-    expect(await after(20, read)).toMatchObject({ index, answer: ["a"] });
+    expect(await after(20, read)).toMatchObject({ index, result: ["a"] });
     expect(node.currentStatus()).toMatchObject({
       lastApplied: commitIndex,
       incomingSnapshot: undefined,
@@ -269,7 +269,7 @@ describe("while a snapshot is installed", () => {
     expect(machine.list.words).toEqual(["a", "a"]);
   });
 
-  test("the node can become the leader, and answers after the install", async () => {
+  test("the node can become the leader, and responds after the install", async () => {
     const { id, node, machine, leader } = await installing();
     await after(100, leader.transferLeadership(id));
     const proposed = node.propose(word("b"));
@@ -277,7 +277,7 @@ describe("while a snapshot is installed", () => {
     await cluster.clock.run(500);
     machine.resume();
     expect(await after(20, proposed)).toMatchObject({ result: 2 });
-    expect((await read).answer).toContain("a");
+    expect((await read).result).toContain("a");
   });
 
   test("a node that is closed starts from that snapshot", async () => {

@@ -115,7 +115,7 @@ test("a node that has space again takes commands again, without a restart", asyn
   await rejectionOf(cluster.node(leaderId).propose(word("no room")));
   const reading = cluster.node(leaderId).query("all");
   await cluster.clock.run(20);
-  expect((await reading).answer).toEqual([]);
+  expect((await reading).result).toEqual([]);
   short.clear();
   expect(await proposed(leaderId, "room")).toMatchObject({ result: 1 });
   expect(events.filter(({ type }) => type === "spaceChanged")).toEqual([

@@ -98,15 +98,15 @@ test("an added node that is promised a vote gets it without being asked for", as
   );
 });
 
-test("a follower answers a linearizable read after asking its leader", async () => {
+test("a follower serves a linearizable read after asking its leader", async () => {
   const { leaderId, others } = await withWords(["a"]);
   const written = cluster.node(leaderId).propose(word("b"));
   await cluster.clock.run(20);
   await written;
-  const answers = others.map((id) => cluster.node(id).query("all", { forward: true }));
+  const results = others.map((id) => cluster.node(id).query("all", { forward: true }));
   await cluster.clock.run(50);
-  for (const answer of await Promise.all(answers)) {
-    expect(answer).toMatchObject({ answer: ["a", "b"], consistency: "linearizable" });
+  for (const result of await Promise.all(results)) {
+    expect(result).toMatchObject({ result: ["a", "b"], consistency: "linearizable" });
   }
 });
 

@@ -41,12 +41,12 @@ test("an idle leader reports its role, and has a whole timeout for a transfer", 
 });
 
 test.each(["n1", "n2"])(
-  "%s answers a read of limited age between two idle heartbeats",
+  "%s serves a read of limited age between two idle heartbeats",
   async (id) => {
     const cluster = await idleCluster();
     const read = cluster.node(id).query("all", { consistency: "stale", maxAgeMs: 100 });
     await cluster.clock.run(5);
-    expect(await read).toMatchObject({ answer: [], consistency: "stale" });
+    expect(await read).toMatchObject({ result: [], consistency: "stale" });
   },
 );
 

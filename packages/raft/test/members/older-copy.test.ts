@@ -134,7 +134,7 @@ function statusOf(id: string) {
 async function wordsOfLeader(): Promise<readonly string[]> {
   const words = cluster.node(await cluster.elect()).query("all");
   await cluster.clock.run(50);
-  return (await words).answer;
+  return (await words).result;
 }
 
 describe("a recognised copy", () => {

@@ -54,7 +54,7 @@ test("a node that stopped after it stored a snapshot, and before it stored its t
   await (await start(id)).close();
   const node = await start(id);
   await cluster.clock.run(500);
-  expect((await node.query("all", { consistency: "stale" })).answer).toEqual(["a"]);
+  expect((await node.query("all", { consistency: "stale" })).result).toEqual(["a"]);
 });
 
 test("a snapshot without a log is rejected, and the store stays without an identity", async () => {
@@ -111,5 +111,5 @@ test("a node deletes a snapshot whose transfer has stopped for a minute, and can
   expect(node.currentStatus().incomingSnapshot).toBeUndefined();
   cluster.network.heal();
   await cluster.clock.run(3_000);
-  expect((await node.query("all", { consistency: "stale" })).answer).toEqual([text]);
+  expect((await node.query("all", { consistency: "stale" })).result).toEqual([text]);
 });

@@ -80,7 +80,7 @@ test("a restart begins from the snapshot and applies the log after it", async ()
   await cluster.elect();
   const read = again.query("all");
   await cluster.clock.run(5);
-  expect((await read).answer).toHaveLength(90);
+  expect((await read).result).toHaveLength(90);
 });
 
 test("a follower that was down for longer than the log reaches back gets a snapshot and catches up", async () => {
@@ -104,7 +104,7 @@ test("a follower that was down for longer than the log reaches back gets a snaps
   expect(machines.get(down)?.words.length, "it is durable there").toBeGreaterThan(150);
 });
 
-test("a read that waits for an index is answered from the snapshot that brings it", async () => {
+test("a read that waits for an index is served from the snapshot that brings it", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -115,7 +115,7 @@ test("a read that waits for an index is answered from the snapshot that brings i
   const events = behind.events();
   const read = behind.query("all", { consistency: "stale", minIndex });
   await cluster.clock.run(2_000);
-  expect((await read).answer).toHaveLength(200);
+  expect((await read).result).toHaveLength(200);
   for await (const { type } of events) if (type === "snapshotInstalled") break;
 });
 

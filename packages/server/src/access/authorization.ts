@@ -195,8 +195,8 @@ export function adminActions(route: string): readonly Action[] {
 }
 
 /**
- * Returns the idempotency key under which the cluster stores the answer. With shared keys, a user
- * who guesses the key of another would receive that user's answer, or block that user's call.
+ * Returns the idempotency key under which the cluster stores the result. With shared keys, a user
+ * who guesses the key of another would receive that user's result, or block that user's call.
  */
 export function keyOfUser({ id }: User, key: string): string {
   return hash("sha256", JSON.stringify([id, key]), "base64url");

@@ -5,8 +5,8 @@ import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
 import { rejectionFrame } from "@quorate/connection/internal";
 import type { Remote } from "../access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./connection.ts";
-import { type AddressOf, NodeAnswers, type ServedNode } from "../node/node-answers.ts";
-import { UnreadAnswers } from "./unread-answers.ts";
+import { type AddressOf, RequestHandler, type ServedNode } from "../node/request-handler.ts";
+import { UnreadResponses } from "./unread-responses.ts";
 
 type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "onDisconnected"> & {
   readonly node: ServedNode;
@@ -21,9 +21,9 @@ export class ClientPort {
   #onEmpty: () => void = () => {};
 
   constructor({ node, addressOf, ...parts }: ClientPortParts) {
-    const answers = new NodeAnswers(node, addressOf, parts.clock);
-    const unread = new UnreadAnswers(parts.limits);
-    this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, answers, unread };
+    const handler = new RequestHandler(node, addressOf, parts.clock);
+    const unread = new UnreadResponses(parts.limits);
+    this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, handler, unread };
   }
 
   /** The number of open connections. */
@@ -65,7 +65,7 @@ export class ClientPort {
    */
   async close(graceMs: number): Promise<void> {
     this.#isClosing = true;
-    this.#shared.answers.watches.close();
+    this.#shared.handler.watches.close();
     for (const connection of this.#connections) connection.end();
     if (this.#connections.size > 0) {
       const { clock } = this.#shared;

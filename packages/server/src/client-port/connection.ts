@@ -1,13 +1,13 @@
-// One connection to the client port: its handshake, its requests and their answers.
+// One connection to the client port: its handshake, its requests and their responses.
 //
-// A write passes `onData`, `#processSlice` and `#onRequest`, which gives it to `node-answers.ts`.
-// Its answer returns through `#onAnswer`, `#send` and `#flush`.
+// A write passes `onData`, `#processSlice` and `#onRequest`, which gives it to
+// `request-handler.ts`. Its response returns through `#onResult`, `#send` and `#flush`.
 //
 // Requests are processed in slices, so that a large frame does not block the node. The socket is
-// paused while too many requests are in flight. Answers that are ready together share one frame.
+// paused while too many requests are in flight. Responses that are ready together share one frame.
 
 import {
-  answerKind,
+  responseKind,
   type ByteChannel,
   decodeRequest,
   encodeRequest,
@@ -33,13 +33,13 @@ import type { Permissions } from "../access/authorization.ts";
 import { permitted, watchAs } from "./permitted-requests.ts";
 import type { ClientLimits } from "./limits.ts";
 import {
-  type NodeAnswers,
+  type RequestHandler,
   checkRole,
   type SingleRequest,
   tooLarge,
   type WatchRequest,
-} from "../node/node-answers.ts";
-import type { UnreadAnswers } from "./unread-answers.ts";
+} from "../node/request-handler.ts";
+import type { UnreadResponses } from "./unread-responses.ts";
 import type { Watch } from "../node/watches.ts";
 
 /**
@@ -54,8 +54,8 @@ export type ConnectionParts = {
   readonly nodeId: string;
   readonly clock: Clock;
   readonly limits: ClientLimits;
-  readonly answers: NodeAnswers;
-  readonly unread: UnreadAnswers;
+  readonly handler: RequestHandler;
+  readonly unread: UnreadResponses;
   readonly access: AccessControl;
   readonly remote: Remote;
   readonly onDisconnected?: ((client: DisconnectedClient) => void) | undefined;
@@ -63,7 +63,7 @@ export type ConnectionParts = {
 };
 
 const beforeHello: FrameLimits = { hello: maxHandshakeBytes };
-/** How often a connection is checked for silence, unread answers and an expired certificate. */
+/** How often a connection is checked for silence, unread responses and an expired certificate. */
 const CHECK_MS = 1000;
 /**
  * The work of one turn of the event loop. The client and the peers can already handle the first
@@ -79,7 +79,7 @@ export class ClientConnection {
   readonly #channel: ByteChannel;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
-  readonly #frames = new MessageWriter("answers");
+  readonly #frames = new MessageWriter("responses");
   readonly #watches = new Map<number, Watch>();
   /** The requests in flight that the client has not cancelled, by id. */
   readonly #awaited = new RecentMap<SingleRequest>();
@@ -143,7 +143,7 @@ export class ClientConnection {
 
   /**
    * Called when the channel has closed. Queued commands are dropped. Other requests continue, but
-   * their answers are discarded.
+   * their responses are discarded.
    */
   onClose(): void {
     this.#stop();
@@ -173,7 +173,7 @@ export class ClientConnection {
     this.#channel.end();
   }
 
-  /** Stops accepting requests, answers the requests in flight, and then closes the connection. */
+  /** Stops accepting requests, serves the requests in flight, and then closes the connection. */
   end(): void {
     if (this.#state === "ended" || this.#state === "ending") return;
     this.#state = "ending";
@@ -257,7 +257,7 @@ export class ClientConnection {
     this.#state = "open";
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
-    const { clusterId } = this.#parts.answers;
+    const { clusterId } = this.#parts.handler;
     this.#sentClusterId = clusterId;
     this.#channel.write(
       welcomeFrame({ version, clusterName, clusterId, nodeId, maxInFlight: limits.maxInFlight }),
@@ -302,7 +302,7 @@ export class ClientConnection {
 
   #onRequest(message: Message, caller: Caller): void {
     const { id, content } = message;
-    const { answers, limits } = this.#parts;
+    const { handler, limits } = this.#parts;
     if (content.length > limits.maxRequestBytes) {
       const error = tooLarge("request", content.length, limits.maxRequestBytes);
       this.#send(id, encodeFailure(error));
@@ -324,7 +324,7 @@ export class ClientConnection {
       // client sends its calls one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
-      answers.checkCluster(request, this.#expectedClusterId);
+      handler.checkCluster(request, this.#expectedClusterId);
       const audit = checkRole(caller, request);
       this.#checkUser();
       if (request.type === "watch") {
@@ -336,8 +336,8 @@ export class ClientConnection {
       const hasLeft = () => this.#state === "ended" || this.#awaited.get(id) === undefined;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
-      const answering = answers.answer(asked, { audit, hasLeft });
-      void answering.then((answer) => this.#onAnswer(id, answer));
+      const handling = handler.handle(asked, { audit, hasLeft });
+      void handling.then((response) => this.#onResponse(id, response));
     } catch (error) {
       this.#send(id, encodeFailure(error));
     }
@@ -352,57 +352,57 @@ export class ClientConnection {
     return inOrder;
   }
 
-  #onAnswer(id: number, answer: Uint8Array): void {
+  #onResponse(id: number, response: Uint8Array): void {
     this.#inFlight -= 1;
     this.#awaited.delete(id);
-    this.#send(id, answer);
+    this.#send(id, response);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
     if (this.#state === "ending") this.#endIfDone();
   }
 
   #watch(id: number, request: WatchRequest, caller: Caller): void {
-    const { answers, limits } = this.#parts;
+    const { handler, limits } = this.#parts;
     if (this.#watches.has(id) || this.#watches.size >= limits.maxWatches) {
       this.#send(id, encodeFailure(tooManyWatches(limits.maxWatches)));
       return;
     }
     const watcher = {
       isReady: () => !this.#isFull,
-      onAnswer: (answer: Uint8Array) => this.#send(id, answer),
+      onResult: (response: Uint8Array) => this.#send(id, response),
       onEnd: (failure: Uint8Array) => {
         this.#watches.delete(id);
         this.#send(id, failure);
       },
     };
-    this.#watches.set(id, watchAs(caller, { answers, request }, watcher));
+    this.#watches.set(id, watchAs(caller, { handler, request }, watcher));
   }
 
-  #send(id: number, answer: Uint8Array): void {
+  #send(id: number, response: Uint8Array): void {
     if (this.#state === "ended") return;
-    const isTooLarge = answer.length > maxContentBytes;
+    const isTooLarge = response.length > maxContentBytes;
     const sent = isTooLarge
-      ? encodeFailure(tooLarge("answer", answer.length, maxContentBytes))
-      : answer;
+      ? encodeFailure(tooLarge("response", response.length, maxContentBytes))
+      : response;
     this.#caller?.countBytes(sent.length);
     this.#sendNewClusterId();
-    this.#frames.add(id, answerKind, sent);
+    this.#frames.add(id, responseKind, sent);
     if (this.#frames.isFull) this.#flush();
     else if (!this.#isFlushScheduled) this.#scheduleFlush();
   }
 
   /**
-   * Sends the cluster id before the first answer with data of that cluster. The id may be new since
-   * the welcome: the node may have been empty then.
+   * Sends the cluster id before the first response with data of that cluster. The id may be new
+   * since the welcome: the node may have been empty then.
    */
   #sendNewClusterId(): void {
-    const { clusterId } = this.#parts.answers;
+    const { clusterId } = this.#parts.handler;
     if (clusterId === undefined || clusterId === this.#sentClusterId) return;
     const { kind, content } = encodeRequest({ type: "cluster", clusterId });
     this.#frames.add(0, kind, content);
     this.#sentClusterId = clusterId;
   }
 
-  /** The answers of one commit leave together, before the leader runs its next calls. */
+  /** The responses of one commit leave together, before the leader runs its next calls. */
   #scheduleFlush(): void {
     this.#isFlushScheduled = true;
     queueMicrotask(() => {
@@ -416,12 +416,12 @@ export class ClientConnection {
     if (this.#channel.write(this.#frames.take(this.unreadBytes() > 0))) return;
     this.#isFull = true;
     this.#updateReading();
-    // The requests in flight are still answered, so the unread answers need a limit.
+    // The requests in flight still get responses, so the unread responses need a limit.
     this.#parts.unread.add(this, this.#parts.clock.now());
   }
 
   /**
-   * Pauses the socket while the client does not read its answers, or while requests are
+   * Pauses the socket while the client does not read its responses, or while requests are
    * unprocessed.
    */
   #updateReading(): void {

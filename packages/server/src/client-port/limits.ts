@@ -19,17 +19,17 @@ export type ClientLimits = {
   /** The largest frame of requests in bytes. Default 4 MiB. */
   readonly maxFrameBytes: number;
   /**
-   * Bytes of answers that one client has not read. Beyond this limit, its connection is closed.
+   * Bytes of responses that one client has not read. Beyond this limit, its connection is closed.
    * Default 64 MiB.
    */
   readonly maxUnreadBytes: number;
   /**
-   * Bytes of unread answers on all connections. Beyond this limit, the connections that have been
+   * Bytes of unread responses on all connections. Beyond this limit, the connections that have been
    * behind longest are closed. Default 128 MiB.
    */
   readonly maxUnreadBytesTotal: number;
   /**
-   * Time in which a client must read some of the answers that wait for it, in ms. Default 30 000.
+   * Time in which a client must read some of the responses that wait for it, in ms. Default 30 000.
    */
   readonly readingMs: number;
   /** Time for the handshake in ms. Default 5000. */

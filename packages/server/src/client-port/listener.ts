@@ -13,7 +13,7 @@ import type { DisconnectedClient } from "./connection.ts";
 import { ClientPort } from "./client-port.ts";
 import { listenAt } from "../sockets/listen.ts";
 import { type ClientLimits, defaultClientLimits } from "./limits.ts";
-import type { ServedNode } from "../node/node-answers.ts";
+import type { ServedNode } from "../node/request-handler.ts";
 
 /** The port for `@quorate/client`. With port 0, the system chooses a free port. */
 export type ClientPortOptions = HostPort & {

@@ -9,7 +9,12 @@ import {
   encodeRequest,
   TABLES,
 } from "@quorate/state/internal";
-import type { NodeAnswers, SingleRequest, Watcher, WatchRequest } from "../node/node-answers.ts";
+import type {
+  RequestHandler,
+  SingleRequest,
+  Watcher,
+  WatchRequest,
+} from "../node/request-handler.ts";
 import type { Watch } from "../node/watches.ts";
 import type { Caller } from "../access/access-control.ts";
 import {
@@ -20,7 +25,7 @@ import {
   queryActions,
 } from "../access/authorization.ts";
 
-/** Resolves with the request that the node may answer. Rejects like `Permissions.require`. */
+/** Resolves with the request that the node may serve. Rejects like `Permissions.require`. */
 export async function permitted(
   permissions: Permissions,
   request: SingleRequest,
@@ -47,7 +52,7 @@ export async function permitted(
  */
 export function watchAs(
   caller: Caller,
-  { answers, request }: { readonly answers: NodeAnswers; readonly request: WatchRequest },
+  { handler, request }: { readonly handler: RequestHandler; readonly request: WatchRequest },
   watcher: Watcher,
 ): Watch {
   const { permissions } = caller;
@@ -69,7 +74,7 @@ export function watchAs(
   };
   const start = (): void => {
     if (isOver) return;
-    watch = answers.watch(request, { ...watcher, onEnd });
+    watch = handler.watch(request, { ...watcher, onEnd });
     stopChecks = permissions?.keepChecking(actions, (error) =>
       onEnd(encodeFailure(expired(error))),
     );
@@ -84,7 +89,7 @@ export function watchAs(
 
 /**
  * Authorizes the calls of a write, and binds its idempotency key to the user. A session needs no
- * such binding, because its secret protects its answers.
+ * such binding, because its secret protects its results.
  */
 async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Promise<Uint8Array> {
   const request = decodeRequest(bytes);

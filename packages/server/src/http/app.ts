@@ -46,7 +46,7 @@ export type HttpOptions = {
 };
 
 export type HttpApp = {
-  /** Answers one request, and never rejects. Only the node's own listener passes `bindings`. */
+  /** Serves one request, and never rejects. Only the node's own listener passes `bindings`. */
   readonly handle: (
     request: Request,
     bindings?: ServiceEnv["Bindings"],
@@ -87,7 +87,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   app.use(admission(service, { access, siteRules, routes, publicApp }));
   app.route("/", mountable(ownRoutes));
   for (const group of builtInRoutes) app.route("/", group);
-  // It comes last, so it runs only for requests that no route has answered.
+  // It comes last, so it runs only for requests that no route has handled.
   app.use(
     methodNotAllowed({
       app,

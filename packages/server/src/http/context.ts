@@ -36,7 +36,7 @@ export type ServiceEnv = {
 };
 
 /** The details in the headers of a successful response. */
-export type AnswerDetails = {
+export type ResponseDetails = {
   /** The cluster whose log has this position. Undefined while the node belongs to no cluster. */
   readonly clusterId: string | undefined;
   readonly position: LogPosition;
@@ -52,7 +52,7 @@ export type RequestScope = {
   /** The watches and feeds of the response. They are authorized again while it is open. */
   readonly streamedActions: Action[];
   /** The details of the latest call or query. */
-  details: AnswerDetails | undefined;
+  details: ResponseDetails | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
   /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */

@@ -6,7 +6,7 @@ import type { StateNode } from "@quorate/node";
 import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { LastMinute } from "../node/last-minute.ts";
-import { NodeAnswers } from "../node/node-answers.ts";
+import { RequestHandler } from "../node/request-handler.ts";
 import { MembershipMonitor } from "../node/membership-monitor.ts";
 import { createHttpApp, type HttpApp, type HttpOptions } from "./app.ts";
 import { defaultHttpLimits } from "./listener/limits.ts";
@@ -58,7 +58,7 @@ export function startHttpService<S extends State>(
   const feed = new EventFeed({ node, monitor: node.monitor, clock });
   // A client that uses HTTP needs the leader's HTTP address, not that of its client port.
   const addressOf = (member: string) => withoutScheme(addresses.of(member)?.http);
-  const clients = new NodeAnswers(node, addressOf, clock);
+  const clients = new RequestHandler(node, addressOf, clock);
 
   let draining: Promise<void> | undefined;
   const service: Service = {

@@ -1,6 +1,13 @@
 // Helpers for the Hono routes of an application, and the types of the built-in responses.
 
-export { answer, callBatch, callersOf, emptyAnswer, streamChanges, streamWatch } from "./state.ts";
+export {
+  respond,
+  callBatch,
+  callersOf,
+  respondEmpty,
+  streamChanges,
+  streamWatch,
+} from "./state.ts";
 export type { Call } from "@quorate/state/internal";
 export type { StateCallers } from "./state.ts";
 export type { ChangesView } from "./streams/change-streams.ts";
@@ -21,7 +28,7 @@ export { validateHeaders, validateJson, validateQuery } from "./requests/validat
 export type { JsonValue } from "../json/json-value.ts";
 
 export { isRequestError, rejectionMembers, requestError } from "./responses/problem.ts";
-export { answerSchema, changeMembers } from "./responses/schemas.ts";
+export { responseSchema, changeMembers } from "./responses/schemas.ts";
 
 export type { ListedMember } from "./routes/member-list.ts";
 export type { TakenSnapshot } from "./routes/snapshot.ts";

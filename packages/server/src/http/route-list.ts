@@ -32,7 +32,7 @@ export type Declaration = {
   readonly responses?: Responses;
   /** The schemas in `responses` describe server-sent events. */
   readonly sendsEvents?: boolean;
-  /** The route answers 304 if the caller's copy is current. */
+  /** The route responds with 304 if the caller's copy is current. */
   readonly isConditionalRead?: boolean;
 };
 

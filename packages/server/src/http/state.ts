@@ -6,7 +6,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyError, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import {
-  type AnswerOf,
+  type ResultOf,
   batchCaller,
   type Call,
   type CallResult,
@@ -33,9 +33,9 @@ import {
 } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
-import { type AnswerDetails, hasClientLeft, scopeOf } from "./context.ts";
+import { type ResponseDetails, hasClientLeft, scopeOf } from "./context.ts";
 import { callIdentityOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
-import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
+import { eventStreamHeaders, headersOf, jsonResponse } from "./responses/success.ts";
 import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
 import { endingWithRequest } from "./streams/observed-bodies.ts";
@@ -50,7 +50,7 @@ export type StateCallers<S extends State> = {
 type RouteCallers<Functions> = {
   readonly [Name in keyof Functions]: RouteCaller<
     InputOf<Functions[Name]>,
-    Promise<AnswerOf<Functions[Name]>>
+    Promise<ResultOf<Functions[Name]>>
   >;
 };
 
@@ -67,7 +67,7 @@ const bodySchema = schema.object({});
  *
  * @example
  * const { call } = callersOf({ counters });
- * app.post("/hits", async (c) => answer(c, { hits: await call.counters.add("hits", c) }));
+ * app.post("/hits", async (c) => respond(c, { hits: await call.counters.add("hits", c) }));
  */
 export function callersOf<S extends State>(state: S): StateCallers<S> {
   checkArgument(schema.anyObject, "state", state);
@@ -113,19 +113,18 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const { permissions } = scope.caller;
   if (permissions !== undefined) await permissions.require(queryActions(call));
   const query = traced(scope.service.node, () => countedQuery(raft, call, options));
-  // Without a valid lease, the node answers a lease read as linearizable and returns that level.
-  const result = await query(call, options);
-  const { index, term, consistency } = result;
+  // Without a valid lease, the node serves a lease read as linearizable and returns that level.
+  const { result, index, term, consistency } = await query(call, options);
   const ageMs = needsLeader[consistency] ? undefined : raft.currentStatus().stateAgeMs;
   scope.details = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
-  return result.answer;
+  return result;
 }
 
 /**
  * Responds like `c.json`, and adds the index and term of the latest call or query: to the body,
  * and as the headers `Raft-Index` and `Raft-Term`.
  */
-export function answer(
+export function respond(
   c: Context,
   body: object,
   status: ContentfulStatusCode = 200,
@@ -134,25 +133,25 @@ export function answer(
   checkArgument(bodySchema, "body", body);
   const details = latestDetails(c);
   const { index, term } = details.position;
-  return jsonAnswer(c, { ...body, index, term }, { details, status, headers });
+  return jsonResponse(c, { ...body, index, term }, { details, status, headers });
 }
 
 /** Responds with 204 and the headers `Raft-Index` and `Raft-Term` of the latest call or query. */
-export function emptyAnswer(c: Context): Response {
+export function respondEmpty(c: Context): Response {
   const headers = headersOf(latestDetails(c));
   return c.body(null, 204, headers);
 }
 
 /**
- * Responds with server-sent events: the answer of a query now, and whenever it changes.
- * `membersOf` turns an answer into the JSON object of an event, to which the index is added.
+ * Responds with server-sent events: the result of a query now, and whenever it changes.
+ * `membersOf` turns a result into the JSON object of an event, to which the index is added.
  *
  * Rejects with `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` is an event of another cluster.
  */
 export async function streamWatch(
   c: Context,
   call: Call,
-  membersOf: (answer: unknown) => object,
+  membersOf: (result: unknown) => object,
 ): Promise<Response> {
   const { events, node } = scopeOf(c).service;
   await permitStream(c, queryActions(call));
@@ -239,7 +238,7 @@ async function runRequest(
   scope.details = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
   if (result.replayed) c.header("idempotency-replayed", "true");
   if (result.type === "rejected") throw explainRejection(scope.service, errorOf(result));
-  return result.answer;
+  return result.value;
 }
 
 async function permitStream(c: Context, actions: readonly Action[]): Promise<void> {
@@ -248,11 +247,11 @@ async function permitStream(c: Context, actions: readonly Action[]): Promise<voi
   streamedActions.push(...actions);
 }
 
-function latestDetails(c: Context): AnswerDetails {
+function latestDetails(c: Context): ResponseDetails {
   const { details } = scopeOf(c);
   if (details !== undefined) return details;
   throw new Error(
-    `the route ${routePath(c)} uses answer or emptyAnswer before any call or query has ended, ` +
+    `the route ${routePath(c)} uses respond or respondEmpty before any call or query has ended, ` +
       "so there is no index to report: await the call first, or respond with c.json",
   );
 }

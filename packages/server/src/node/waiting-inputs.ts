@@ -31,11 +31,11 @@ export function countInput(raft: object, { path, input }: Call): () => void {
 }
 
 /** Runs a query, and counts its input until it has ended. Throws like `countInput`. */
-export function countedQuery<Options, Answer>(
-  raft: { query(call: Call, options: Options): Promise<Answer> },
+export function countedQuery<Options, Result>(
+  raft: { query(call: Call, options: Options): Promise<Result> },
   call: Call,
   options: Options,
-): Promise<Answer> {
+): Promise<Result> {
   const release = countInput(raft, call);
   const querying = raft.query(call, options);
   return release === countNothing ? querying : querying.finally(release);

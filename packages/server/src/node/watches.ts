@@ -1,5 +1,5 @@
 // The watches of clients on the state of one node, for every protocol. If a client reads slowly,
-// only the latest answer of each watch waits for it. The node decides when a watch can begin and
+// only the latest result of each watch waits for it. The node decides when a watch can begin and
 // when it must end.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
@@ -16,15 +16,15 @@ export type WatchParts = {
 
 /** The client's end of a watch. */
 export type WatchCallbacks = {
-  /** Returns false while the client has not read earlier answers. */
+  /** Returns false while the client has not read earlier results. */
   readonly isReady: () => boolean;
-  readonly onAnswer: (answer: unknown, index: number) => void;
+  readonly onResult: (result: unknown, index: number) => void;
   /** Called if the node ends the watch. */
   readonly onError: (error: unknown) => void;
 };
 
 export type Watch = {
-  /** Call this when the client has read the earlier answers. */
+  /** Call this when the client has read the earlier results. */
   resume(): void;
   /** Call this when the client stops watching. */
   end(): void;
@@ -49,15 +49,15 @@ export class OpenWatches {
 
   /** Watches a query. The callbacks are never called before this method returns. */
   follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: WatchPatience): Watch {
-    let latest: { readonly answer: unknown; readonly index: number } | undefined;
+    let latest: { readonly result: unknown; readonly index: number } | undefined;
     const resume = (): void => {
       if (latest === undefined || !callbacks.isReady()) return;
-      const { answer, index } = latest;
+      const { result, index } = latest;
       latest = undefined;
-      callbacks.onAnswer(answer, index);
+      callbacks.onResult(result, index);
     };
-    const onAnswer = (answer: unknown, index: number): void => {
-      latest = { answer, index };
+    const onResult = (result: unknown, index: number): void => {
+      latest = { result, index };
       resume();
     };
     let release: (() => void) | undefined;
@@ -71,7 +71,7 @@ export class OpenWatches {
       if (this.#isClosed) throw serverClosing();
       const call = query instanceof Uint8Array ? decodeCall(query) : query;
       release = countInput(this.#node, call);
-      stop = this.#watches.add(call, { onAnswer, onError }, options);
+      stop = this.#watches.add(call, { onResult, onError }, options);
     } catch (error) {
       stop = this.#clock.schedule(this.#clock.now(), () => onError(error));
     }

@@ -41,7 +41,7 @@ test("a command takes its input from the body, once for each idempotency key", a
   const first = await send("POST", "/v1/call/counters/add", hit, key);
   expect(first).toMatchObject({
     status: 200,
-    json: { answer: 2, index: expect.any(Number), term: 1 },
+    json: { result: 2, index: expect.any(Number), term: 1 },
   });
   const second = await send("POST", "/v1/call/counters/add", hit, key);
   expect(second.json).toEqual(first.json);
@@ -50,17 +50,17 @@ test("a command takes its input from the body, once for each idempotency key", a
 
 test("a query takes its input from the body or the URL", async () => {
   await node.call.counters.add(hit);
-  expect((await send("POST", "/v1/read/counters/get", "hits")).json).toMatchObject({ answer: 2 });
+  expect((await send("POST", "/v1/read/counters/get", "hits")).json).toMatchObject({ result: 2 });
   expect(
     (await send("GET", '/v1/read/counters/get?input="hits"&consistency=stale')).json,
-  ).toMatchObject({ answer: 2 });
-  expect((await send("GET", "/v1/read/counters/all")).json).toMatchObject({ answer: { hits: 2 } });
+  ).toMatchObject({ result: 2 });
+  expect((await send("GET", "/v1/read/counters/all")).json).toMatchObject({ result: { hits: 2 } });
   expect((await send("GET", '/v1/read/counters/get?input="none"')).json).not.toHaveProperty(
-    "answer",
+    "result",
   );
 });
 
-test("a watch sends the answer, and each later one", async () => {
+test("a watch sends the result, and each later one", async () => {
   const response = await service.handle(
     new Request('http://a.test/v1/watch/counters/get?input="hits"'),
   );
@@ -70,7 +70,7 @@ test("a watch sends the answer, and each later one", async () => {
   expect(await next()).toBeNull(); // the headers' comment
   expect(await next()).toEqual({ index: expect.any(Number) });
   await node.call.counters.add(hit);
-  expect(await next()).toMatchObject({ answer: 2 });
+  expect(await next()).toMatchObject({ result: 2 });
 });
 
 test("a rejection is a problem with the code and the details of the command", async () => {
@@ -108,7 +108,7 @@ test.each([
 ])("with the headers %j, the leader gets a retry: %s", async (headers, isRetry) => {
   const proposals = vi.spyOn(node, "runRequest");
   expect((await send("POST", "/v1/call/counters/add", hit, headers)).json).toMatchObject({
-    answer: 2,
+    result: 2,
   });
   expect(proposals.mock.calls.map(([bytes]) => decodeRequest(bytes))).toMatchObject([{ isRetry }]);
 });

@@ -48,7 +48,7 @@ test("a rule that hides a change feed hides the name and the rows, on both ports
   const watchPath = `/v1/watch/quorate/rows?input=${JSON.stringify(secrets)}`;
   expect(await send(service, "admin", watchPath)).toMatchObject(forbidden);
   const stock = await send(service, "read", rowsPath, { table: "shop.stock" });
-  expect(stock).toMatchObject({ answer: { keys: 0, rows: [] } });
+  expect(stock).toMatchObject({ result: { keys: 0, rows: [] } });
 
   const client = connect({ endpoints: [service.clientUrl ?? ""], token: "admin" });
   onTestFinished(() => client.close());

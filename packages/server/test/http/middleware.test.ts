@@ -21,7 +21,7 @@ import type { BlankEnv } from "hono/types";
 import * as v from "valibot";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import {
-  answer,
+  respond,
   decimal,
   nameParam,
   operation,
@@ -68,7 +68,7 @@ async function start(options: ServeOptions) {
 }
 
 function withHitRoute(app: Hono): Hono {
-  return app.post("/hit", async (c) => answer(c, { hits: await call.counters.add(hit, c) }));
+  return app.post("/hit", async (c) => respond(c, { hits: await call.counters.add(hit, c) }));
 }
 
 test.each([
@@ -107,7 +107,7 @@ test.each([
   expect([response.status, response.headers.get("x-request-id")]).toEqual([status, "r1"]);
 });
 
-test("middleware can read and change an answer", async () => {
+test("middleware can read and change a response", async () => {
   const routes = new Hono().use(secureHeaders(), etag(), async (c, next) => {
     setCookie(c, "a", "1");
     setCookie(c, "b", "2");
@@ -118,10 +118,10 @@ test("middleware can read and change an answer", async () => {
   expect(response.headers.get("x-frame-options")).toBe("SAMEORIGIN");
   expect(response.headers.get("etag")).toMatch(/^"\w+"$/);
   expect(response.headers.getSetCookie()).toEqual(["a=1; Path=/", "b=2; Path=/"]);
-  expect(await response.json()).toMatchObject({ answer: {} });
+  expect(await response.json()).toMatchObject({ result: {} });
 });
 
-test("cors before authentication answers a preflight without a token", async () => {
+test("cors before authentication responds to a preflight without a token", async () => {
   const origin = "https://shop.example";
   const ask = await start({ beforeAuthentication: [cors({ origin })] });
   const { status, headers } = await ask("", "OPTIONS /v1/status", { headers: { origin } });

@@ -39,7 +39,7 @@ function failingAfter(work: (c: Context) => unknown, error: Error = retryable())
   };
 }
 
-/** Returns an app whose middleware throws after the route has answered. */
+/** Returns an app whose middleware throws after the route has responded. */
 function failingAfterRoute(error: Error): Hono {
   return new Hono().use(async (_c, next) => {
     await next();
@@ -189,16 +189,16 @@ test.each([
   ["a problem", retryable()],
   ["Hono's timeout", undefined],
 ])("a write that would begin after %s is rejected", async (_kind, error) => {
-  const answered = Promise.withResolvers<void>();
+  const responded = Promise.withResolvers<void>();
   const written = Promise.withResolvers<unknown>();
   const routes = new Hono().use(timeout(1, new HTTPException(408))).post("/own", async (c) => {
-    written.resolve(answered.promise.then(() => write(c)).catch(codeOf));
+    written.resolve(responded.promise.then(() => write(c)).catch(codeOf));
     if (error !== undefined) throw error;
     return c.json(await written.promise);
   });
   const { node, post } = await start({ routes });
   expect((await post()).status).toBe(error === undefined ? 408 : 503);
-  answered.resolve();
+  responded.resolve();
   expect(await written.promise).toBe("QUORATE_ABORTED");
   expect(await node.read.counters.get("hits")).toBeUndefined();
 });
@@ -222,14 +222,14 @@ describe("a middleware that writes after the route has failed", () => {
   });
 
   test("may write after it has sent its own response", async () => {
-    const answered = Promise.withResolvers<Context>();
+    const responded = Promise.withResolvers<Context>();
     const { post } = await startWith(async (c, next) => {
       await next();
       c.res = c.json("accepted", 202);
-      answered.resolve(c);
+      responded.resolve(c);
     });
     expect((await post()).status).toBe(202);
-    expect(await write(await answered.promise)).toBe(1);
+    expect(await write(await responded.promise)).toBe(1);
   });
 
   test("may send its own response", async () => {
@@ -267,7 +267,7 @@ test.each([
   });
   const { node, url } = await start({ routes });
   await using client = connect<Shop>({ endpoints: [url] });
-  // The client retries the call in its session, and receives the first answer.
+  // The client retries the call in its session, and receives the first result.
   expect(await client.call.counters.add(hit)).toBe(1);
   expect(hasFailed).toBe(true);
 });

@@ -5,8 +5,8 @@ import { type Context, type Handler, Hono } from "hono";
 import * as v from "valibot";
 import { expect, expectTypeOf, onTestFinished, test } from "vitest";
 import {
-  answer,
-  answerSchema,
+  respond,
+  responseSchema,
   callersOf,
   isRequestError,
   nameParam,
@@ -35,7 +35,7 @@ test.each<[string, (c: Context) => Promise<object>]>([
   ["only the context", (c) => read.counters.all(c)],
   ["undefined and the context", (c) => read.counters.all(undefined, c)],
 ])("a query without input takes %s", async (_form, readAll) => {
-  const reply = await post(route(async (c) => answer(c, { all: await readAll(c) })));
+  const reply = await post(route(async (c) => respond(c, { all: await readAll(c) })));
   expect(reply).toMatchObject({ status: 200, json: { all: {} } });
 });
 
@@ -66,12 +66,12 @@ test("callersOf rejects one definition in place of a state", () => {
   expect(() => callersOf(shop.counters)).toThrow("state is one definition");
 });
 
-test.each([validateJson, answerSchema])("%o rejects one schema in place of fields", (helper) => {
+test.each([validateJson, responseSchema])("%o rejects one schema in place of fields", (helper) => {
   expect(() => helper(v.object({}) as never)).toThrow("fields is one schema");
 });
 
 test.each<[string, Handler, string]>([
-  ["answer without a call", (c) => answer(c, {}), "respond with c.json"],
+  ["respond without a call", (c) => respond(c, {}), "respond with c.json"],
   ["a misspelled parameter", (c) => c.text(nameParam(c, "typo")), "add :typo to its path"],
   ["a second readJson", (c) => readJson(c).then(() => readJson(c)) as never, "c.req.json()"],
   ["an exception", () => Promise.reject(new Error("own")), "own"],
@@ -82,8 +82,8 @@ test.each<[string, Handler, string]>([
   expect(defects).toMatchObject([{ message: expect.stringContaining(logged) }]);
 });
 
-test("answer rejects an array, to which it cannot add the index", async () => {
-  const { json } = await post(route(async (c) => answer(c, [await read.counters.get("hits", c)])));
+test("respond rejects an array, to which it cannot add the index", async () => {
+  const { json } = await post(route(async (c) => respond(c, [await read.counters.get("hits", c)])));
   expect(json).toMatchObject({ detail: "body must be an object, not an array of 1." });
 });
 

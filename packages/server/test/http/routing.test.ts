@@ -1,4 +1,4 @@
-// Routes of an application on real sockets: which one answers, HEAD, and the ways to read a body.
+// Routes of an application on real sockets: which one responds, HEAD, and the ways to read a body.
 
 import { once } from "node:events";
 import { type IncomingMessage, request as httpRequest } from "node:http";
@@ -86,9 +86,9 @@ describe("paths of an application", () => {
     ["/gr%C3%B6%C3%9Fe", "size"],
     ["/items/a%2Fb", "a/b"],
     ["/v1/status", "own status"],
-  ])("GET %s is answered with: %s", async (path, answer) => {
+  ])("GET %s returns: %s", async (path, response) => {
     const { ask } = await start({ routes });
-    expect(await (await ask("GET", path)).text()).toBe(answer);
+    expect(await (await ask("GET", path)).text()).toBe(response);
   });
 
   test.each([

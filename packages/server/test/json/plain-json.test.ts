@@ -1,4 +1,4 @@
-// How answers represent data that JSON has no type for.
+// How responses represent data that JSON has no type for.
 
 import { expect, test } from "vitest";
 import { plainJson } from "../../src/json/json-value.ts";

@@ -82,7 +82,7 @@ test("an initial voter reports the missing initial voters after three seconds, a
   await clock.run(2500);
   expect(a.notices).toEqual([]);
   await clock.run(5000);
-  const detail = expect.stringContaining("No answer: b");
+  const detail = expect.stringContaining("No response: b");
   expect(a.notices).toEqual([{ type: "noLeader", detail }]);
 });
 

@@ -19,9 +19,9 @@ import { ClientPort } from "../../src/client-port/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
 import { tokenOf } from "../../src/http/middleware/authentication.ts";
 import { RequestWrites } from "../../src/http/request-writes.ts";
-import { answerClient } from "../../src/http/routes/client.ts";
+import { handleClientRequest } from "../../src/http/routes/client.ts";
 import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
-import { NodeAnswers } from "../../src/node/node-answers.ts";
+import { RequestHandler } from "../../src/node/request-handler.ts";
 import { WatchStreams } from "../../src/http/streams/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";
 
@@ -87,7 +87,7 @@ export class Cluster {
   /** Runs the retries of commands and queries. Undefined stands for an interruption. */
   timeLimit = <T>(run: () => T): T | undefined => run();
   #network = memoryNetwork();
-  /** The members that receive requests and never answer. */
+  /** The members that receive requests and never respond. */
   readonly #hanging = new Set<string>();
   readonly #ids = ["a", "b", "c"];
   #seed = 1;
@@ -150,15 +150,15 @@ export class Cluster {
   }
 
   /**
-   * From now on a member answers neither clients nor members, and closes no connection: its process
-   * is suspended.
+   * From now on a member responds to neither clients nor members, and closes no connection: its
+   * process is suspended.
    */
   suspend(id: string): void {
     this.#hanging.add(id);
     this.isolate(id);
   }
 
-  /** Cuts a member off from the other members. It still answers clients. */
+  /** Cuts a member off from the other members. It still serves clients. */
   isolate(id: string): void {
     for (const other of this.#ids) {
       this.#network.cut({ from: id, to: other });
@@ -251,11 +251,11 @@ export class Cluster {
       access,
       addressOf,
     });
-    const answers = new NodeAnswers(node, addressOf, clock);
-    const streams = new WatchStreams(answers, clock);
+    const handler = new RequestHandler(node, addressOf, clock);
+    const streams = new WatchStreams(handler, clock);
     const app = new Hono().all("*", (c) => {
       const caller = access.identify(tokenOf(c.req.raw), {}, c.req.raw.headers) as Caller;
-      return answerClient(c, { caller, writes: new RequestWrites(), answers, streams });
+      return handleClientRequest(c, { caller, writes: new RequestWrites(), handler, streams });
     });
     app.onError((error) => {
       throw error;

@@ -24,7 +24,7 @@ const conditions = {
   timeoutMs: 1000,
 } as const;
 
-/** A query that any member answers at once. */
+/** A query that any member serves at once. */
 export const query: ClientRequest = { type: "query", call, conditions };
 /** A watch on the same query. */
 export const watch: ClientRequest = { type: "watch", call, minIndex: 0 };
@@ -33,16 +33,16 @@ export const watch: ClientRequest = { type: "watch", call, minIndex: 0 };
 export class RawClient {
   /** Codes of rejections and failures. */
   readonly codes: string[] = [];
-  answers = 0;
+  responses = 0;
   isClosed = false;
   readonly near: End;
   /** The member's end. */
   readonly far: End;
   readonly #reader = new FrameReader(
-    { welcome: 1024, rejection: 1024, answers: 2 ** 24, alive: 0 },
+    { welcome: 1024, rejection: 1024, responses: 2 ** 24, alive: 0 },
     (type, payload) => {
       if (type === "rejection") this.codes.push(readRejection(payload).code);
-      if (type === "answers") this.#readAnswers(new MessageReader(payload));
+      if (type === "responses") this.#readResponses(new MessageReader(payload));
     },
   );
   #nextId = 1;
@@ -78,9 +78,9 @@ export class RawClient {
     this.near.channel.write(frames.take());
   }
 
-  #readAnswers(messages: MessageReader): void {
+  #readResponses(messages: MessageReader): void {
     for (let message = messages.next(); message !== undefined; message = messages.next()) {
-      this.answers += 1;
+      this.responses += 1;
       try {
         decodeResult(message.content);
       } catch (error) {

@@ -29,8 +29,8 @@ export type Host = {
 };
 
 /** The methods of a running node that the simulator calls. Every build must have them. */
-export type SimulatedNode<Query, Answer, Result> = Pick<
-  RaftNode<Query, Answer, Result>,
+export type SimulatedNode<Query, QueryResult, Result> = Pick<
+  RaftNode<Query, QueryResult, Result>,
   "propose" | "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "explain"
 >;
 
@@ -39,10 +39,10 @@ export type Build = {
   /** The name of the build in scripts and failures. */
   readonly name: string;
   /** `RaftNode.start` of this version. */
-  readonly start: <Query, Answer, Result>(
-    options: RaftNodeOptions<Query, Answer, Result>,
+  readonly start: <Query, QueryResult, Result>(
+    options: RaftNodeOptions<Query, QueryResult, Result>,
     host: Host,
-  ) => Promise<SimulatedNode<Query, Answer, Result>>;
+  ) => Promise<SimulatedNode<Query, QueryResult, Result>>;
   /**
    * The wire format of this version. The sender's codec encodes a message, and the receiver's codec
    * decodes it. Set it on all builds or on none. Without codecs, messages are passed as objects.

@@ -59,7 +59,7 @@ export type ClientCommand = {
   readonly isOver: () => boolean;
 };
 
-/** A linearizable read that was answered. */
+/** A linearizable read that was served. */
 export type ClientRead = {
   readonly client: number;
   /** The consistency that the node actually used. */
@@ -68,7 +68,7 @@ export type ClientRead = {
   readonly isForwarded: boolean;
   /** The virtual time at which the read reached the node, in ms. */
   readonly arrivedMs: number;
-  /** The last applied index of the state that answered the read. */
+  /** The last applied index of the state that served the read. */
   readonly index: number;
   /** The highest index that any client had seen when the read began. */
   readonly seenBefore: number;

@@ -46,11 +46,11 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // A retried operation takes effect once. Every retry gets the same answer on every server,
-  // until the client has received the answer or its session expires. Thesis 6.3.
+  // A retried operation takes effect once. Every retry gets the same result on every server,
+  // until the client has received the result or its session expires. Thesis 6.3.
   "exactly once": ({ report }) => {
     const attempts = new Map<Uint8Array, ClientCommand>();
-    const answers = new Map<number, string>();
+    const firstTexts = new Map<number, string>();
     /** The log index at which an operation was rejected because its session had expired. */
     const expiredAt = new Map<number, number>();
     return {
@@ -67,22 +67,22 @@ export const clientCheckers: Checkers = {
           return;
         }
         const what = `operation ${operation}`;
-        const answer = retryable.answer(result);
-        if (answer === undefined) {
-          if (!isOver()) report(`${id} discarded the answer to ${what} while its client waits`);
+        const text = retryable.resultText(result);
+        if (text === undefined) {
+          if (!isOver()) report(`${id} discarded the result of ${what} while its client waits`);
           return;
         }
         if (expired < index) {
           report(
             `${what} was rejected at index ${expired} because its session had expired, ` +
-              `but ${id} answered it at index ${index}`,
+              `but ${id} responded to it at index ${index}`,
           );
         }
-        const first = getOrInsert(answers, operation, answer);
-        if (first === answer) return;
+        const first = getOrInsert(firstTexts, operation, text);
+        if (first === text) return;
         report(
-          `${what} was first answered with ${first}, ` +
-            `but ${id} answered it with ${answer} at index ${index}`,
+          `${what} first returned ${first}, ` +
+            `but ${id} responded to it with ${text} at index ${index}`,
         );
       },
     };
@@ -156,16 +156,16 @@ export const clientCheckers: Checkers = {
         if (requests.confirms(node, arrivedMs)) return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
         report(
-          `${node.id} answered a read of client ${client}, ` +
+          `${node.id} served a read of client ${client}, ` +
             "but no majority has responded to a leader since the read arrived",
         );
       },
     };
   },
 
-  // A leader answers a lease read only while a majority has promised not to vote. Thesis 6.4.1.
+  // A leader serves a lease read only while a majority has promised not to vote. Thesis 6.4.1.
   //
-  // This checks the promises instead of the answers. A stale answer also needs an election and a
+  // This checks the promises instead of the results. A stale result also needs an election and a
   // write before the lease ends, and random runs produce that too rarely.
   "promised leases": ({ nowMs, fastestClockRate, report }) => {
     /** The end of the latest promise, by leader and voter. */
@@ -181,7 +181,7 @@ export const clientCheckers: Checkers = {
         const hasPromised = (voter: NodeId): boolean =>
           voter === id || arrivedMs <= (promisedUntilMs.get(`${id} ${voter}`) ?? 0);
         if (consistency !== "lease" || isQuorum(configuration, hasPromised)) return;
-        report(`${id} answered a lease read while a majority was free to vote`);
+        report(`${id} served a lease read while a majority was free to vote`);
       },
     };
   },

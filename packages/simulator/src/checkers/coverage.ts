@@ -105,22 +105,22 @@ export function countReads(
   reached: ReachedCounters,
   { nowMs }: Pick<CheckerContext, "nowMs">,
 ): Observer {
-  /** When each server last answered a leader's heartbeat. */
-  const answeredMs = new Map<NodeId, number>();
+  /** When each server last responded to a leader's heartbeat. */
+  const respondedMs = new Map<NodeId, number>();
   return {
     onSend: ({ id }, message) => {
-      if (message.type === "heartbeatResponse" && message.round > 0) answeredMs.set(id, nowMs());
+      if (message.type === "heartbeatResponse" && message.round > 0) respondedMs.set(id, nowMs());
     },
     onTurn: (node, { term, leaderId, votedFor }) => {
       const { id, status: before } = node;
       if (before === undefined || term <= before.term) return;
       if (leaderId !== undefined || votedFor !== undefined) return;
-      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < leaderLeaseMsOf(node)) {
+      if (nowMs() - (respondedMs.get(id) ?? -Infinity) < leaderLeaseMsOf(node)) {
         reached.termsPastPromises += 1;
       }
     },
     onRead: ({ status }, { isForwarded, consistency }) => {
-      reached.readsAnswered += 1;
+      reached.readsServed += 1;
       if (isForwarded && status?.role !== "leader") reached.readsForwarded += 1;
       if (consistency === "lease") reached.leaseReads += 1;
     },

@@ -9,7 +9,9 @@ import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts"
 /** The tolerance for rounding errors in sums of times. */
 const ROUNDING_MS = 1e-3;
 
-/** A heartbeat that a server has answered, and the time for which it must not vote afterwards. */
+/**
+ * A heartbeat that a server has acknowledged, and the time for which it must not vote afterwards.
+ */
 type VotePromise = {
   readonly term: number;
   readonly arrivedMs: number;
@@ -134,8 +136,8 @@ export const electionCheckers: Checkers = {
     };
   },
 
-  // A server that has answered a heartbeat does not vote for the minimum election timeout after the
-  // heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3, 6.4.1.
+  // A server that has responded to a heartbeat does not vote for the minimum election timeout after
+  // the heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3, 6.4.1.
   //
   // A promise in the response also binds the server after a restart with other settings, because
   // the leader relies on it for lease reads. Votes in a leadership transfer are exempt.
@@ -149,7 +151,7 @@ export const electionCheckers: Checkers = {
     const implied = new Map<NodeId, VotePromise>();
     const stated = new Map<NodeId, VotePromise>();
     const transfers = new Set<string>();
-    const answer = (
+    const recordPromise = (
       node: ObservedNode,
       { term, round, promiseMs = 0 }: HeartbeatResponse,
     ): void => {
@@ -172,7 +174,7 @@ export const electionCheckers: Checkers = {
         if (promise === undefined || promise.term >= term) continue;
         if (nowMs() >= promise.untilMs - ROUNDING_MS) continue;
         const sinceMs = Math.round(nowMs() - promise.arrivedMs);
-        const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it answered`;
+        const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it acknowledged`;
         report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
         return;
       }
@@ -190,7 +192,7 @@ export const electionCheckers: Checkers = {
       },
       onSend: (node, message) => {
         const { id } = node;
-        if (message.type === "heartbeatResponse" && message.round > 0) answer(node, message);
+        if (message.type === "heartbeatResponse" && message.round > 0) recordPromise(node, message);
         if (message.type === "voteRequest" && message.isTransfer) {
           transfers.add(`${id} ${message.term}`);
         }

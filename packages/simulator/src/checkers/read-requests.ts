@@ -21,7 +21,7 @@ export class ReadRequests {
   }
 
   onResponse(leader: ObservedNode, { to, term, requestId, index }: ReadIndexResponse): void {
-    // The leader may have answered any copy, so only the time of the first is certain.
+    // The leader may have responded to any copy, so only the time of the first is certain.
     const request = this.#copiesOf(to, requestId).find((copy) => copy.term === term);
     if (request === undefined || index === undefined) return;
     const isMajority = [leader.configuration, leader.configurationBefore].some(

@@ -112,7 +112,7 @@ export class AddressNetwork {
     const delayMs = found !== undefined || isRejected ? 2 * this.#delayMs() : CONNECT_TIMEOUT_MS;
     return later(asker.process, delayMs, () => {
       if (found === undefined) {
-        throw new QuorateError({ code: UNREACHABLE, message: `${address} has not answered` });
+        throw new QuorateError({ code: UNREACHABLE, message: `${address} has not responded` });
       }
       const { nodeId, incarnation } = found.receiver.identity;
       const own = this.#listeners.get(asker.address);
@@ -161,7 +161,7 @@ function eventOf(
   if (link.target !== undefined) return { type: "peerConnected", peer };
   const type = before?.target === undefined ? "peerUnreachable" : "peerDisconnected";
   return found === undefined
-    ? { type, peer, code: UNREACHABLE, detail: `${link.address} does not answer` }
+    ? { type, peer, code: UNREACHABLE, detail: `${link.address} does not respond` }
     : { type, peer, code: "QUORATE_NODE_MISMATCH", detail: `${link.address} is another node` };
 }
 

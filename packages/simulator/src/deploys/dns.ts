@@ -1,5 +1,5 @@
 // The DNS name that lists all instances. Each instance has its own resolver, which sees each change
-// up to 5 s late. So an answer can lack new instances, and can contain addresses of ended
+// up to 5 s late. So a response can lack new instances, and can contain addresses of ended
 // instances.
 
 import { QuorateError } from "@quorate/contracts";
@@ -11,7 +11,7 @@ const MAX_STALE_MS = 5000;
 type AddressRecord = { readonly address: string; readonly addedMs: number; removedMs: number };
 
 export class Dns {
-  /** The probability that an answer lacks a record, and that a lookup fails. */
+  /** The probability that a response lacks a record, and that a lookup fails. */
   omission = 0;
   /** Returns true if the resolver at `asker` omits `address`. */
   hides = (_asker: string, _address: string): boolean => false;
@@ -46,7 +46,7 @@ export class Dns {
     };
     return () => {
       if (random.chance(this.omission)) {
-        const message = "the simulated DNS server has not answered";
+        const message = "the simulated DNS server has not responded";
         throw new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
       }
       return [...new Set(this.#records.filter(isShown).map(({ address }) => address))];

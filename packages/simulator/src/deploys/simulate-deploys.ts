@@ -46,7 +46,7 @@ const STEPS = 3;
 const allSteps = Object.keys(steps) as readonly StepName[];
 
 /**
- * Deploys instances with `peers` and `voters` under load, with stale and partial DNS answers,
+ * Deploys instances with `peers` and `voters` under load, with stale and partial DNS responses,
  * reused addresses and lost messages. Every third seed has a broker, which can split or stop.
  * Checks that only one cluster acknowledges writes, that no write is lost, that each step ends, and
  * that the cluster has the wanted voters in the end.
@@ -109,7 +109,7 @@ async function deploy(
 }
 
 /**
- * Runs a step to its end. DNS omits records only for the first 20 s, because answers that keep
+ * Runs a step to its end. DNS omits records only for the first 20 s, because responses that keep
  * changing prevent a cluster from bootstrapping.
  */
 async function whileDnsOmits(site: Site, omission: number, run: (site: Site) => Promise<void>) {

@@ -90,7 +90,7 @@ export const faultClasses: readonly FaultClass[] = [
     "all processes die in the middle of a change": ["restartsMidChange"],
   }),
   ...classesOf("client", {
-    "a client retries an unanswered operation": ["retries"],
+    "a client retries an operation that got no response": ["retries"],
     "a client retries an operation after its session has expired": ["expiredSessions"],
     "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
     "calls end without effect, or with an unknown outcome": [

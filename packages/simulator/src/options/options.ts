@@ -11,7 +11,7 @@ import type { Workload } from "../workload/operation.ts";
 import type { LastingDelay } from "./lasting-delay.ts";
 
 /** The options of a simulation. Only `seed`, `stateMachine` and `workload` are required. */
-export type SimulationOptions<Query, Answer, Result> = {
+export type SimulationOptions<Query, QueryResult, Result> = {
   /** Seed of all random choices. A safe integer. */
   readonly seed: number;
   /** How many voters the cluster has at first, 1 to 9. Default 3. */
@@ -95,9 +95,9 @@ export type SimulationOptions<Query, Answer, Result> = {
    */
   readonly builds?: readonly Build[];
   /** Creates an empty state machine. Called at every start of a node. */
-  readonly stateMachine: () => StateMachine<Query, Answer, Result>;
+  readonly stateMachine: () => StateMachine<Query, QueryResult, Result>;
   /** Creates the operations of the clients. */
-  readonly workload: Workload<Query, Answer, Result>;
+  readonly workload: Workload<Query, QueryResult, Result>;
   /** Called after every visible event. Not called while a failed run is shrunk. */
   readonly onStep?: (step: SimulationStep) => void;
 };

@@ -39,7 +39,7 @@ export type SimulationResult = {
   readonly committed: number;
   readonly operations: {
     readonly invoked: number;
-    /** Answered by the state machine. */
+    /** Completed by the state machine. */
     readonly ok: number;
     /** Rejected with the guarantee that they have no effect. */
     readonly failed: number;

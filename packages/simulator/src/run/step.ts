@@ -37,7 +37,7 @@ export type StepEvent = { readonly text: string } & (
   | {
       readonly type: "ok" | "fail" | "info" | "rejected";
       readonly client: string;
-      /** The last applied index of the answer; undefined if unknown. */
+      /** The last applied index of the result; undefined if unknown. */
       readonly index: number | undefined;
     }
 );

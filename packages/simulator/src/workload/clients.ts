@@ -17,7 +17,7 @@ import type { Json, Operation, Workload } from "./operation.ts";
 
 /** The timeout that a client passes to the node. */
 const CALL_TIMEOUT_MS = 1_000;
-/** How long a client waits for any answer. */
+/** How long a client waits for any response. */
 const TIMEOUT_MS = 1_500;
 /** For how long a client retries an operation. */
 const RETRY_MS = 6_000;
@@ -49,11 +49,11 @@ type Call = {
   hasMetOtherCluster?: true;
 };
 
-/** One attempt of a call. `answer` sends a reply back to the client. */
+/** One attempt of a call. `respond` sends a reply back to the client. */
 type Attempt = {
   readonly call: Call;
   readonly command: ClientCommand;
-  readonly answer: (reply: Reply) => void;
+  readonly respond: (reply: Reply) => void;
 };
 
 /**
@@ -62,7 +62,7 @@ type Attempt = {
  */
 type Reply = { readonly result: unknown; readonly index: number } | "info" | "rejected";
 
-/** The end of a call. `index` is set only if the state machine has answered. */
+/** The end of a call. `index` is set only if the state machine has responded. */
 type Ending = {
   readonly type: "ok" | "fail" | "info" | "rejected";
   readonly value?: Json | undefined;
@@ -83,7 +83,7 @@ export class Clients {
   #numbers: number;
   /** The events of the history in order, with their calls. Calls without effect are removed. */
   readonly #events = new Map<HistoryEvent, Call>();
-  /** The highest index in any answer to a client, by cluster id. */
+  /** The highest index in any response to a client, by cluster id. */
   #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
 
@@ -116,7 +116,7 @@ export class Clients {
   }
 
   /**
-   * Returns true if an operation that began at `atMs` or later was answered, or if no clients
+   * Returns true if an operation that began at `atMs` or later got a response, or if no clients
    * exist.
    */
   wereServedSince(atMs: number): boolean {
@@ -188,9 +188,13 @@ export class Clients {
     };
     travel(() => {
       const { target } = client;
-      const answer = (reply: Reply): void => travel(() => end(reply));
+      const respond = (reply: Reply): void => travel(() => end(reply));
       const serve = () =>
-        this.#serve(target, { call, command: { ...command, clusterId: target.clusterId }, answer });
+        this.#serve(target, {
+          call,
+          command: { ...command, clusterId: target.clusterId },
+          respond,
+        });
       if (target.running?.process.isPaused) target.running.process.post(0, serve);
       else serve();
     });
@@ -200,7 +204,7 @@ export class Clients {
   /** Handles a request that has arrived at a machine. */
   #serve(target: Machine, attempt: Attempt): void {
     const { world, inspector } = this.#cluster;
-    const { call, command, answer } = attempt;
+    const { call, command, respond } = attempt;
     const { operation, seenBefore } = call;
     if (target.running?.node === undefined) {
       this.#reject(attempt);
@@ -216,22 +220,22 @@ export class Clients {
       inspector.notify("onAttempt", command);
       const onResult = ({ index, term, result }: Proposed<unknown>): void => {
         inspector.notify("onAcknowledged", command, { index, term });
-        answer({ result, index });
+        respond({ result, index });
       };
       process.reply(node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS }), onResult, onError);
       return;
     }
     const read = { client: command.client, isForwarded: mayForward(call), arrivedMs: world.nowMs };
-    const onAnswer = ({ answer: result, index, consistency }: Queried<unknown>): void => {
+    const onQueried = ({ result, index, consistency }: Queried<unknown>): void => {
       const seen = { seenBefore: seenBefore[target.clusterId] ?? 0, consistency, index };
       inspector.notify("onRead", target, { ...read, ...seen });
-      answer(joinCluster(call, target.clusterId) ? { result, index } : "rejected");
+      respond(joinCluster(call, target.clusterId) ? { result, index } : "rejected");
     };
     // If the node allows lease reads, every second read is one.
     const consistency =
       target.settings?.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
     const options = { consistency, forward: read.isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
-    process.reply(node.query(operation.query, options), onAnswer, onError);
+    process.reply(node.query(operation.query, options), onQueried, onError);
   }
 
   #onError(attempt: Attempt, error: unknown): void {
@@ -240,7 +244,7 @@ export class Clients {
     // `instanceof` would not work, because the node's build may have its own error class.
     if (!isQuorateError(error)) {
       this.#reportMistake(attempt.call, error);
-      attempt.answer("rejected");
+      attempt.respond("rejected");
       return;
     }
     client.target =
@@ -249,14 +253,14 @@ export class Clients {
     if (error.code === "QUORATE_NO_LEADER" && !("command" in operation)) {
       world.reached.readsLost += 1;
     }
-    if (error.outcome === "unknown" && "command" in operation) attempt.answer("info");
+    if (error.outcome === "unknown" && "command" in operation) attempt.respond("info");
     else this.#reject(attempt);
   }
 
-  #reject({ call, command, answer }: Attempt): void {
+  #reject({ call, command, respond }: Attempt): void {
     this.#cluster.world.reached.definiteRejections += 1;
     if ("command" in call.operation) this.#cluster.inspector.notify("onRejected", command);
-    answer("rejected");
+    respond("rejected");
   }
 
   /** Reports an error that the state machine's `query` or the workload's `record` has thrown. */
@@ -330,7 +334,9 @@ export class Clients {
     this.#think(client);
   }
 
-  /** Records the index of an answer. Copies the record, because open calls refer to the old one. */
+  /**
+   * Records the index of a response. Copies the record, because open calls refer to the old one.
+   */
   #learnIndex({ clusterId = "" }: Call, index: number): void {
     if (index <= (this.#knownIndexes[clusterId] ?? 0)) return;
     this.#knownIndexes = { ...this.#knownIndexes, [clusterId]: index };

@@ -13,7 +13,7 @@ export type Json =
 export type Recorded = {
   /**
    * `fail`: the state machine rejected the operation, without effect. `info`: the state machine no
-   * longer has the outcome.
+   * longer has the result.
    */
   readonly type: "ok" | "fail" | "info";
   readonly value?: Json;
@@ -35,35 +35,35 @@ export type CommandOperation<Result> = Description & {
   readonly record?: (result: Result) => Recorded;
   /**
    * Set it if the state machine recognises duplicates. The client then retries the command, at any
-   * node, until it is answered. All attempts must have the same {@link Retryable.answer}.
+   * node, until it gets a response. All attempts must have the same {@link Retryable.result}.
    */
   readonly retryable?: Retryable<Result>;
 };
 
 export type Retryable<Result> = {
   /**
-   * Returns the answer in a result as a string. Returns undefined if the state machine has
-   * discarded the answer, as it may after an acknowledgement.
+   * Returns the result as a string. Returns undefined if the state machine has
+   * discarded the result, as it may after an acknowledgement.
    */
-  readonly answer: (result: Result) => string | undefined;
+  readonly resultText: (result: Result) => string | undefined;
   /**
    * Returns true if the result means that the client's session has expired. The state machine must
-   * not answer the operation afterwards. An earlier attempt may have taken effect, so record the
-   * operation as `info`. Default: never.
+   * not respond to the operation afterwards. An earlier attempt may have taken effect, so record
+   * the operation as `info`. Default: never.
    */
   readonly isExpired?: (result: Result) => boolean;
 };
 
 /** An operation that reads the replicated state. */
-export type QueryOperation<Query, Answer> = Description & {
+export type QueryOperation<Query, QueryResult> = Description & {
   readonly query: Query;
-  /** Converts the answer for the history. Default: `ok`, with the answer as the value. */
-  readonly record?: (answer: Answer) => Recorded;
+  /** Converts the result for the history. Default: `ok`, with the result as the value. */
+  readonly record?: (result: QueryResult) => Recorded;
 };
 
-export type Operation<Query, Answer, Result> =
+export type Operation<Query, QueryResult, Result> =
   | CommandOperation<Result>
-  | QueryOperation<Query, Answer>;
+  | QueryOperation<Query, QueryResult>;
 
 /** The inputs of a workload. If a workload uses anything else, its runs cannot be repeated. */
 export type WorkloadContext = {
@@ -76,6 +76,6 @@ export type WorkloadContext = {
 };
 
 /** Creates the next operation of a client. */
-export type Workload<Query, Answer, Result> = (
+export type Workload<Query, QueryResult, Result> = (
   context: WorkloadContext,
-) => Operation<Query, Answer, Result>;
+) => Operation<Query, QueryResult, Result>;

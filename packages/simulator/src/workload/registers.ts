@@ -13,7 +13,7 @@ type RegisterCommand =
 export type RegisterResult = { readonly changed: boolean };
 
 /**
- * Named registers with write and compare-and-set. A query is a key. The answer is `null` for a key
+ * Named registers with write and compare-and-set. A query is a key. The result is `null` for a key
  * that was never written.
  */
 export class Registers implements StateMachine<string, Json, RegisterResult> {

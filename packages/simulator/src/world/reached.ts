@@ -33,9 +33,9 @@ export const nothingReached = {
   retries: 0,
   /** An operation ended with an unknown outcome. */
   unknownOutcomes: 0,
-  /** Linearizable reads that were answered. */
-  readsAnswered: 0,
-  /** Linearizable reads that were answered by a follower. */
+  /** Linearizable reads that were served. */
+  readsServed: 0,
+  /** Linearizable reads that were served by a follower. */
   readsForwarded: 0,
   /** Linearizable reads that a leader could not confirm. */
   readsLost: 0,
@@ -57,7 +57,7 @@ export const nothingReached = {
   snapshotsInstalled: 0,
   /** A received snapshot replaced a log with conflicting entries. */
   snapshotsOverConflict: 0,
-  /** Lease reads that were answered without contact with other nodes. */
+  /** Lease reads that were served without contact with other nodes. */
   leaseReads: 0,
   /** A node refused to start on a corrupted disk. */
   corruptionRejected: 0,

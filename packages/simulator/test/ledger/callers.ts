@@ -3,7 +3,7 @@
 import { fullCodeOf, isQuorateError } from "@quorate/contracts";
 import type { StateCallOptions } from "@quorate/node";
 import {
-  answerOf,
+  unwrap,
   CallerSession,
   type CallIdentity,
   type CallResult,
@@ -16,7 +16,7 @@ import type { Records, WriteRecord } from "./records.ts";
 import type { JournalEntry, releases } from "./releases.ts";
 
 export type Member = InstanceOf<typeof releases>;
-type Answer = { readonly entry: JournalEntry };
+type Result = { readonly entry: JournalEntry };
 
 /** A request of the outside client. It has a sequence number or a key, so it may be retried. */
 type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; place?: string };
@@ -47,7 +47,7 @@ export class Callers {
     while (!signal.aborted) {
       const count = random() < 0.1 ? 3 * WORKERS : WORKERS;
       for (let started = 0; started < count; started += 1) {
-        running.push(this.#operate(member).catch((error) => report("answers", String(error))));
+        running.push(this.#operate(member).catch((error) => report("results", String(error))));
         if (random() < 0.7) await sleep(4 * random());
       }
       await sleep(random() < 0.02 ? 1500 : 250 * random());
@@ -83,7 +83,7 @@ export class Callers {
       ifOdd: pick(random, ["write", "write", "reject", "throw"] as const),
       ttlMs: random() < 0.3 ? Math.ceil(800 * random()) : 0,
       blobBytes: random() < 0.06 ? Math.ceil(12_000 * random()) : 0,
-      answerBytes: random() < 0.004 ? 34_000 : 0,
+      resultBytes: random() < 0.004 ? 34_000 : 0,
     };
     const record = { write, began: this.#records.at(trueMs()), possibleAttempts: 0 };
     writes.push(record);
@@ -91,10 +91,10 @@ export class Callers {
   }
 
   /** Records the result of one attempt, unless the process has crashed before receiving it. */
-  async #attempt(member: Member, record: WriteRecord, answer: Promise<Answer>): Promise<void> {
+  async #attempt(member: Member, record: WriteRecord, returned: Promise<Result>): Promise<void> {
     const { isRunning, trueMs } = member;
     record.possibleAttempts += 1;
-    const [end] = await Promise.allSettled([answer]);
+    const [end] = await Promise.allSettled([returned]);
     if (!isRunning()) return;
     if (end.status === "rejected") this.#records.fail(record, end.reason, trueMs());
     else this.#records.decide(record, { type: "written", entry: end.value.entry }, trueMs());
@@ -123,12 +123,12 @@ export class Callers {
       optionsOf(member),
     );
     const attempts = records.map(async (record, position) => {
-      const answer = ends.then((all) => {
+      const returned = ends.then((all) => {
         const end = all[position];
         if (end?.status !== "fulfilled") throw end?.reason;
         return end.value;
       });
-      await this.#attempt(member, record, answer);
+      await this.#attempt(member, record, returned);
     });
     await Promise.all(attempts);
   }
@@ -182,7 +182,7 @@ export class Callers {
       if (random() < 0.3) attempts.push(this.#retry(member, request));
     }
     await Promise.all(attempts);
-    // A late acknowledgement leaves time for retries that get the kept answer.
+    // A late acknowledgement leaves time for retries that get the kept result.
     if (random() < 0.1) await member.sleep(500);
     if (requestId !== undefined) session.settle(requestId.sequence);
     if (random() < 0.05) await this.#leaveSession(member, session);
@@ -206,11 +206,11 @@ export class Callers {
   }
 
   #send(member: Member, request: NamedRequest, bytes: Uint8Array): Promise<void> {
-    const answer = member.node.runRequest(bytes, optionsOf(member)).then(({ result }) => {
+    const returned = member.node.runRequest(bytes, optionsOf(member)).then(({ result }) => {
       if (member.isRunning()) this.#onResult(member, request, result);
-      return answerOf(result) as Answer; // the answer of every command
+      return unwrap(result) as Result; // the result of every command
     });
-    return this.#attempt(member, request.record, answer);
+    return this.#attempt(member, request.record, returned);
   }
 
   #onResult({ trueMs }: Member, request: NamedRequest, result: CallResult): void {
@@ -221,19 +221,19 @@ export class Callers {
     if (result.type === "rejected" && finalCodes.includes(fullCodeOf(result))) {
       this.#records.decide(record, { type: "failed", code: fullCodeOf(result) }, trueMs());
     }
-    if (result.type !== "answered") return;
+    if (result.type !== "ok") return;
     if (result.replayed) this.#records.count("replayed");
     const place = `${result.index}:${result.term}`;
     request.place ??= place;
     if (request.place === place) return;
-    throw new Error(`write ${record.write.id} was answered at ${request.place} and at ${place}`);
+    throw new Error(`write ${record.write.id} got a response at ${request.place} and at ${place}`);
   }
 
   async #openSession({ node, isRunning }: Member): Promise<void> {
     const request = encodeRequest({ type: "openSession" });
     const opened = await node.runRequest(request, { timeoutMs: 1000 }).catch(() => undefined);
-    if (opened?.result.type !== "answered" || !isRunning()) return;
-    this.#session = new CallerSession(opened.result.answer);
+    if (opened?.result.type !== "ok" || !isRunning()) return;
+    this.#session = new CallerSession(opened.result.value);
   }
 }
 

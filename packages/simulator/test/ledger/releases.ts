@@ -11,7 +11,7 @@ export type Write = {
   /** Takes the account's lease for this long, if it is free. 0 for none. */
   readonly ttlMs: number;
   readonly blobBytes: number;
-  readonly answerBytes: number;
+  readonly resultBytes: number;
 };
 
 export type JournalEntry = Write & {
@@ -38,7 +38,7 @@ type Tables = WritableTables<typeof tables>;
 /** Returns a command whose entries carry the stamp. */
 function writing(stamp: () => string) {
   return ({ accounts, journal, leases, blobs }: Tables, write: Write, context: Context) => {
-    const { id, account, ifOdd, ttlMs, blobBytes, answerBytes } = write;
+    const { id, account, ifOdd, ttlMs, blobBytes, resultBytes } = write;
     const { last: previous = null, writes = 0 } = accounts.get(account) ?? {};
     accounts.set(account, { last: id, writes: writes + 1 });
     if (writes % 2 === 1 && ifOdd === "reject") return rejection("ODD", { previous });
@@ -50,7 +50,7 @@ function writing(stamp: () => string) {
     const { revision, elapsedMs } = context;
     const entry = { ...write, previous, runs, revision, elapsedMs, hasLease, stamp: stamp() };
     journal.set(String(id), entry);
-    return { entry, padding: "x".repeat(answerBytes) };
+    return { entry, padding: "x".repeat(resultBytes) };
   };
 }
 

@@ -49,7 +49,7 @@ export async function simulateLedger(seed: number) {
       keyWindowMs,
       ...(!keysLast && { sessionTimeoutMs: 1000 }),
       ...(seed % 11 === 0 && { maxInFlight: 8 }),
-      ...(seed % 13 === 0 && !keysLast && { maxAnswerBytes: 20_000 }),
+      ...(seed % 13 === 0 && !keysLast && { maxResultBytes: 20_000 }),
     },
     onCommandFailed: () => records.count("thrown"),
     settle: {

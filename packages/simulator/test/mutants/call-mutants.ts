@@ -6,15 +6,16 @@ function inLayer(file: string, find: string, replace: string): Edit {
 }
 
 const PREDECESSOR_CHECK = "return isSameName(predecessor, this.lastBatch);";
-const KEEP_ANSWER =
-  "this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);";
+const KEEP_RESULT =
+  "this.#save(request, { requestHash, completion, index: 0, term: 0 }, !dependsOnRelease);";
 const WITHDRAW = "withdraw(submission: Submission): boolean {";
 const ABORT = "handleEvent(): void {";
-const HOLD = "    this.#callers.push({ submission, outcome, first });\n";
+const HOLD = "    this.#callers.push({ submission, completion, first });\n";
 
-/** Answers at once if the condition holds, instead of holding the answer for its batch. */
-function answersEarly(condition: string): Edit {
-  const result = "{ index: first?.index || 1, term: first?.term || 1, outcome, replayed: false }";
+/** Responds at once if the condition holds, instead of holding the result for its batch. */
+function respondsEarly(condition: string): Edit {
+  const result =
+    "{ index: first?.index || 1, term: first?.term || 1, completion, replayed: false }";
   return inLayer(
     "leader/pipeline.ts",
     HOLD,
@@ -29,7 +30,7 @@ const mistakes: readonly Mutant[] = [
     edits: [inLayer("committed/committed-state.ts", PREDECESSOR_CHECK, "return true;")],
   },
   {
-    name: "releases answers when their proposal resolves",
+    name: "releases results when their proposal resolves",
     isFast: true,
     edits: [
       inLayer(
@@ -46,27 +47,27 @@ const mistakes: readonly Mutant[] = [
   },
   {
     name: "does not hold rejections and errors",
-    edits: [answersEarly("first === undefined && outcome[0] === 1")],
+    edits: [respondsEarly("first === undefined && completion[0] === 1")],
   },
   {
-    name: "does not look up pending answers",
+    name: "does not look up pending results",
     isFast: true,
-    edits: [inLayer("leader/deduplicator.ts", "answer ??= use.answers.get(sequence);", "")],
+    edits: [inLayer("leader/deduplicator.ts", "result ??= use.results.get(sequence);", "")],
   },
   {
     name: "does not look up pending keys",
-    edits: [inLayer("leader/deduplicator.ts", "if (answer !== undefined) return answer;", "")],
+    edits: [inLayer("leader/deduplicator.ts", "if (result !== undefined) return result;", "")],
   },
   {
     name: "does not hold the duplicate of a pending call",
     edits: [
-      answersEarly("first !== undefined"),
-      // The place of a pending answer is unknown. The lost answer must be found, not that place.
+      respondsEarly("first !== undefined"),
+      // The place of a pending result is unknown. The lost result must be found, not that place.
       {
         package: "state",
         file: "protocol/result.ts",
-        find: 'return { type: "answered", index, term,',
-        replace: 'return { type: "answered", index: 1, term: 1,',
+        find: 'return { type: "ok", index, term,',
+        replace: 'return { type: "ok", index: 1, term: 1,',
       },
     ],
   },
@@ -75,17 +76,17 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inLayer(
         "leader/pipeline.ts",
-        KEEP_ANSWER,
-        `if (outcome[0] === 0 || dependsOnRelease) ${KEEP_ANSWER}`,
+        KEEP_RESULT,
+        `if (completion[0] === 0 || dependsOnRelease) ${KEEP_RESULT}`,
       ),
     ],
   },
   {
     name: "does not record an unknown command",
-    edits: [inLayer("leader/pipeline.ts", KEEP_ANSWER, `if (!dependsOnRelease) ${KEEP_ANSWER}`)],
+    edits: [inLayer("leader/pipeline.ts", KEEP_RESULT, `if (!dependsOnRelease) ${KEEP_RESULT}`)],
   },
   {
-    name: "runs a call whose answer was acknowledged",
+    name: "runs a call whose result was acknowledged",
     isFast: true,
     edits: [
       inLayer("leader/deduplicator.ts", "if (sequence < acknowledgedBelow) {", "if (false) {"),
@@ -213,21 +214,21 @@ const mistakes: readonly Mutant[] = [
     edits: [inLayer("leader/pipeline.ts", "this.#revision += engine.runDue(", "engine.runDue(")],
   },
   {
-    name: "does not load the kept answers of a snapshot",
+    name: "does not load the kept results of a snapshot",
     edits: [
-      inLayer("format/snapshot.ts", "answers.save(session, reader.", "void (session, reader."),
+      inLayer("format/snapshot.ts", "results.save(session, reader.", "void (session, reader."),
     ],
   },
   {
-    name: "forgets the kept answers when another server leads",
+    name: "forgets the kept results when another server leads",
     edits: [
       inLayer(
         "call-layer.ts",
         "    this.#committed.assembler.discard();",
         "    this.#committed.assembler.discard();\n" +
           "if (term !== this.#committed.lastBatch.term) " +
-          "for (const { answers } of this.#committed.answers.sessions.values()) " +
-          "for (const [sequence] of answers.entries()) answers.delete(sequence);",
+          "for (const { results } of this.#committed.results.sessions.values()) " +
+          "for (const [sequence] of results.entries()) results.delete(sequence);",
       ),
     ],
   },
@@ -236,7 +237,7 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inLayer(
         "leader/deduplicator.ts",
-        'return { type: "rejected", outcome: sessionUnknown(requestId) };',
+        'return { type: "rejected", completion: sessionUnknown(requestId) };',
         "return unknownCall;",
       ),
     ],

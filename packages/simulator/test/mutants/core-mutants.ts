@@ -45,7 +45,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "answers a vote request before the vote is stored",
+    name: "responds to a vote request before the vote is stored",
     isFast: true,
     edits: [
       {
@@ -243,7 +243,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "answers a read without asking a majority",
+    name: "serves a read without asking a majority",
     isFast: true,
     edits: [
       {
@@ -254,7 +254,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "answers a read before it has committed in its own term",
+    name: "serves a read before it has committed in its own term",
     edits: [
       {
         file: "rules/reads.ts",
@@ -274,7 +274,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "confirms a read by an answer to a round of an older term",
+    name: "confirms a read by a response to a round of an older term",
     // Needs a server that leads twice, and a heartbeat of its first term that arrives in the
     // second.
     faults: { replay: 0.4, delay: 0.2, transfer: 120, crash: 10 },

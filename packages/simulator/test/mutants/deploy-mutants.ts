@@ -10,12 +10,12 @@ const inPolicy = (find: string, replace: string) =>
 
 const mistakes: readonly Mutant[] = [
   {
-    name: "bootstraps a cluster although some addresses do not answer",
+    name: "bootstraps a cluster although some addresses do not respond",
     edits: [inRaft("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
     deploys: { steps: ["partition"], voters: 3, ephemeral: true },
   },
   {
-    name: "bootstraps a cluster on the first answer of DNS",
+    name: "bootstraps a cluster on the first DNS response",
     edits: [
       inRaft("members/bootstrap/initial-voters.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0"),
     ],

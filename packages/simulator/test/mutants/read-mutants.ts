@@ -1,4 +1,4 @@
-// Mistakes in the reads at a follower, each with the faults that turn it into a stale answer.
+// Mistakes in the reads at a follower, each with the faults that turn it into a stale result.
 import type { MembershipChange } from "@quorate/core";
 import type { LinkName, TimedAction } from "../../src/faults/action.ts";
 import type { AnyOptions } from "../../src/options/options.ts";
@@ -72,7 +72,7 @@ export const readMutants: readonly ReadMutant[] = [
         split(1000, ["n1"], ["n3"], 1200),
         split(2150, ["n2"], ["n3"]),
         { atMs: 2150, fault: "wipe", node: "n3", downMs: 10 },
-        // The old leader fills the new store, which can then answer its reads.
+        // The old leader fills the new store, which can then serve its reads.
         change(2800, [
           { type: "remove", id: "n3" },
           { type: "addLearner", id: "n3" },
@@ -81,7 +81,7 @@ export const readMutants: readonly ReadMutant[] = [
     },
   },
   {
-    name: "answers a request before it has committed in its own term",
+    name: "serves a request before it has committed in its own term",
     edits: [
       {
         file,

@@ -15,7 +15,7 @@ export const stateMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "answers reads in the middle of an asynchronous batch",
+    name: "serves reads in the middle of an asynchronous batch",
     faults: { slowApply: 0.5 },
     edits: [
       {

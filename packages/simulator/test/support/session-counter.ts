@@ -1,5 +1,5 @@
 // A replicated counter with sessions (thesis 6.3), and clients that retry each addition until it
-// is answered. The workload keeps its state for one run, which begins with operation 1.
+// gets a response. The workload keeps its state for one run, which begins with operation 1.
 import { buffer } from "node:stream/consumers";
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import type { CommandOperation, Recorded, Workload } from "../../src/index.ts";
@@ -8,11 +8,11 @@ type Command =
   | { readonly f: "open" | "tick" }
   | { readonly f: "add"; readonly session: number; readonly sequence: number; readonly by: number };
 
-/** `discarded`: the session has answered a later command since. */
+/** `discarded`: the session has responded to a later command since. */
 type Result = number | "expired" | "discarded";
 
 /** The latest command of a session. */
-type KeptSession = { readonly sequence: number; readonly answer: number; readonly tick: number };
+type KeptSession = { readonly sequence: number; readonly result: number; readonly tick: number };
 type CounterState = { value: number; tick: number; sessions: Record<number, KeptSession> };
 
 /** The part of a session that its client remembers. */
@@ -48,16 +48,16 @@ class SessionCounter implements StateMachine<undefined, number, Result> {
     const { tick, sessions } = state;
     if (command.f !== "add") {
       if (command.f === "tick") state.tick += 1;
-      else sessions[index] = { sequence: 0, answer: 0, tick };
+      else sessions[index] = { sequence: 0, result: 0, tick };
       return index;
     }
     const { session, sequence, by } = command;
     const kept = sessions[session];
     if (kept === undefined || tick - kept.tick >= this.#expireAfterTicks) return "expired";
     if (sequence < kept.sequence) return "discarded";
-    if (sequence === kept.sequence) return kept.answer;
+    if (sequence === kept.sequence) return kept.result;
     state.value += by;
-    sessions[session] = { sequence, answer: state.value, tick };
+    sessions[session] = { sequence, result: state.value, tick };
     return state.value;
   }
 }
@@ -88,7 +88,7 @@ export function sessionCounter({ expireAfterTicks = Infinity } = {}): {
   };
 }
 
-/** Opening is not retried: a client without an answer opens another session. */
+/** Opening is not retried: a client without a response opens another session. */
 function open(session: Session): CommandOperation<Result> {
   return {
     f: "open",
@@ -113,12 +113,12 @@ function add(session: Session, by: number, mayExpire: boolean): CommandOperation
     command: encode({ f: "add", session: id, sequence, by }),
     record: (result): Recorded => {
       if (result === "expired") return { type: "info" };
-      if (result === "discarded") throw new Error("the answer to an open addition was discarded");
+      if (result === "discarded") throw new Error("the result of an open addition was discarded");
       session.id = id;
       return { type: "ok", value: [by, result] };
     },
     retryable: {
-      answer: (result) => (typeof result === "number" ? String(result) : undefined),
+      resultText: (result) => (typeof result === "number" ? String(result) : undefined),
       // Without ticks, an unknown session was lost.
       isExpired: (result) => mayExpire && result === "expired",
     },

@@ -203,7 +203,7 @@ export class Driver {
       payload.length <= chunkBytes
         ? await this.link.send({ type: "write", ticket: undefined, payload }, options)
         : await this.#writeInChunks(payload, options);
-    // The engine answers a write with its results.
+    // The engine returns the results of a write.
     return results as Result[];
   }
 

@@ -5,7 +5,7 @@ import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { type CallResult, traceparentsOf } from "@quorate/state/internal";
-import { answerOf } from "../engine/outcomes.ts";
+import { unwrap } from "../engine/completions.ts";
 import { encodeRequest, OVERHEAD_BYTES, type SqlRequest } from "../engine/requests.ts";
 
 /** The part of a node that a database uses. It does not depend on the node's tables. */
@@ -25,7 +25,7 @@ const MAX_CHUNK_BYTES = 512 * 1024;
 
 export class LeaderLink {
   readonly node: DatabaseNode;
-  /** The most bytes of a payload or of an answer in one message. */
+  /** The most bytes of a payload or of a result in one message. */
   readonly chunkBytes: number;
   /** The index of this member's latest write, while this member has not applied it. */
   unappliedIndex: number | undefined;
@@ -50,7 +50,7 @@ export class LeaderLink {
     return signal === undefined ? { timeoutMs } : { timeoutMs, signal };
   }
 
-  /** Resolves with the answer, or rejects with the error of the request. */
+  /** Resolves with the result, or rejects with the error of the request. */
   send(request: SqlRequest, options: SendOptions): Promise<unknown> {
     const sending = this.#send(request, options);
     // The driver reports the other writes, which may wait before they are sent.
@@ -70,7 +70,7 @@ export class LeaderLink {
     const result = await this.node.callDatabase(call, { ...options, ...bounds });
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);
-    return answerOf(result);
+    return unwrap(result);
   }
 
   /** Resolves when this member has applied the log up to `minIndex`. */
@@ -86,7 +86,7 @@ export class LeaderLink {
 
   /**
    * True if this member has run the request as its leader, and so has applied it. Leading is not
-   * enough: the answer of the previous leader can arrive after this member's election.
+   * enough: the result of the previous leader can arrive after this member's election.
    */
   #hasConfirmed({ term, replayed }: CallResult): boolean {
     return term === this.node.machine.layer.leadingTerm && !replayed;

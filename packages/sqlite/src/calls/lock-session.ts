@@ -32,7 +32,7 @@ export class LockSession {
     await this.#sendStep("upload", nothing, options);
   }
 
-  /** Runs statements in the open transaction. Resolves with the bytes of their outcome. */
+  /** Runs statements in the open transaction. Resolves with the bytes of their completion. */
   async execute(payload: Uint8Array, options: SendOptions): Promise<Uint8Array> {
     const lastChunk = await this.#upload(payload, options);
     let step = await this.#sendStep("execute", lastChunk, options);
@@ -45,7 +45,7 @@ export class LockSession {
     return concatBytes(chunks);
   }
 
-  /** Sends a request that is logged. Resolves with its answer when it is committed. */
+  /** Sends a request that is logged. Resolves with its result when it is committed. */
   async send(type: RequestType, payload: Uint8Array, options: SendOptions): Promise<unknown> {
     const lastChunk = await this.#upload(payload, options);
     if (this.#failure !== undefined) throw this.#failure;
@@ -81,7 +81,7 @@ export class LockSession {
     const request = { type, ticket: this.#ticket(), payload };
     this.#step += 1;
     try {
-      // The engine answers every provisional request with a `Step`.
+      // The engine responds to every provisional request with a `Step`.
       const step = (await this.#link.send(request, options)) as Step;
       this.#token = step.token;
       return step;

@@ -3,8 +3,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import { decodeOutcome, type Span } from "@quorate/state/internal";
-import { answerOf } from "../engine/outcomes.ts";
+import { decodeCompletion, type Span } from "@quorate/state/internal";
+import { unwrap } from "../engine/completions.ts";
 import { encodePayload } from "../engine/requests.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { LockSession } from "./lock-session.ts";
@@ -60,9 +60,9 @@ export class OpenTransaction {
       this.#checkOpen();
       const payload = encodePayload(statements);
       const send: Send = (options) => this.#session.execute(payload, { ...options, traceparent });
-      const outcome = await this.#inOrder(() => this.#admit(send));
-      // The engine answers these statements with their results.
-      return answerOf(decodeOutcome(outcome)) as Result[];
+      const completion = await this.#inOrder(() => this.#admit(send));
+      // The engine responds to these statements with their results.
+      return unwrap(decodeCompletion(completion)) as Result[];
     });
   }
 

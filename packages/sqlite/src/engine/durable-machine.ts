@@ -16,11 +16,11 @@ import { concatenated } from "../replication/chunks.ts";
 import type { SqlEngine } from "./sql-engine.ts";
 
 /** Like `withSnapshots`, for a machine that contains `engine`. Each snapshot is a checkpoint. */
-export function withDatabase<Query, Answer, Result>(
-  machine: StateMachine<Query, Answer, Result>,
+export function withDatabase<Query, QueryResult, Result>(
+  machine: StateMachine<Query, QueryResult, Result>,
   engine: SqlEngine,
   { store, clock }: SnapshotParts,
-): DurableStateMachine<Query, Answer, Result> {
+): DurableStateMachine<Query, QueryResult, Result> {
   if (store === undefined) throw new Error("a database needs a snapshot store");
   let checkpoint: Checkpoint | undefined;
   const withPages: typeof machine = {

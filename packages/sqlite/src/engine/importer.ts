@@ -16,13 +16,13 @@ import type { ImportedPages } from "./requests.ts";
  *   request instead: it would wait behind the requests that wait for its lock.
  * - `exists`: the database is already created.
  */
-type ImportAnswer = "continue" | "pause" | "exists";
+type ImportResult = "continue" | "pause" | "exists";
 
 /** Adds pages, or replaces those of an earlier attempt. */
 export function importPages(
   pages: ReplicatedPages,
   { firstPage, bytes }: ImportedPages,
-): ImportAnswer {
+): ImportResult {
   const { header, catalog } = pages.versions.pending;
   if (catalog.isCreated) return "exists";
   const pageCount = Math.max(header.pageCount, firstPage - 1 + bytes.length / PAGE_BYTES);

@@ -7,7 +7,7 @@ import type { Hooks } from "../sql/connection.ts";
 import { sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
-import { answered, failed } from "./outcomes.ts";
+import { ok, failed } from "./completions.ts";
 import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
 import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, WriteLock } from "./write-lock.ts";
 import { type Admit, Writer } from "./writer.ts";
@@ -49,13 +49,13 @@ export class RequestRunner {
     const { type, ticket } = request;
     const isProvisional = type === "upload" || type === "execute" || type === "download";
     try {
-      const outcome =
+      const completion =
         isProvisional && ticket !== undefined
           ? this.#runStep(request, ticket, this.lock.use(ticket, elapsedMs))
           : this.#runLogged(request, elapsedMs);
-      return { outcome, revisions: 0, isProvisional };
+      return { completion, revisions: 0, isProvisional };
     } catch (error) {
-      return { outcome: this.#failed(error), revisions: 0, isProvisional };
+      return { completion: this.#failed(error), revisions: 0, isProvisional };
     }
   }
 
@@ -84,13 +84,13 @@ export class RequestRunner {
   /** Runs a provisional request once, however often it arrives. */
   #runStep(request: SqlRequest, ticket: Ticket, holder: Holder): Uint8Array {
     const { step } = ticket;
-    if (holder.last !== undefined && step <= holder.last.step) return holder.last.outcome;
+    if (holder.last !== undefined && step <= holder.last.step) return holder.last.completion;
     if (request.type === "upload") holder.uploaded.push(request.payload);
     if (request.type === "execute") holder.undelivered = this.#execute(request, holder);
-    const outcome = answered(nextChunk(holder, ticket.chunkBytes));
-    holder.last = { step, outcome };
+    const completion = ok(nextChunk(holder, ticket.chunkBytes));
+    holder.last = { step, completion };
     holder.idleSinceMs = this.#clock.now();
-    return outcome;
+    return completion;
   }
 
   /** Returns the results or the error. A transaction can continue after a failed statement. */
@@ -100,7 +100,7 @@ export class RequestRunner {
     if (holder.transaction === "aborted") return failed(transactionLost(ABORTED));
     try {
       if (holder.transaction === "none") this.#writer.begin();
-      return answered(this.#writer.execute(statements));
+      return ok(this.#writer.execute(statements));
     } catch (error) {
       return this.#failed(error);
     } finally {
@@ -130,17 +130,17 @@ export class RequestRunner {
       case "commit":
         if (holder?.transaction === "aborted") throw transactionLost(ABORTED);
         if (holder?.transaction === "open") this.#writer.commit();
-        return answered(undefined);
+        return ok(undefined);
       case "import":
         if (holder !== undefined) holder.idleLimitMs = IDLE_LIMIT_OF_IMPORT_MS;
-        return answered(importPages(this.#pages, decodePayload("import", payload)));
+        return ok(importPages(this.#pages, decodePayload("import", payload)));
       case "create":
-        return answered(create(this.#pages, payload));
+        return ok(create(this.#pages, payload));
       case "rollback":
       case "upload":
       case "execute":
       case "download":
-        return answered(undefined);
+        return ok(undefined);
     }
   }
 
@@ -156,14 +156,14 @@ export class RequestRunner {
   }
 
   #encode(results: readonly Result[]): Uint8Array {
-    const outcome = answered(results);
+    const completion = ok(results);
     const limitBytes = this.#maxResultBytes;
-    if (outcome.length <= limitBytes) return outcome;
+    if (completion.length <= limitBytes) return completion;
     throw new QuorateError({
       code: "QUORATE_TOO_LARGE",
-      message: `the rows of a write have ${outcome.length} bytes, the limit is ${limitBytes}`,
+      message: `the rows of a write have ${completion.length} bytes, the limit is ${limitBytes}`,
       hint: "return fewer rows, or use transaction, whose rows do not pass through the log",
-      details: { sizeBytes: outcome.length, limitBytes },
+      details: { sizeBytes: completion.length, limitBytes },
     });
   }
 }

@@ -2,15 +2,15 @@
 //
 //   request   type · [id · token · step, if the caller has or wants the write lock] · payload
 //
-// A request and its answer must each fit a message. The holder of the lock sends a larger payload
-// in chunks with `upload`, and fetches the rest of a larger answer with `download`.
+// A request and its response must each fit a message. The holder of the lock sends a larger payload
+// in chunks with `upload`, and fetches the rest of a larger response with `download`.
 
 import type { Data } from "@quorate/state";
 import { Decoder, Encoder } from "@quorate/state/internal";
 import type { Statement } from "../sql/statement.ts";
 
 /**
- * | Type       | Payload         | Answer      | The lock afterwards |
+ * | Type       | Payload         | Response    | The lock afterwards |
  * | ---------- | --------------- | ----------- | ------------------- |
  * | `upload`   | a chunk         | `Step`      | kept                |
  * | `execute`  | statements      | `Step`      | kept                |
@@ -21,7 +21,7 @@ import type { Statement } from "../sql/statement.ts";
  * | `import`   | `ImportedPages` |             | kept                |
  * | `create`   | page 1, or none |             | released            |
  *
- * The first three types are provisional: they are answered at once, and are not logged.
+ * The first three types are provisional: they get a response at once, and are not logged.
  */
 const types = [
   "upload",
@@ -40,11 +40,13 @@ export type RequestType = (typeof types)[number];
 export type Ticket = {
   /** See `ticketId`. */
   readonly id: string;
-  /** The leader's token from the answer to step 0, which takes the lock. 0 before that answer. */
+  /**
+   * The leader's token from the response to step 0, which takes the lock. 0 before that response.
+   */
   readonly token: number;
   /** Counts the provisional requests, from 0. */
   readonly step: number;
-  /** The most bytes of an answer that one response can carry to the caller. */
+  /** The most bytes of a result that one response can carry to the caller. */
   readonly chunkBytes: number;
 };
 
@@ -54,7 +56,7 @@ export type SqlRequest = {
   readonly payload: Uint8Array;
 };
 
-/** The answer to a provisional request. `bytes` is a chunk of an encoded outcome. */
+/** The response to a provisional request. `bytes` is a chunk of an encoded completion. */
 export type Step = {
   readonly token: number;
   readonly bytes: Uint8Array;
@@ -75,7 +77,7 @@ export type ImportedPages = { readonly firstPage: number; readonly bytes: Uint8A
 
 type Payloads = { execute: Statement[]; write: Work; import: ImportedPages };
 
-/** The room for the type and the ticket of a request, and for the fields around an answer. */
+/** The room for the type and the ticket of a request, and for the fields around a response. */
 export const OVERHEAD_BYTES = 512;
 
 const writer = new Encoder();

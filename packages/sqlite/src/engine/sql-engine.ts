@@ -10,7 +10,7 @@
 // 4. Apply. A follower appends the same pages to its own WAL (applier.ts, replication/patch.ts).
 //
 // An undo forgets the pending pages, and later pages overwrite them. Forwarding, sessions and the
-// holding of answers are the work of the call layer.
+// holding of results are the work of the call layer.
 
 import { crc32 } from "node:zlib";
 import {
@@ -30,7 +30,7 @@ import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
-import { failed } from "./outcomes.ts";
+import { failed } from "./completions.ts";
 import type { ReadView } from "./read-views.ts";
 import { decodeRequest, type SqlRequest } from "./requests.ts";
 import { Throttle } from "./throttle.ts";
@@ -200,7 +200,7 @@ export class SqlEngine implements Engine {
     if (rejection === undefined) return longWork.run(write, run);
     // A final rejection is logged, so that no late duplicate runs. A temporary rejection must not
     // be.
-    return { outcome: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
+    return { completion: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
   }
 
   get nextDueMs(): number {

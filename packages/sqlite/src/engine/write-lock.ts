@@ -26,11 +26,11 @@ export type Holder = {
   idleLimitMs: number;
   /** The time of the member's clock at which the last provisional request has ended. */
   idleSinceMs?: number;
-  /** The last provisional request. A duplicate gets this outcome. */
-  last?: { readonly step: number; readonly outcome: Uint8Array };
+  /** The last provisional request. A duplicate gets this completion. */
+  last?: { readonly step: number; readonly completion: Uint8Array };
   /** The chunks of a payload that is not complete yet. */
   uploaded: Uint8Array[];
-  /** The rest of the last answer. */
+  /** The rest of the last response. */
   undelivered: Uint8Array;
   /** `aborted` if a failed statement has made SQLite roll the transaction back. */
   transaction: "none" | "open" | "aborted";

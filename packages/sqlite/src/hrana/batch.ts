@@ -17,7 +17,7 @@ import type { Condition } from "./requests.ts";
 
 export type Step = { readonly condition: Condition | undefined; readonly statement: Statement };
 
-export type StepOutcome =
+export type StepCompletion =
   | { readonly type: "ok"; readonly result: Result }
   | { readonly type: "error"; readonly error: unknown }
   | { readonly type: "skipped" };
@@ -25,25 +25,28 @@ export type StepOutcome =
 /** `begin` and `commit` are positions of steps. */
 type Atomic = { readonly mode: AtomicMode; readonly begin: number; readonly commit: number };
 
-const done: StepOutcome = { type: "ok", result: noResult };
-const skipped: StepOutcome = { type: "skipped" };
+const done: StepCompletion = { type: "ok", result: noResult };
+const skipped: StepCompletion = { type: "skipped" };
 
-export async function runBatch(session: Session, steps: readonly Step[]): Promise<StepOutcome[]> {
+export async function runBatch(
+  session: Session,
+  steps: readonly Step[],
+): Promise<StepCompletion[]> {
   const atomic = session.isInTransaction ? undefined : findAtomic(steps);
-  const outcomes = atomic === undefined ? [] : await runAtomic(session, steps, atomic);
-  let rejection: StepOutcome | undefined;
-  for (const { condition, statement } of steps.slice(outcomes.length)) {
-    const isDue = condition === undefined || holds(condition, outcomes, session);
-    const outcome = isDue ? (rejection ?? (await runStep(session, statement))) : skipped;
-    outcomes.push(outcome);
+  const completions = atomic === undefined ? [] : await runAtomic(session, steps, atomic);
+  let rejection: StepCompletion | undefined;
+  for (const { condition, statement } of steps.slice(completions.length)) {
+    const isDue = condition === undefined || holds(condition, completions, session);
+    const completion = isDue ? (rejection ?? (await runStep(session, statement))) : skipped;
+    completions.push(completion);
     // Clients do not check this step. With foreign keys on, their next steps would delete rows.
-    const isIgnored = outcome.type === "error" && controlOf(statement.sql) === "foreignKeysOff";
-    if (isIgnored) rejection = outcome;
+    const isIgnored = completion.type === "error" && controlOf(statement.sql) === "foreignKeysOff";
+    if (isIgnored) rejection = completion;
   }
-  return outcomes;
+  return completions;
 }
 
-async function runStep(session: Session, statement: Statement): Promise<StepOutcome> {
+async function runStep(session: Session, statement: Statement): Promise<StepCompletion> {
   try {
     return { type: "ok", result: await session.execute(statement) };
   } catch (error) {
@@ -51,17 +54,21 @@ async function runStep(session: Session, statement: Statement): Promise<StepOutc
   }
 }
 
-function holds(condition: Condition, outcomes: readonly StepOutcome[], session: Session): boolean {
+function holds(
+  condition: Condition,
+  completions: readonly StepCompletion[],
+  session: Session,
+): boolean {
   switch (condition.type) {
     case "ok":
     case "error":
-      return outcomes[condition.step]?.type === condition.type;
+      return completions[condition.step]?.type === condition.type;
     case "not":
-      return !holds(condition.cond, outcomes, session);
+      return !holds(condition.cond, completions, session);
     case "and":
-      return condition.conds.every((inner) => holds(inner, outcomes, session));
+      return condition.conds.every((inner) => holds(inner, completions, session));
     case "or":
-      return condition.conds.some((inner) => holds(inner, outcomes, session));
+      return condition.conds.some((inner) => holds(inner, completions, session));
     case "is_autocommit":
       return !session.isInTransaction;
   }
@@ -94,24 +101,25 @@ function followsStep(condition: Condition | undefined, step: number): boolean {
   return forms.some((form) => isDeepStrictEqual(condition, form));
 }
 
-/** Returns the outcomes of the steps up to `ROLLBACK`. */
+/** Returns the completions of the steps up to `ROLLBACK`. */
 async function runAtomic(
   session: Session,
   steps: readonly Step[],
   { mode, begin, commit }: Atomic,
-): Promise<StepOutcome[]> {
+): Promise<StepCompletion[]> {
   const statements = steps.slice(begin + 1, commit).map(({ statement }) => statement);
-  const outcomes: StepOutcome[] = Array.from({ length: commit + 2 }, () => done);
+  const completions: StepCompletion[] = Array.from({ length: commit + 2 }, () => done);
   try {
     const results = await session.runAtomically(statements, mode);
-    for (const [at, result] of results.entries()) outcomes[begin + 1 + at] = { type: "ok", result };
-    outcomes[commit + 1] = skipped;
+    for (const [at, result] of results.entries())
+      completions[begin + 1 + at] = { type: "ok", result };
+    completions[commit + 1] = skipped;
   } catch (error) {
     // The steps before the failure were rolled back, and their results stay empty.
     const { statementIndex }: { statementIndex?: number } = Object(Object(error).details);
     const failed = statementIndex === undefined ? commit : begin + 1 + statementIndex;
-    outcomes[failed] = { type: "error", error };
-    for (let later = failed + 1; later <= commit; later += 1) outcomes[later] = skipped;
+    completions[failed] = { type: "error", error };
+    for (let later = failed + 1; later <= commit; later += 1) completions[later] = skipped;
   }
-  return outcomes;
+  return completions;
 }

@@ -1,4 +1,4 @@
-// Answers the request `describe`: the parameters and columns of a statement, without running it.
+// Serves the request `describe`: the parameters and columns of a statement, without running it.
 
 import { controlOf } from "../sessions/control.ts";
 import { parameterNamesOf } from "../parameter-check.ts";
@@ -15,7 +15,7 @@ export async function describe(session: Session, sql: string): Promise<object> {
     params: parameterNamesOf(sql).map((name) => ({ name })),
     cols: encodeColumns(compiled ?? noResult),
     is_explain: isExplain,
-    // `node:sqlite` does not offer `sqlite3_stmt_readonly`. No check of access uses this answer.
+    // `node:sqlite` does not offer `sqlite3_stmt_readonly`. No check of access uses this result.
     is_readonly: program?.rows.some(isWritingInstruction) !== true,
   };
 }

@@ -114,18 +114,18 @@ export class Stream {
     const steps = hranaSteps.map(({ condition, stmt }) => {
       return { condition: condition ?? undefined, statement: this.#statementOf(stmt) };
     });
-    const outcomes = await runBatch(this.#session, steps);
-    const wanted = outcomes.flatMap((outcome, at) => {
-      return outcome.type === "ok" && hranaSteps[at]?.stmt.want_rows ? [outcome.result] : [];
+    const completions = await runBatch(this.#session, steps);
+    const wanted = completions.flatMap((completion, at) => {
+      return completion.type === "ok" && hranaSteps[at]?.stmt.want_rows ? [completion.result] : [];
     });
     room.take(wanted, this.#outcomeOf(steps.map(({ statement }) => statement)));
     return {
-      step_results: outcomes.map((outcome, at) => {
+      step_results: completions.map((completion, at) => {
         const wantsRows = hranaSteps[at]?.stmt.want_rows === true;
-        return outcome.type === "ok" ? encodeResult(outcome.result, wantsRows) : null;
+        return completion.type === "ok" ? encodeResult(completion.result, wantsRows) : null;
       }),
-      step_errors: outcomes.map((outcome) => {
-        return outcome.type === "error" ? this.#encodeError(outcome.error) : null;
+      step_errors: completions.map((completion) => {
+        return completion.type === "error" ? this.#encodeError(completion.error) : null;
       }),
     };
   }

@@ -2,7 +2,7 @@
 
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
-import { askForPages } from "./page-question.ts";
+import { askForPages } from "./page-request.ts";
 
 /**
  * - `repaired`: at least one of the pages is intact now.

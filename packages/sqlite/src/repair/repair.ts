@@ -4,8 +4,8 @@
 //   scrub.ts           looks for corruption in the background
 //   outside-writes.ts  notices the writes of other programs
 //   salvage.ts         exports the intact data if no repair is possible
-//   fetch.ts           one round of questions to the peers
-//   page-question.ts   the bytes of such a question
+//   fetch.ts           one round of requests to the peers
+//   page-request.ts    the bytes of such a request
 //
 // A member with a corrupted page runs no SQL, but it continues to vote and to apply its log.
 
@@ -25,7 +25,7 @@ import {
   notRepairedYet,
 } from "./errors.ts";
 import { type Fetched, fetchPages, peersOf } from "./fetch.ts";
-import { pagesPerQuestion } from "./page-question.ts";
+import { pagesPerRequest } from "./page-request.ts";
 import { salvage } from "./salvage.ts";
 import { Scrub } from "./scrub.ts";
 import { Waiters } from "./waiters.ts";
@@ -141,7 +141,7 @@ export class Repair {
     let hopefulAtMs = beganMs;
     let lastPage = 0;
     while (engine.corruption.pages.size > 0 || this.#expectsMoreCorruption(clock.now() - beganMs)) {
-      const pageNumbers = engine.corruption.pages.after(lastPage, pagesPerQuestion(node));
+      const pageNumbers = engine.corruption.pages.after(lastPage, pagesPerRequest(node));
       const [pageNumber] = pageNumbers;
       const fetched = pageNumber === undefined ? "obstructed" : await this.#fetch(pageNumbers);
       lastPage = pageNumbers.at(-1) ?? 0;

@@ -68,8 +68,8 @@ export class PendingWrites {
     const afterFrames = start.header.frameCount;
     versions.pending = end;
     if (end.header.frameCount - afterFrames <= this.#limits.largeFrames) return;
-    // The callers of the earlier transactions are answered with the next batch. So that batch must
-    // publish their writes.
+    // The callers of the earlier transactions get their results with the next batch. So that batch
+    // must publish their writes.
     const large = new Capture(versions, { afterFrames, end }, this.#limits.partPages);
     this.#captures = [this.#captureUpTo(start), large];
   }

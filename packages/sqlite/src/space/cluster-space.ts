@@ -1,7 +1,7 @@
 // Tracks the free space of this member, and on the leader that of the other voters. admission.ts
 // must decide at once, so the leader asks in advance.
 //
-//   question   type
+//   request    type
 //   response   free bytes (8) · reserve (8)
 
 import type { Clock } from "@quorate/contracts";
@@ -59,7 +59,7 @@ export class ClusterSpace {
   }
 
   /** Returns this member's response. */
-  answer(): Uint8Array {
+  respond(): Uint8Array {
     const { freeBytes, reserveBytes } = this.#measure();
     const response = Buffer.alloc(RESPONSE_BYTES);
     response.writeDoubleLE(freeBytes, 0);
@@ -133,8 +133,8 @@ function isSilent({ raft }: DatabaseNode, peer: string): boolean {
 
 /** Resolves with undefined if the peer does not respond, or has no database. */
 export async function askForSpace(node: DatabaseNode, peer: string): Promise<Space | undefined> {
-  const question = Uint8Array.of(callTypes.databaseSpace);
-  const asked = node.raft.peerCalls.call(peer, question, { timeoutMs: TIMEOUT_MS });
+  const request = Uint8Array.of(callTypes.databaseSpace);
+  const asked = node.raft.peerCalls.call(peer, request, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response?.length !== RESPONSE_BYTES) return undefined;
   const bytes = Buffer.from(response);

@@ -25,7 +25,7 @@ import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
 import { Inspector } from "../inspection/inspector.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
-import { answerWithPages } from "../repair/page-question.ts";
+import { servePages } from "../repair/page-request.ts";
 import { Repair } from "../repair/repair.ts";
 import type { PageLimits } from "../replication/replicated-pages.ts";
 import { ClusterSpace } from "../space/cluster-space.ts";
@@ -166,8 +166,8 @@ export class DatabaseEngine extends SqlEngine {
     return {
       [callTypes.databaseOrigin]: () => encodeOrigin(this.#settings.from),
       [callTypes.databaseRunId]: () => new TextEncoder().encode(this.runId),
-      [callTypes.databaseSpace]: () => this.#space.answer(),
-      [callTypes.databasePages]: (data) => answerWithPages(this.corruption, data),
+      [callTypes.databaseSpace]: () => this.#space.respond(),
+      [callTypes.databasePages]: (data) => servePages(this.corruption, data),
     };
   }
 

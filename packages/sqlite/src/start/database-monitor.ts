@@ -22,7 +22,7 @@ export class DatabaseMonitor {
     this.#clock = clock;
   }
 
-  /** Runs a checkpoint, and records its outcome. */
+  /** Runs a checkpoint, and records its result. */
   async observe(checkpoint: () => Promise<StoredSnapshot>): Promise<StoredSnapshot> {
     const startMs = this.#clock.now();
     try {

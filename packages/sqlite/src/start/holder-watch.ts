@@ -69,8 +69,8 @@ export class HolderWatch {
   async #abortIfRestarted(holder: Holder): Promise<void> {
     const { node, engine } = this.#parts;
     const { member, runId } = ownerOfTicket(holder.id);
-    const question = Uint8Array.of(callTypes.databaseRunId);
-    const asking = node.raft.peerCalls.call(member, question, { timeoutMs: NO_CONTACT_MS });
+    const request = Uint8Array.of(callTypes.databaseRunId);
+    const asking = node.raft.peerCalls.call(member, request, { timeoutMs: NO_CONTACT_MS });
     const response = await asking.catch(() => undefined);
     if (response === undefined || new TextDecoder().decode(response) === runId) return;
     engine.abortTransaction(holder, "its member has restarted");

@@ -1,4 +1,4 @@
-// The question that a member asks the others before it creates the database: do they run
+// The request that a member asks the others before it creates the database: do they run
 // `openDatabase`, and do they have the option `from`?
 
 import { callTypes } from "@quorate/raft/internal";
@@ -20,8 +20,8 @@ export function encodeOrigin(from: string | undefined): Uint8Array {
 }
 
 export async function originOf(node: DatabaseNode, member: string): Promise<Origin> {
-  const question = Uint8Array.of(callTypes.databaseOrigin);
-  const asked = node.raft.peerCalls.call(member, question, { timeoutMs: TIMEOUT_MS });
+  const request = Uint8Array.of(callTypes.databaseOrigin);
+  const asked = node.raft.peerCalls.call(member, request, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return "silent";
   if (response.length === 0) return "noDatabase";

@@ -44,19 +44,20 @@ async function sendMissingPages(file: OpenFile, sender: Sender, options: CallOpt
   await session.begin(options);
   const send = (pages: ImportedPages) => session.send("import", encodePayload(pages), options);
   for (const pages of missingPages(file, firstPage.readUInt32BE(28), sender.engine)) {
-    // engine/importer.ts describes the answers.
-    let answer = await send(pages);
-    while (answer === "pause") {
+    // engine/importer.ts describes the results.
+    let result = await send(pages);
+    while (result === "pause") {
       await pause(sender.clock);
-      answer = await send(noPages);
+      result = await send(noPages);
     }
-    if (answer === "exists") break;
+    if (result === "exists") break;
   }
   await session.send("create", firstPage, options);
 }
 
 function* missingPages(file: OpenFile, pageCount: number, engine: SqlEngine) {
-  // When this request is answered, this member has all pages of the earlier holders of the lock.
+  // When this request gets a response, this member has all pages of the earlier holders of the
+  // lock.
   yield noPages;
   let skipped = 0;
   for (let firstPage = 2; firstPage <= pageCount; firstPage += PAGES_PER_REQUEST) {

@@ -20,7 +20,7 @@ export type Draft = {
   complete(): Promise<void>;
   /** Undoes the earlier steps. Called only if the wrapped store has certainly not committed. */
   discard(): Promise<void>;
-  /** Closes the files, whatever the outcome was. Never rejects. */
+  /** Closes the files, whatever the result was. Never rejects. */
   close(): Promise<void>;
 };
 

@@ -80,7 +80,7 @@ function failuresOf(cluster: VirtualCluster) {
 }
 
 /** Keeps a member from receiving pages, and from forwarding calls. Raft continues. */
-function loseQuestionsOf(cluster: VirtualCluster, { node }: Database): void {
+function loseRequestsOf(cluster: VirtualCluster, { node }: Database): void {
   cluster.isLost = ({ from, type }) => from === node.id && type === "callRequest";
 }
 
@@ -151,7 +151,7 @@ describe("Corrupted page", () => {
   test("a leader that gets no copy transfers its leadership", async () => {
     const { cluster, leader, follower } = await start();
     corruptPageOf(leader, HOT);
-    loseQuestionsOf(cluster, leader);
+    loseRequestsOf(cluster, leader);
     await cluster.settle(count(follower));
     expect(cluster.leader).not.toBe(leader);
     cluster.isLost = () => false;
@@ -196,9 +196,9 @@ describe("Corrupted page, in unusual places", () => {
     // The response with the page arrives after the member has received later changes.
     const { peerCalls } = follower.node.raft;
     const ask = peerCalls.call.bind(peerCalls);
-    peerCalls.call = async (...question) => {
-      const response = await ask(...question);
-      if (question[1][0] !== callTypes.databasePages) return response;
+    peerCalls.call = async (...request) => {
+      const response = await ask(...request);
+      if (request[1][0] !== callTypes.databasePages) return response;
       await count(leader);
       await leader.sql`insert into hot values (0, 'more')`;
       await leader.sql`delete from hot where text = 'more'`;
@@ -219,7 +219,7 @@ describe("Corrupted page, in unusual places", () => {
     follower.engine.corruption.check(HOT);
     await cluster.clock.run(50);
     expect(codesOf(cluster, follower)).toEqual([repaired[0]]);
-    loseQuestionsOf(cluster, follower);
+    loseRequestsOf(cluster, follower);
     await cluster.clock.run(200);
     expect(codesOf(cluster, follower)).toEqual(repaired);
     cluster.isLost = () => false;
@@ -293,7 +293,7 @@ describe("Corrupted page, in unusual places", () => {
   test("without peers in reach, reads and backups time out but the member waits", async () => {
     const { cluster, leader, follower } = await start({ ...rareHeartbeats, timeoutMs: 9000 });
     corruptPageOf(follower, HOT);
-    loseQuestionsOf(cluster, follower);
+    loseRequestsOf(cluster, follower);
     await cluster.settle(count(leader));
     await cluster.clock.run(100);
     expect(follower.engine.conditions()).toMatchObject([{ code: repaired[0] }]);

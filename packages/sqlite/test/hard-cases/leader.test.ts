@@ -22,12 +22,12 @@ describe("Reads on the leader", () => {
     const lost = leader.execute("insert into t values (1)", [], { timeoutMs: 100 });
     const conflicting = leader.sql`insert into t values (1) returning a`;
     const read = leader.sql`select count(*) as n from t where a = 2`;
-    const answers = [conflicting, read].map(watch);
+    const responses = [conflicting, read].map(watch);
 
     await expect(cluster.settle(lost)).rejects.toMatchObject({ outcome: "unknown" });
 
     expect(await leader.stale.sql`select * from t`).toEqual([]);
-    expect(answers).toEqual([{ isSettled: false }, { isSettled: false }]);
+    expect(responses).toEqual([{ isSettled: false }, { isSettled: false }]);
     await runUntil(cluster, () => hasOtherLeader(cluster, leader.node.id));
     await cluster.settle(cluster.leader.sql`insert into t values (2)`);
     cluster.network.heal();
@@ -121,7 +121,7 @@ describe("Leader killed, paused or cut off", () => {
   });
 
   it.each(kinds)(
-    "%s: a COMMIT whose answer is lost resolves, and takes effect once",
+    "%s: a COMMIT whose response is lost resolves, and takes effect once",
     async (_, fail) => {
       const cluster = await VirtualCluster.start(schema);
       const { leader, follower } = cluster;

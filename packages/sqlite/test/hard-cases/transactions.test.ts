@@ -242,7 +242,7 @@ describe("The same from a follower", () => {
     expect(await cluster.settle(seen)).toEqual([[{ a: 1 }], [[1n]]]);
   });
 
-  it("runs each statement once if the answers of the leader are lost for a while", async () => {
+  it("runs each statement once if the responses of the leader are lost for a while", async () => {
     const cluster = await VirtualCluster.start(schema);
     const { leader, follower } = cluster;
     const held = await hold(cluster, follower, "select 1");

@@ -98,7 +98,7 @@ describe("a pipeline", () => {
     expect(results).toMatchObject([ok({ result: { step_results } }), ok({ is_autocommit: false })]);
   });
 
-  it("answers a malformed body with an error of the protocol, and runs none of it", async () => {
+  it("responds to a malformed body with an error of the protocol, and runs none of it", async () => {
     const { post } = await start();
     const withValue = (value: object) => execute("select ?", { args: [value] });
     const deep = `${'{"type":"not","cond":'.repeat(20_000)}1${"}".repeat(20_000)}`;
@@ -200,7 +200,7 @@ describe("a batch", () => {
     expect(await cluster.settle(cluster.leader.sql`select * from posts`)).toEqual([{ user: 1 }]);
   });
 
-  it("without an answer of the leader names the outcome unknown in its message", async () => {
+  it("without a response of the leader names the outcome unknown in its message", async () => {
     const { cluster, service } = await start();
     cluster.isLost = ({ to }) => to === cluster.follower.node.id;
 

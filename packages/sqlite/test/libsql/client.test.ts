@@ -72,7 +72,7 @@ describe("the libsql client", () => {
     expect(await stored()).toBe(null);
   });
 
-  it("reports the outcome unknown for a write without an answer", async () => {
+  it("reports the outcome unknown for a write without a response", async () => {
     const { cluster, client } = await start();
     cluster.isLost = ({ to }) => to === cluster.follower.node.id;
 

@@ -143,11 +143,11 @@ async function observeAll(open: () => Client, steps: Record<string, Step>, hasDe
 
 /** Returns the result or the error, and the rows afterwards. Hrana has no detailed codes. */
 async function observe(client: Client, step: Step, hasDetails: boolean): Promise<unknown> {
-  const outcome = await step(client).then(comparable, (error) => {
+  const result = await step(client).then(comparable, (error) => {
     const { name, code, statementIndex, extendedCode, rawCode } = error;
     return { name, code, statementIndex, ...(hasDetails && { extendedCode, rawCode }) };
   });
-  return { outcome, afterwards: comparable(await client.execute(contents)) };
+  return { result, afterwards: comparable(await client.execute(contents)) };
 }
 
 /** libsql reports the counters of earlier statements for a statement that has changed no rows. */

@@ -171,8 +171,8 @@ export class Callers {
     history.visits.unknown += 1;
     const count = await db.node.call.visits.add(undefined);
     history.visits.unknown -= 1;
-    if (history.visits.answers.has(count)) world.report(`table: two visits are number ${count}`);
-    history.visits.answers.add(count);
+    if (history.visits.results.has(count)) world.report(`table: two visits are number ${count}`);
+    history.visits.results.add(count);
   }
 
   #onError(error: unknown, call: Call): boolean {

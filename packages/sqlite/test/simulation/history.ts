@@ -10,7 +10,7 @@ export type Seen = Pick<Entry, "position" | "nonce">;
 export class History {
   /** The highest position that any caller has seen. Later calls must not see less. */
   position = 0;
-  readonly visits = { answers: new Set<number>(), unknown: 0 };
+  readonly visits = { results: new Set<number>(), unknown: 0 };
   readonly #world: World;
   readonly #seen: (Seen & { readonly by: string; readonly view: View | undefined })[] = [];
   readonly #outcomes = new Map<number, "acknowledged" | "none">();
@@ -34,9 +34,9 @@ export class History {
   check(ledger: readonly Entry[], visitCount: number): void {
     this.#checkEffects(ledger);
     this.#checkSeen(ledger);
-    const { answers, unknown } = this.visits;
-    if (visitCount < answers.size || visitCount > answers.size + unknown) {
-      this.#world.report(`table: ${visitCount} visits, but ${answers.size} were acknowledged`);
+    const { results, unknown } = this.visits;
+    if (visitCount < results.size || visitCount > results.size + unknown) {
+      this.#world.report(`table: ${visitCount} visits, but ${results.size} were acknowledged`);
     }
   }
 

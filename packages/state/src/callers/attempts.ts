@@ -20,7 +20,7 @@ export class Attempts<Attempt> {
   #wasDropped = false;
   #clearedStarts = 0;
 
-  /** `isRetry` is true if the call was part of a bundle that got no answer. */
+  /** `isRetry` is true if the call was part of a bundle that got no response. */
   constructor(isRetry = false) {
     this.#lostBefore = Number(isRetry);
   }
@@ -38,9 +38,10 @@ export class Attempts<Attempt> {
   /** The marks for the next attempt, which show whether the call may have stopped a leader. */
   get history(): Required<PoisonMarks> {
     const clearedStarts = this.#clearedStarts;
-    const unanswered = this.#lostBefore + this.#lost + this.#open.length;
-    const isRetry = unanswered > 0 || this.#hasUndecided || this.#wasDropped || clearedStarts > 0;
-    return { isRetry, wasLostTwice: unanswered >= 2, clearedStarts };
+    const withoutResponse = this.#lostBefore + this.#lost + this.#open.length;
+    const isRetry =
+      withoutResponse > 0 || this.#hasUndecided || this.#wasDropped || clearedStarts > 0;
+    return { isRetry, wasLostTwice: withoutResponse >= 2, clearedStarts };
   }
 
   /** Call it before the attempt is handed to anything that could run it. */

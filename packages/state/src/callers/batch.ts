@@ -1,19 +1,19 @@
 // `batch`, with which a caller sends several calls in one request and gets a result for each.
 //
-// The answer of a batch is one value: the bytes of all outcomes, in order. So sessions, the log and
-// the network treat a batch like a single call.
+// The result of a batch is one value: the bytes of all completions, in order. So sessions, the log
+// and the network treat a batch like a single call.
 
 import { QuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Call, maxBatchCalls } from "../protocol/call.ts";
-import { type CallOutcome, decodeOutcomes, errorOf } from "../protocol/outcome.ts";
+import { type Completion, decodeCompletions, errorOf } from "../protocol/completion.ts";
 import type { Batch, PlannedCalls } from "./caller-types.ts";
 
 /**
  * Returns the function `batch` of a node, a client or a local state.
  *
  * @param planners The commands of the state, as functions that return their `Call`.
- * @param submit Sends the calls as one request, and resolves with its answer.
+ * @param submit Sends the calls as one request, and resolves with its result.
  */
 export function batchCaller<S, Options>(
   planners: PlannedCalls<S>,
@@ -23,15 +23,15 @@ export function batchCaller<S, Options>(
     if (typeof plan !== "function") throw invalidPlan();
     const calls = checkedCalls(plan(planners));
     if (calls.length === 0) return [];
-    const answer = await submit(calls, options).catch(rethrowAtCaller);
-    return decodeOutcomes(answer, calls.length).map(settledResultOf);
+    const result = await submit(calls, options).catch(rethrowAtCaller);
+    return decodeCompletions(result, calls.length).map(settledResultOf);
   };
   return batch as Batch<S, Options>; // each result has the type of its command
 }
 
-function settledResultOf(outcome: CallOutcome): PromiseSettledResult<unknown> {
-  if (outcome.type === "rejected") return { status: "rejected", reason: errorOf(outcome) };
-  return { status: "fulfilled", value: outcome.answer };
+function settledResultOf(completion: Completion): PromiseSettledResult<unknown> {
+  if (completion.type === "rejected") return { status: "rejected", reason: errorOf(completion) };
+  return { status: "fulfilled", value: completion.value };
 }
 
 /** Checks the value that the user's function has returned, and returns a copy of the list. */

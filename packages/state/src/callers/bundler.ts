@@ -1,5 +1,5 @@
 // Sends the calls of one turn of the event loop as one request, called a bundle. Otherwise each
-// call would need its own sequence number, timer, message and stored answer, which together cost
+// call would need its own sequence number, timer, message and stored result, which together cost
 // more than running its command.
 //
 // Unlike a batch, a bundle is invisible to the user, and its calls stay independent. A call that
@@ -9,13 +9,13 @@ import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import { encodeBundle, maxBundleCalls } from "../protocol/bundle.ts";
 import { type Call, encodeBody } from "../protocol/call.ts";
 import {
-  type CallOutcome,
-  decodeOutcomes,
+  type Completion,
+  decodeCompletions,
   dependsOnRelease,
   errorOf,
-} from "../protocol/outcome.ts";
+} from "../protocol/completion.ts";
 import { type CallRequest, traceparentsOf } from "../protocol/request.ts";
-import { answerOf, type CallResult } from "../protocol/result.ts";
+import { unwrap, type CallResult } from "../protocol/result.ts";
 
 /** A single call or a bundle. The sender retries it until it has a result. */
 export type OutgoingRequest = {
@@ -33,7 +33,7 @@ type WaitingCall = {
   readonly path: string;
   readonly body: Uint8Array;
   readonly traceparent: string | undefined;
-  readonly resolve: (answer: unknown) => void;
+  readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
 };
 
@@ -65,7 +65,7 @@ export class CallBundler {
   }
 
   /**
-   * Resolves with the answer of the command. Throws `QUORATE_INPUT_INVALID/notPlainData` or
+   * Resolves with the result of the command. Throws `QUORATE_INPUT_INVALID/notPlainData` or
    * `QUORATE_BUSY`.
    */
   call(call: Call, timeoutMs: number, traceparent?: string): Promise<unknown> {
@@ -76,7 +76,7 @@ export class CallBundler {
     if (body.length > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
       this.flush();
       const request = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
-      return this.#send({ ...request, traceparents: traceparentsOf(traceparent) }).then(answerOf);
+      return this.#send({ ...request, traceparents: traceparentsOf(traceparent) }).then(unwrap);
     }
     const bundle = this.#bundleFor(body.length, timeoutMs);
     this.#callsInFlight += 1;
@@ -126,14 +126,14 @@ export class CallBundler {
     const isTraced = calls.some((call) => call.traceparent !== undefined);
     const traceparents = isTraced ? calls.map((call) => call.traceparent) : undefined;
     const request = { path, body, isBundle: true, isRetry: false, timeoutMs, traceparents };
-    let outcomes: readonly CallOutcome[] = [];
+    let completions: readonly Completion[] = [];
     let isRetry = false;
     try {
       const result = await this.#send(request);
-      outcomes = decodeOutcomes(answerOf(result), 0);
+      completions = decodeCompletions(unwrap(result), 0);
       // A leader runs no call of a bundle that is a retry. One of the calls may have stopped the
       // previous leader, so each call is sent again on its own, marked as a retry.
-      isRetry = outcomes.length === 0;
+      isRetry = completions.length === 0;
     } catch (error) {
       // A permanent error without effect, such as a missing permission, may concern only one call.
       // The calls are then sent on their own. Any other error is the result of all calls.
@@ -144,12 +144,12 @@ export class CallBundler {
       }
     }
     for (const [position, call] of calls.entries()) {
-      const outcome = outcomes[position];
-      if (outcome === undefined || dependsOnRelease(outcome)) {
+      const completion = completions[position];
+      if (completion === undefined || dependsOnRelease(completion)) {
         const remainingMs = Math.max(0, deadlineMs - this.#clock.now());
         this.#sendAlone(call, remainingMs, isRetry);
       } else {
-        this.#settle(call, outcome);
+        this.#settle(call, completion);
       }
     }
   }
@@ -164,13 +164,13 @@ export class CallBundler {
     );
   }
 
-  #settle(call: WaitingCall, outcome: CallOutcome): void {
-    if (outcome.type === "rejected") {
-      this.#reject(call, errorOf(outcome));
+  #settle(call: WaitingCall, completion: Completion): void {
+    if (completion.type === "rejected") {
+      this.#reject(call, errorOf(completion));
       return;
     }
     this.#forget(call);
-    call.resolve(outcome.answer);
+    call.resolve(completion.value);
   }
 
   #reject(call: WaitingCall, error: unknown): void {

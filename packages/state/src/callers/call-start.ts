@@ -8,7 +8,7 @@
 // late: the latest that it has seen. If that time is too early, the rejection helps to correct it.
 
 import type { Clock } from "@quorate/contracts";
-import { type CallOutcome, type Rejected, rejectedOutcome } from "../protocol/outcome.ts";
+import { type Completion, type Rejected, rejectedWith } from "../protocol/completion.ts";
 
 type LateDetails = {
   /** The time of the rejection. */
@@ -36,8 +36,8 @@ export class CallStart {
    * Returns true if the call was rejected only because `beganMs` was too early. It is corrected
    * then, and the caller sends the request again.
    */
-  correctBy(outcome: CallOutcome): boolean {
-    const details = lateDetailsOf(outcome);
+  correctBy(completion: Completion): boolean {
+    const details = lateDetailsOf(completion);
     if (details === undefined) return false;
     const clock = this.#clock;
     // The monotonic clock stops on a suspended machine, and the wall clock can be set back.
@@ -53,12 +53,12 @@ export function tooLateForKey(details: LateDetails): Rejected {
   const message =
     "the call was delayed for so long that its idempotency key may have expired meanwhile, " +
     "so it was not run; an earlier call with that key may have taken effect";
-  return rejectedOutcome("QUORATE_RESULT_DISCARDED", message, details);
+  return rejectedWith("QUORATE_RESULT_DISCARDED", message, details);
 }
 
-function lateDetailsOf(outcome: CallOutcome): LateDetails | undefined {
-  if (outcome.type === "answered" || outcome.message === undefined) return undefined;
-  const { elapsedMs, completeSinceMs }: Partial<LateDetails> = Object(outcome.details);
+function lateDetailsOf(completion: Completion): LateDetails | undefined {
+  if (completion.type === "ok" || completion.message === undefined) return undefined;
+  const { elapsedMs, completeSinceMs }: Partial<LateDetails> = Object(completion.details);
   if (elapsedMs === undefined || completeSinceMs === undefined) return undefined;
   return { elapsedMs, completeSinceMs };
 }

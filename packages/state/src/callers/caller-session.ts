@@ -1,10 +1,10 @@
 // The caller's part of the guarantee that each call takes effect once. It numbers the calls of a
-// session, and acknowledges their answers so that the members can discard them. Thesis 6.3.
+// session, and acknowledges their results so that the members can discard them. Thesis 6.3.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { RequestId, Request, SessionName } from "../protocol/request.ts";
 
-/** The leader's answer to the request `openSession`. */
+/** The leader's response to the request `openSession`. */
 export type OpenedSession = SessionName & {
   /** How far a call may be ahead of the oldest call that is not acknowledged. */
   readonly maxInFlight: number;
@@ -28,18 +28,18 @@ export class CallerSession {
   readonly maxInFlight: number;
   readonly #opened: OpenedSession;
   /**
-   * True while the caller still needs the answer. The index is the call's number modulo
+   * True while the caller still needs the result. The index is the call's number modulo
    * `maxInFlight`.
    */
   readonly #isWaiting: boolean[] = [];
   #oldest = 1;
   #next = 1;
 
-  /** Throws `QUORATE_RESPONSE_INVALID` unless `answer` is an `OpenedSession`. */
-  constructor(answer: unknown) {
+  /** Throws `QUORATE_RESPONSE_INVALID` unless `result` is an `OpenedSession`. */
+  constructor(result: unknown) {
     const hint = "use callers and servers of compatible versions";
-    check(openedSchema, { name: "session", value: answer, hint, code: "QUORATE_RESPONSE_INVALID" });
-    this.#opened = answer as OpenedSession; // checked above
+    check(openedSchema, { name: "session", value: result, hint, code: "QUORATE_RESPONSE_INVALID" });
+    this.#opened = result as OpenedSession; // checked above
     this.timeoutMs = this.#opened.timeoutMs;
     this.maxInFlight = this.#opened.maxInFlight;
   }
@@ -59,8 +59,8 @@ export class CallerSession {
   /**
    * Returns the request id of a retried call with the latest acknowledgement.
    *
-   * The leader rejects calls while it stores too many answers. If the retries of those calls
-   * carried an old acknowledgement, the leader would never discard the answers.
+   * The leader rejects calls while it stores too many results. If the retries of those calls
+   * carried an old acknowledgement, the leader would never discard the results.
    */
   forRetry(requestId: RequestId): RequestId {
     if (requestId.acknowledgedBelow === this.#oldest) return requestId;
@@ -68,7 +68,7 @@ export class CallerSession {
   }
 
   /**
-   * Lets the members discard the answer of a call, because it has arrived or is no longer needed. A
+   * Lets the members discard the result of a call, because it has arrived or is no longer needed. A
    * second call for the same number has no effect.
    */
   settle(sequence: number): void {
@@ -81,13 +81,13 @@ export class CallerSession {
     }
   }
 
-  /** Returns the request that keeps an idle session open and acknowledges its answers. */
+  /** Returns the request that keeps an idle session open and acknowledges its results. */
   keepRequest(): Request {
     const { session, secret } = this.#opened;
     return { type: "keepSession", session, secret, acknowledgedBelow: this.#oldest };
   }
 
-  /** Returns the request that ends the session and discards its answers. */
+  /** Returns the request that ends the session and discards its results. */
   closeRequest(): Request {
     const { session, secret } = this.#opened;
     return { type: "closeSession", session, secret };

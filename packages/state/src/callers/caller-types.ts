@@ -1,5 +1,5 @@
 // The types of `call`, `batch`, `read`, `watch` and `changes`. They derive the names, inputs and
-// answers from the functions of a state, so callers need no generated code.
+// results from the functions of a state, so callers need no generated code.
 
 import type { StandardSchema } from "../definition/checked.ts";
 import type { Rejection } from "../definition/rejection.ts";
@@ -15,7 +15,7 @@ export type WatchOptions = {
    * How long the watch tries to become current, in ms, before it throws a retryable error. With
    * `Infinity` it waits through every outage.
    *
-   * Default on a member: 10,000 for the first answer, then 4,000. Default on a client: `Infinity`.
+   * Default on a member: 10,000 for the first result, then 4,000. Default on a client: `Infinity`.
    */
   readonly timeoutMs?: number;
 };
@@ -27,14 +27,14 @@ export type Calls<S, Options> = {
     : never;
 };
 
-/** A call for a batch. The property `answer` only carries a type, and is absent at run time. */
-export type PlannedCall<Result = unknown> = Call & { readonly answer?: readonly [Result] };
+/** A call for a batch. The property `result` only carries a type, and is absent at run time. */
+export type PlannedCall<Result = unknown> = Call & { readonly result?: readonly [Result] };
 
 /** The commands of a state as functions that return calls for a batch. They send nothing. */
 export type PlannedCalls<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
     ? {
-        readonly [Command in keyof C]: Caller<C[Command], never, PlannedCall<AnswerOf<C[Command]>>>;
+        readonly [Command in keyof C]: Caller<C[Command], never, PlannedCall<ResultOf<C[Command]>>>;
       }
     : never;
 };
@@ -58,7 +58,7 @@ export type Batch<S, Options> = <const Planned extends readonly PlannedCall[]>(
   plan: (call: PlannedCalls<S>) => Planned,
   options?: Options,
 ) => Promise<{
-  -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["answer"]>[0]>;
+  -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["result"]>[0]>;
 }>;
 
 /** The queries of a state as functions for callers. */
@@ -68,14 +68,14 @@ export type Reads<S, Options> = {
     : never;
 };
 
-/** The queries of a state as functions that return every new answer. */
+/** The queries of a state as functions that return every new result. */
 export type Watches<S, Options = WatchOptions> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
     ? {
         readonly [Query in keyof Q]: QueryCaller<
           Q[Query],
           Options,
-          AsyncIterableIterator<AnswerOf<Q[Query]>>
+          AsyncIterableIterator<ResultOf<Q[Query]>>
         >;
       }
     : never;
@@ -109,8 +109,8 @@ export type Changes<S, Options = ChangesOptions> = {
     : never;
 };
 
-/** The answer that a caller gets from the command or query `F`. A rejection becomes an error. */
-export type AnswerOf<F> = F extends (...args: never) => infer Result
+/** The result that a caller gets from the command or query `F`. A rejection becomes an error. */
+export type ResultOf<F> = F extends (...args: never) => infer Result
   ? Exclude<Result, Rejection>
   : never;
 
@@ -136,7 +136,7 @@ type SecondParameterOf<F> = F extends (tables: never, ...others: infer Others) =
   : never;
 
 /** The function that calls `F`. Its input is optional if `F` accepts undefined. */
-type Caller<F, Options, Result = Promise<AnswerOf<F>>> =
+type Caller<F, Options, Result = Promise<ResultOf<F>>> =
   undefined extends InputOf<F>
     ? (input?: InputOf<F>, options?: Options) => Result
     : (input: InputOf<F>, options?: Options) => Result;
@@ -145,7 +145,7 @@ type Caller<F, Options, Result = Promise<AnswerOf<F>>> =
  * The function that calls the query `F`. A query without input takes its options first. So if an
  * input could be mistaken for options, the second argument is required, even if it is `{}`.
  */
-type QueryCaller<F, Options, Result = Promise<AnswerOf<F>>> = [InputOf<F>] extends [void]
+type QueryCaller<F, Options, Result = Promise<ResultOf<F>>> = [InputOf<F>] extends [void]
   ? ((options?: Options) => Result) & ((input: undefined, options?: Options) => Result)
   : true extends ResemblesOptions<InputOf<F>>
     ? (input: InputOf<F>, options: Options) => Result

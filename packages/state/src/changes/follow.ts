@@ -16,7 +16,7 @@ import {
   type PageChunk,
 } from "./page.ts";
 
-/** Watches a query. The first answer must include every acknowledged write. */
+/** Watches a query. The first result must include every acknowledged write. */
 export type StartWatch = (call: Call, options: WatchOptions) => AsyncIterable<unknown>;
 
 /** Resolves with the requested chunk as soon as it exists, or with undefined if the watch ends. */
@@ -59,8 +59,8 @@ export function followChanges(
   if (signal !== undefined) watchOptions.signal = signal;
   if (timeoutMs !== undefined) watchOptions.timeoutMs = timeoutMs;
   const fetchChunk: FetchChunk = (request) => {
-    const answers = watch({ path: changesPath, input: { table, ...request } }, watchOptions);
-    return firstChunk(answers);
+    const results = watch({ path: changesPath, input: { table, ...request } }, watchOptions);
+    return firstChunk(results);
   };
   return itemsAfter({ cursor: after }, fetchChunk, signal);
 }
@@ -93,9 +93,9 @@ async function fetchPage(position: Position, fetchChunk: FetchChunk): Promise<Pa
   return undefined;
 }
 
-async function firstChunk(answers: AsyncIterable<unknown>): Promise<PageChunk | undefined> {
-  for await (const answer of answers) {
-    if (answer !== undefined) return answer as PageChunk; // the answer of `changesPath`
+async function firstChunk(results: AsyncIterable<unknown>): Promise<PageChunk | undefined> {
+  for await (const result of results) {
+    if (result !== undefined) return result as PageChunk; // the result of `changesPath`
   }
   return undefined;
 }

@@ -13,7 +13,7 @@ import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
 import type { StoredChange } from "../engine/change-feed.ts";
 
-/** The built-in query for watches. Input: `PageRequest`. Answer: `PageChunk` or undefined. */
+/** The built-in query for watches. Input: `PageRequest`. Result: `PageChunk` or undefined. */
 export const changesPath = "quorate.changes";
 
 /**

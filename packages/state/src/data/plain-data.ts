@@ -1,4 +1,4 @@
-// Plain data: the values that tables, inputs and answers may hold. A value is accepted only if its
+// Plain data: the values that tables, inputs and results may hold. A value is accepted only if its
 // bytes reproduce it exactly, and if it needs a limited amount of memory when it is decoded.
 
 import { QuorateError } from "@quorate/contracts";

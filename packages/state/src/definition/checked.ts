@@ -2,7 +2,7 @@
 // provide the schema. The leader applies it in `engine/input.ts`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import type { Answer, Context } from "./definition.ts";
+import type { Returnable, Context } from "./definition.ts";
 
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
 export type StandardSchema<Input = unknown, Output = Input> = {
@@ -41,7 +41,7 @@ const schemasByCommand = new WeakMap<object, StandardSchema>();
  * const order = v.object({ item: v.string(), count: v.optional(v.number(), 1) });
  * const commands = { reserve: checked(order, ({ stock }, { item, count }) => …) };
  */
-export function checked<T, Result extends Answer, S extends StandardSchema>(
+export function checked<T, Result extends Returnable, S extends StandardSchema>(
   inputSchema: S,
   command: (tables: T, input: SchemaOutput<S>, context: Context) => Result,
 ): (tables: T, input: SchemaOutput<S>, context: Context, schema?: S) => Result {

@@ -28,7 +28,7 @@ export type Context = {
 };
 
 /** The values that a command or query may return. A promise does not compile. */
-export type Answer =
+export type Returnable =
   | string
   | number
   | bigint
@@ -40,10 +40,18 @@ export type Answer =
 
 // The input has the type `never`, so that a function with any input meets the constraint.
 type CommandsOf<T extends Tables> = {
-  readonly [name: string]: (tables: WritableTables<T>, input: never, context: Context) => Answer;
+  readonly [name: string]: (
+    tables: WritableTables<T>,
+    input: never,
+    context: Context,
+  ) => Returnable;
 };
 type QueriesOf<T extends Tables> = {
-  readonly [name: string]: (tables: ReadableTables<T>, input: never, context: Context) => Answer;
+  readonly [name: string]: (
+    tables: ReadableTables<T>,
+    input: never,
+    context: Context,
+  ) => Returnable;
 };
 type Functions = {
   readonly [name: string]: (tables: never, input: never, context: Context) => unknown;

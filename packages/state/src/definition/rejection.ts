@@ -23,7 +23,7 @@ let unchecked: Rejection[] | undefined;
  * Ends a command without effect. Its writes are undone, and its caller gets an error with `code`.
  *
  * Return the rejection, so that its type reaches the callers. A helper function may also throw it.
- * A command that makes a rejection and then answers fails, unless it has passed it to
+ * A command that makes a rejection and then returns a result fails, unless it has passed it to
  * `isRejection`.
  *
  * @param details Plain data for the caller, who gets it from `rejectionOf`.
@@ -50,12 +50,12 @@ export function isRejection(value: unknown): value is Rejection {
 }
 
 /**
- * Runs a command, and returns its answer or its rejection, whether that was returned or thrown.
+ * Runs a command, and returns its result or its rejection, whether that was returned or thrown.
  *
  * Throws if the command has overlooked a rejection. A transfer that overlooks the rejection of its
  * debit would otherwise commit its credit alone.
  */
-export function answerOrRejection(command: () => unknown): unknown {
+export function resultOrRejection(command: () => unknown): unknown {
   unchecked = [];
   try {
     const returned = command();

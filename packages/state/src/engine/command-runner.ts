@@ -1,21 +1,21 @@
 // Runs the calls of a request on the leader. A call keeps all of its writes or none. However a
-// command ends, the caller gets an outcome: an error of the command becomes a rejection.
+// command ends, the caller gets a completion: an error of the command becomes a rejection.
 
 import { type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyData } from "../data/plain-data.ts";
 import { Encoder } from "../data/encoder.ts";
 import type { Context } from "../definition/definition.ts";
-import { answerOrRejection, isRejection } from "../definition/rejection.ts";
+import { resultOrRejection, isRejection } from "../definition/rejection.ts";
 import type { StateLimits } from "../limits.ts";
 import { decodeBody, type PlainCall } from "../protocol/call.ts";
 import {
-  type CallOutcome,
+  type Completion,
   dependsOnRelease,
-  encodeOutcome,
+  encodeCompletion,
   type Rejected,
-  rejectedOutcome,
-} from "../protocol/outcome.ts";
+  rejectedWith,
+} from "../protocol/completion.ts";
 import type { CommandFailure } from "./failures.ts";
 import { checkSynchronous, commandFailed, RejectionError, unknownName } from "./failures.ts";
 import { checkInput } from "./input.ts";
@@ -31,7 +31,7 @@ export type RunnerOptions = {
   readonly onCommandFailed?: ((failure: CommandFailure) => void) | undefined;
   /** Called before each run of a command. */
   readonly onStart?: ((path: string) => void) | undefined;
-  /** Called after each run of a command, with the size of its writes and its outcome. */
+  /** Called after each run of a command, with the size of its writes and its completion. */
   readonly onRun?: ((path: string, effectBytes: number) => void) | undefined;
 };
 
@@ -51,12 +51,12 @@ type Progress = {
   effectBytes: number;
 };
 
-/** Once the outcomes of a batch have this size, its remaining calls are rejected. */
-const MAX_BATCH_OUTCOME_BYTES = 1024 * 1024;
-const batchFull = rejectedOutcome(
+/** Once the completions of a batch have this size, its remaining calls are rejected. */
+const MAX_BATCH_COMPLETION_BYTES = 1024 * 1024;
+const batchFull = rejectedWith(
   "QUORATE_TOO_LARGE",
-  `the earlier answers of the batch have reached ${MAX_BATCH_OUTCOME_BYTES} bytes`,
-  { reason: "batch", maxBytes: MAX_BATCH_OUTCOME_BYTES },
+  `the earlier results of the batch have reached ${MAX_BATCH_COMPLETION_BYTES} bytes`,
+  { reason: "batch", maxBytes: MAX_BATCH_COMPLETION_BYTES },
 );
 
 export class CommandRunner {
@@ -78,8 +78,8 @@ export class CommandRunner {
     if (!("path" in body)) return this.#runBatch(body, progress);
     const call = this.#check(body);
     if ("type" in call) return rejectedRun(call);
-    const outcome = this.#runCall(call, progress);
-    return { outcome, revisions: progress.revisions };
+    const completion = this.#runCall(call, progress);
+    return { completion, revisions: progress.revisions };
   }
 
   /** Runs every `onRestore` as one call without limits. Returns the revisions used, or throws. */
@@ -118,13 +118,13 @@ export class CommandRunner {
       if ("type" in call) return rejectedRun(call);
       calls.push(call);
     }
-    const outcomes = new Encoder();
+    const completions = new Encoder();
     for (const call of calls) {
-      const isFull = outcomes.length >= MAX_BATCH_OUTCOME_BYTES;
-      outcomes.raw(isFull ? encodeOutcome(batchFull) : this.#runCall(call, progress));
+      const isFull = completions.length >= MAX_BATCH_COMPLETION_BYTES;
+      completions.raw(isFull ? encodeCompletion(batchFull) : this.#runCall(call, progress));
     }
-    const outcome = encodeOutcome({ type: "answered", answer: outcomes.takePooled() });
-    return { outcome, revisions: progress.revisions };
+    const completion = encodeCompletion({ type: "ok", value: completions.takePooled() });
+    return { completion, revisions: progress.revisions };
   }
 
   #check({ path, input }: PlainCall): CheckedCall | Rejected {
@@ -149,7 +149,7 @@ export class CommandRunner {
     }
   }
 
-  /** Runs one call, and keeps or rolls back its writes. Returns the bytes of its outcome. */
+  /** Runs one call, and keeps or rolls back its writes. Returns the bytes of its completion. */
   #runCall(call: CheckedCall, progress: Progress): Uint8Array {
     const { pending } = progress;
     const { maxStateBytes, maxEffectBytes } = this.#options.limits;
@@ -161,12 +161,16 @@ export class CommandRunner {
     let bytes: Uint8Array;
     let writeBytes = 0;
     try {
-      const outcome = outcomeOf(call, transaction, contextOf(progress.context, progress.revisions));
+      const completion = completionOf(
+        call,
+        transaction,
+        contextOf(progress.context, progress.revisions),
+      );
       this.closeTables();
-      if (outcome.type === "rejected") {
+      if (completion.type === "rejected") {
         pending.rollBackCall();
       }
-      bytes = encodeOutcome(outcome);
+      bytes = encodeCompletion(completion);
       writeBytes = pending.appendCallEffects(revision);
       transaction.checkEffectBytes(writeBytes + bytes.length);
       pending.keepCall();
@@ -177,7 +181,7 @@ export class CommandRunner {
       if (rejected.code === "QUORATE_STATE_FULL") {
         this.sizeBytesAtRejection = pending.sizeBytes;
       }
-      bytes = encodeOutcome(rejected);
+      bytes = encodeCompletion(rejected);
       writeBytes = 0;
     }
     progress.revisions += writeBytes > 0 ? 1 : 0;
@@ -187,13 +191,13 @@ export class CommandRunner {
   }
 
   #rejectionFor(failure: CommandFailure): Rejected {
-    const rejected = RejectionError.outcomeOf(failure.error);
+    const rejected = RejectionError.completionOf(failure.error);
     if (rejected !== undefined) return rejected;
     try {
       this.#options.onCommandFailed?.(failure);
     } catch {
       // The callback may fail on an unusual error, such as a revoked proxy. The caller must still
-      // get its outcome.
+      // get its completion.
     }
     return commandFailed(failure);
   }
@@ -201,33 +205,33 @@ export class CommandRunner {
 
 /** Returns the result for a request that was rejected before any command ran. */
 export function rejectedRun(rejected: Rejected): EngineRun {
-  const outcome = encodeOutcome(rejected);
-  return { outcome, revisions: 0, dependsOnRelease: dependsOnRelease(rejected) };
+  const completion = encodeCompletion(rejected);
+  return { completion, revisions: 0, dependsOnRelease: dependsOnRelease(rejected) };
 }
 
 function decodeOrReject(request: Uint8Array): PlainCall | readonly PlainCall[] | Rejected {
   try {
     return decodeBody(request);
   } catch (error) {
-    return rejectedOutcome("QUORATE_INPUT_INVALID", messageOf(error), { reason: "malformedBytes" });
+    return rejectedWith("QUORATE_INPUT_INVALID", messageOf(error), { reason: "malformedBytes" });
   }
 }
 
-/** Runs the command, and returns a copy of its answer or its rejection. Throws any other error. */
-function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context): CallOutcome {
-  const returned = answerOrRejection(() => {
+/** Runs the command, and returns a copy of its result or its rejection. Throws any other error. */
+function completionOf(call: CheckedCall, transaction: Transaction, context: Context): Completion {
+  const returned = resultOrRejection(() => {
     const result = call.run(transaction, context);
     checkSynchronous(result, "the command");
     return result;
   });
   if (isRejection(returned)) {
     // The command may have copied a rejection and changed its code. If the code were not a string,
-    // the outcome could not be decoded, and that would stop the caller's member.
+    // the completion could not be decoded, and that would stop the caller's member.
     const { code } = returned;
     checkArgument(schema.text, "the code of the rejection", code);
     return { type: "rejected", code, details: copyData(returned.details) };
   }
-  return { type: "answered", answer: copyData(returned) };
+  return { type: "ok", value: copyData(returned) };
 }
 
 function openTables(tables: UserFunction["tables"], transaction: Transaction): OpenTables {

@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "../data/plain-data.ts";
-import { type Rejected, rejectedOutcome } from "../protocol/outcome.ts";
+import { type Rejected, rejectedWith } from "../protocol/completion.ts";
 
 /** An error that a command threw. It is a defect of the command. */
 export type CommandFailure = {
@@ -17,20 +17,20 @@ export type CommandFailure = {
  * `QUORATE_COMMAND_FAILED`.
  */
 export class RejectionError extends QuorateError {
-  readonly #outcome: Rejected;
+  readonly #completion: Rejected;
 
   constructor(code: string, message: string, details: { readonly [name: string]: Data }) {
     super({ code, message, details });
-    this.#outcome = rejectedOutcome(code, message, details);
+    this.#completion = rejectedWith(code, message, details);
   }
 
   /**
    * Returns the rejection if `error` is a `RejectionError`. It avoids `instanceof`, which would run
    * the traps of a proxy that a command has thrown.
    */
-  static outcomeOf(error: unknown): Rejected | undefined {
-    const isRejected = typeof error === "object" && error !== null && #outcome in error;
-    return isRejected ? error.#outcome : undefined;
+  static completionOf(error: unknown): Rejected | undefined {
+    const isRejected = typeof error === "object" && error !== null && #completion in error;
+    return isRejected ? error.#completion : undefined;
   }
 }
 
@@ -48,7 +48,7 @@ export function stateFull(maxBytes: number): RejectionError {
 }
 
 export function tooLarge(maxBytes: number): RejectionError {
-  const message = `the writes and the answer are larger than maxEffectBytes (${maxBytes})`;
+  const message = `the writes and the result are larger than maxEffectBytes (${maxBytes})`;
   return new RejectionError("QUORATE_TOO_LARGE", message, { maxBytes });
 }
 
@@ -65,20 +65,20 @@ export function unknownName(
   const isRead = kind === "query";
   const reason = isRead ? "query" : "command";
   const names = Array.from(known).join(", ") || "none";
-  const owner = isRead ? "the member that answered" : "the leader";
+  const owner = isRead ? "the member that responded" : "the leader";
   const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason });
 }
 
 /** Does not list the known tables, because the application may hide their names from the caller. */
 export function unknownTable(name: string): RejectionError {
-  const message = `the release of the member that answered offers no table ${shortened(name)}`;
+  const message = `the release of the member that responded offers no table ${shortened(name)}`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason: "query" });
 }
 
 export function commandFailed({ path, error }: CommandFailure): Rejected {
   const message = `the command ${path} threw ${describeError(error)}`;
-  return rejectedOutcome("QUORATE_COMMAND_FAILED", message, { path });
+  return rejectedWith("QUORATE_COMMAND_FAILED", message, { path });
 }
 
 /** Throws `QUORATE_STATE_INVALID` if a function of the user has returned a promise. */

@@ -11,7 +11,7 @@ import { keyAfter } from "./sorted-keys.ts";
 import { checkMayBegin, historyOf, progressTable, statusOf } from "./step-history.ts";
 import { Transaction, unlimited } from "./transaction.ts";
 
-/** The built-in command that runs one slice. Input: `table.step`. Answer: `{ isDone }`. */
+/** The built-in command that runs one slice. Input: `table.step`. Result: `{ isDone }`. */
 export const migratePath = "quorate.migrate";
 
 /** The committed progress of migrations, compared with this member's release. */

@@ -17,7 +17,7 @@ export type Reading = {
 };
 
 /**
- * Returns a copy of the answer. Throws `QUORATE_INPUT_INVALID/notPlainData`, or the query's own
+ * Returns a copy of the result. Throws `QUORATE_INPUT_INVALID/notPlainData`, or the query's own
  * error.
  */
 export function runQuery({ run, tables }: UserFunction, input: unknown, reading: Reading): unknown {

@@ -1,5 +1,5 @@
 // The built-in query `quorate.rows`, with which the cluster page shows any table. Its time and its
-// answer are bounded, because an open page repeats it every second.
+// result are bounded, because an open page repeats it every second.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { previewOf } from "../data/preview.ts";

@@ -12,7 +12,7 @@ import {
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { type Call, emptyQuery } from "../protocol/call.ts";
-import { rejectedOutcome } from "../protocol/outcome.ts";
+import { rejectedWith } from "../protocol/completion.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import type { ChangesPage, ChangesRequest } from "./change-feed.ts";
@@ -43,7 +43,7 @@ export type ChangeListener = {
   onWrite?(table: string, key: string): void;
   /** Called after each commit that contains writes. */
   onCommit?(): void;
-  /** Called when every answer may have changed: after a snapshot, or if the release is outdated. */
+  /** Called when every result may have changed: after a snapshot, or if the release is outdated. */
   onReplaced?(): void;
 };
 
@@ -92,7 +92,7 @@ export class TableEngine implements Engine<Call> {
     const { missing } = this.migrations;
     if (missing.length > 0) {
       const { code, message } = releaseOutdated(missing);
-      return rejectedRun(rejectedOutcome(code, message, { missing }));
+      return rejectedRun(rejectedWith(code, message, { missing }));
     }
     const pending = this.#pending;
     return this.#around(() => this.#runner.run(request, pending, context));
@@ -137,7 +137,7 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * Answers a query from the committed state, and reports to `observer` what the query reads.
+   * Serves a query from the committed state, and reports to `observer` what the query reads.
    *
    * Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_RELEASE_OUTDATED`,
    * `QUORATE_INPUT_INVALID/notPlainData`, or the query's own error.

@@ -1,10 +1,10 @@
 // The bytes of a bundle: independent calls that share one request, one sequence number and one
-// answer. `callers/bundler.ts` decides which calls are bundled.
+// result. `callers/bundler.ts` decides which calls are bundled.
 //
 //   body     number of calls · a block with the body of each call
-//   answer   the outcomes of the calls that ran, as one value of bytes
+//   result   the completions of the calls that ran, as one value of bytes
 //
-// The leader may run only the first calls of a bundle. The others then have no outcome.
+// The leader may run only the first calls of a bundle. The others then have no completion.
 
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";

@@ -16,18 +16,18 @@ import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 /** The id of a session, and the secret that proves that the caller has opened it. */
 export type SessionName = { readonly session: number; readonly secret: string };
 
-/** The number of a call in its session. The answer is stored until the caller acknowledges it. */
+/** The number of a call in its session. The result is stored until the caller acknowledges it. */
 export type RequestId = SessionName & {
   /** The first call of a session has the number 1. */
   readonly sequence: number;
-  /** The first sequence number whose answer the caller still needs. */
+  /** The first sequence number whose result the caller still needs. */
   readonly acknowledgedBelow: number;
 };
 
-/** Identifies a call, so that a retry gets the first answer and has no second effect. */
+/** Identifies a call, so that a retry gets the first result and has no second effect. */
 export type CallIdentity = PoisonMarks & {
   readonly requestId?: RequestId | undefined;
-  /** An idempotency key of 1 to 128 bytes. Its answer is kept for the time `keyWindowMs`. */
+  /** An idempotency key of 1 to 128 bytes. Its result is kept for the time `keyWindowMs`. */
   readonly key?: string | undefined;
   /** For a call with a key: the `elapsedMs` at which it began, or an earlier one. Default 0. */
   readonly beganMs?: number | undefined;

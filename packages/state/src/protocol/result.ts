@@ -1,7 +1,7 @@
-// The result of a call: its outcome and its place in the log. A caller in another process receives
-// the bytes of a result, or those of a failure if the call has no result.
+// The result of a call: its completion and its place in the log. A caller in another process
+// receives the bytes of a result, or those of a failure if the call has no result.
 //
-//   result    0, 1 if replayed, or 2 if a lease was missing · index · term · outcome
+//   result    0, 1 if replayed, or 2 if a lease was missing · index · term · completion
 //   failure   4 · the properties of the error
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
@@ -9,17 +9,17 @@ import { fieldsOf } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
-import { type CallOutcome, errorOf, readOutcome, writeOutcome } from "./outcome.ts";
+import { type Completion, errorOf, readCompletion, writeCompletion } from "./completion.ts";
 
 /** The entry of the log in which a call took effect, or was rejected. */
 export type Place = { readonly index: number; readonly term: number };
 
-/** The committed outcome of a call. */
-export type CallResult = CallOutcome &
+/** The committed completion of a call. */
+export type CallResult = Completion &
   Place & {
     /** True if the call is a duplicate, and this is the stored result of its first attempt. */
     readonly replayed: boolean;
-    /** True for a `lease` query that was answered as `linearizable`, for lack of a valid lease. */
+    /** True for a `lease` query that was served as `linearizable`, for lack of a valid lease. */
     readonly wasLeaseMissing?: boolean;
   };
 
@@ -30,17 +30,17 @@ const LEASE_MISSING = 2;
 const FAILURE = 4;
 
 export function resultOf(
-  outcome: CallOutcome,
+  completion: Completion,
   { index, term }: Place,
   replayed: boolean,
 ): CallResult {
-  if (outcome.type === "rejected") return { ...outcome, index, term, replayed };
-  return { type: "answered", index, term, replayed, answer: outcome.answer };
+  if (completion.type === "rejected") return { ...completion, index, term, replayed };
+  return { type: "ok", index, term, replayed, value: completion.value };
 }
 
-/** Returns the answer of a call. If the call was rejected, throws an error with that code. */
-export function answerOf(result: CallResult): unknown {
-  if (result.type === "answered") return result.answer;
+/** Returns the result of a call. If the call was rejected, throws an error with that code. */
+export function unwrap(result: CallResult): unknown {
+  if (result.type === "ok") return result.value;
   throw errorOf(result);
 }
 
@@ -49,7 +49,7 @@ export function encodeResult(result: CallResult): Uint8Array {
     writer.byte(firstByteOf(result));
     writer.value(result.index);
     writer.value(result.term);
-    writeOutcome(writer, result);
+    writeCompletion(writer, result);
   });
 }
 
@@ -97,7 +97,7 @@ function readResponse(reader: Decoder): CallResult | QuorateError {
   }
   if (flag > LEASE_MISSING) reader.fail(`unknown kind of result ${flag}`);
   const place = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };
-  const result = resultOf(readOutcome(reader), place, flag === REPLAYED);
+  const result = resultOf(readCompletion(reader), place, flag === REPLAYED);
   reader.end();
   return flag === LEASE_MISSING ? { ...result, wasLeaseMissing: true } : result;
 }
@@ -109,7 +109,7 @@ function firstByteOf({ replayed, wasLeaseMissing }: CallResult): number {
 
 function unexpected(cause: unknown): QuorateError {
   const message = cause instanceof Error ? cause.message : String(cause);
-  const hint = "the log of the server that answered may explain it";
+  const hint = "the log of the server that responded may explain it";
   return new QuorateError({
     code: "QUORATE_INTERNAL",
     message,

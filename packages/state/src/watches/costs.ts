@@ -27,7 +27,7 @@ export function costOfRun(run: {
 
 /**
  * Returns the measured time of a delivery, but at least an estimate. A watcher usually only
- * resolves a promise. Its answer is then encoded and sent in the same turn, but after the
+ * resolves a promise. Its result is then encoded and sent in the same turn, but after the
  * measurement.
  */
 export function costOfDelivery(delivery: {

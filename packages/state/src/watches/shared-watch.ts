@@ -13,14 +13,14 @@ import type { ReadObserver } from "./read-observer.ts";
 import { type Read, ReadSet } from "./read-set.ts";
 import type { Job, WorkQueue } from "./work-queue.ts";
 
-/** Receives the answers of a watched query. */
+/** Receives the results of a watched query. */
 export type Watcher = {
   /**
-   * Called with the first answer, and with each later answer that differs from the previous answer.
-   * The watcher may modify `answer`. `index` is the last entry that was applied when the query ran.
+   * Called with the first result, and with each later result that differs from the previous result.
+   * The watcher may modify `value`. `index` is the last entry that was applied when the query ran.
    */
-  onAnswer(answer: unknown, index: number): void;
-  /** Called when the query or `onAnswer` has thrown. The watch has ended. */
+  onResult(value: unknown, index: number): void;
+  /** Called when the query or `onResult` has thrown. The watch has ended. */
   onError(error: unknown): void;
 };
 
@@ -46,7 +46,7 @@ export type WatchContext = {
 export type Subscription = Watcher & { end(): void };
 
 type Result = { readonly sizeBytes: number } & (
-  | { readonly answer: Data | undefined; readonly index: number; readonly fingerprint: string }
+  | { readonly value: Data | undefined; readonly index: number; readonly fingerprint: string }
   | { readonly error: unknown }
 );
 
@@ -56,13 +56,13 @@ type Result = { readonly sizeBytes: number } & (
  */
 const rerunIntervalMs = 100;
 
-/** Runs a query whenever its answer may have changed, and delivers the answers. */
+/** Runs a query whenever its result may have changed, and delivers the results. */
 export class SharedWatch implements Job {
   readonly #call: Call;
   readonly #context: WatchContext;
   readonly #subscriptions = new Set<Subscription>();
   /**
-   * The subscriptions that wait for their first answer. They need a new run, because an earlier
+   * The subscriptions that wait for their first result. They need a new run, because an earlier
    * result may lack a write that was acknowledged before they began.
    */
   #newSubscriptions = new Set<Subscription>();
@@ -102,7 +102,7 @@ export class SharedWatch implements Job {
     this.#replaceReads([]);
   }
 
-  /** Plans a run, because the answer may have changed. */
+  /** Plans a run, because the result may have changed. */
   invalidate(): void {
     if (this.#isDue || this.#cancelThrottle !== undefined) return;
     const { clock } = this.#context.state;
@@ -159,10 +159,10 @@ export class SharedWatch implements Job {
     const { state } = this.#context;
     try {
       // The query gets a copy, because it may change its input.
-      const answer = copyData(state.query(copyCall(this.#call), reads));
-      const bytes = bytesOf((writer) => writer.value(answer));
+      const value = copyData(state.query(copyCall(this.#call), reads));
+      const bytes = bytesOf((writer) => writer.value(value));
       const fingerprint = fingerprintOf(bytes);
-      return { answer, index: state.lastApplied(), fingerprint, sizeBytes: bytes.length };
+      return { value, index: state.lastApplied(), fingerprint, sizeBytes: bytes.length };
     } catch (error) {
       return { error, sizeBytes: 0 };
     }
@@ -199,17 +199,17 @@ export class SharedWatch implements Job {
     if ("error" in result) {
       fail(recipient, result.error);
     } else {
-      // Each watcher may change its answer, so only the last one gets the original.
-      const answer = isLast ? result.answer : copyData(result.answer);
-      deliver(recipient, answer, result.index);
+      // Each watcher may change its result, so only the last one gets the original.
+      const value = isLast ? result.value : copyData(result.value);
+      deliver(recipient, value, result.index);
     }
     return costOfDelivery({ measuredMs: clock.now() - startedAtMs, sizeBytes: result.sizeBytes });
   }
 }
 
-function deliver(subscription: Subscription, answer: unknown, index: number): void {
+function deliver(subscription: Subscription, value: unknown, index: number): void {
   try {
-    subscription.onAnswer(answer, index);
+    subscription.onResult(value, index);
   } catch (error) {
     fail(subscription, error);
   }

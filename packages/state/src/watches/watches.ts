@@ -3,7 +3,7 @@
 //
 //   read-set.ts      the keys that one run has read
 //   read-index.ts    finds the watches that have read a written key
-//   shared-watch.ts  runs one query, and delivers its answers to all equal watches
+//   shared-watch.ts  runs one query, and delivers its results of all equal watches
 //   work-queue.ts    limits the time that watches use in each turn of the event loop
 
 import { type Call, copyCall, encodeBody } from "../protocol/call.ts";
@@ -43,7 +43,7 @@ export class Watches {
   }
 
   /**
-   * Starts a watch, and returns the function that ends it. The first answer comes in a later turn,
+   * Starts a watch, and returns the function that ends it. The first result comes in a later turn,
    * and includes every write that is applied now. Throws `QUORATE_INPUT_INVALID/notPlainData` if
    * the input is not plain data.
    */
@@ -57,7 +57,7 @@ export class Watches {
       if (watch.isEmpty) this.#byCall.delete(name);
     };
     const subscription: Subscription = {
-      onAnswer: (answer, index) => watcher.onAnswer(answer, index),
+      onResult: (result, index) => watcher.onResult(result, index),
       onError: (error) => watcher.onError(error),
       end,
     };

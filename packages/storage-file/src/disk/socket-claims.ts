@@ -9,7 +9,7 @@ import { type Claims, type ClaimState, removeClaimFile } from "./claims.ts";
 import { creatorMayLive } from "./claim-creator.ts";
 import { withSocketPath } from "./socket-path.ts";
 
-const answerWithinMs = 150;
+const responseTimeoutMs = 150;
 
 export const socketClaims: Claims = {
   ending: "sock",
@@ -56,13 +56,13 @@ async function create(path: string, state: () => ClaimState) {
 
 function probe(path: string): Promise<ClaimState | "dead"> {
   const socket = connect(path).setEncoding("utf8");
-  let answer = "";
+  let response = "";
   socket.on("data", (text: string) => {
-    answer += text;
+    response += text;
   });
   return new Promise<ClaimState | "dead">((resolve) => {
-    socket.setTimeout(answerWithinMs, () => resolve("held"));
-    socket.on("end", () => resolve(answer === "announced" ? "announced" : "held"));
+    socket.setTimeout(responseTimeoutMs, () => resolve("held"));
+    socket.on("end", () => resolve(response === "announced" ? "announced" : "held"));
     socket.on("error", (error) =>
       resolve(["ECONNREFUSED", "ENOENT"].includes(codeOf(error) ?? "") ? "dead" : "held"),
     );

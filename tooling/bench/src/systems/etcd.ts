@@ -69,8 +69,8 @@ export const etcdReads: NativeClient = async (member, plan) => {
   await store.put(0, KEY, smallValue);
   const load = await h2load(grpcRequest(member, "Range", [KEY]), plan);
   // An error has the HTTP status 200 too, but no body.
-  const answered = Math.floor(load.bodyBytes / smallValue.length);
-  return { ...load, failed: Math.max(0, load.completed - answered) };
+  const responded = Math.floor(load.bodyBytes / smallValue.length);
+  return { ...load, failed: Math.max(0, load.completed - responded) };
 };
 
 function grpcRequest({ client }: Member, method: string, fields: readonly string[]) {

@@ -44,7 +44,7 @@ export interface System<S extends Store = Store> {
     members: readonly Member[],
     directory: string,
   ) => readonly string[];
-  /** Rejects if the server does not answer. */
+  /** Rejects if the server does not respond. */
   readonly status: (
     member: Member,
   ) => Promise<{ readonly isLeader: boolean; readonly term: number }>;

@@ -48,7 +48,7 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
     }),
   );
   for (const template of applications) {
-    await check(`the template ${template} starts, and answers the call in its README`, () =>
+    await check(`the template ${template} starts, and responds to the call in its README`, () =>
       tryApplication(join(projects, template)),
     );
   }

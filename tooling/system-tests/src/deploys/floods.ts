@@ -4,7 +4,7 @@
 import { codeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import type { Data } from "@quorate/state";
-import { answerOf, encodeRequest } from "@quorate/state/internal";
+import { unwrap, encodeRequest } from "@quorate/state/internal";
 import type { store } from "./releases.ts";
 
 type Node = StateNode<{ app: typeof store }>;
@@ -51,14 +51,14 @@ const steps = {
     return node.call.app.put({ keys: [`z${count % 100}`], value }, patient);
   },
   largeCalls: (node) => node.call.app.put({ keys: ["z0"], value: largeValue }, patient),
-  largeAnswers: (node, draw) => node.call.app.answer(draw(900 * KiB), patient),
+  largeResults: (node, draw) => node.call.app.text(draw(900 * KiB), patient),
   keys(node, draw, count) {
     const idempotencyKey = `${draw(1e9)}/${count}`.padEnd(draw(128), "k");
-    return node.call.app.answer(draw(20), { idempotencyKey, ...impatient });
+    return node.call.app.text(draw(20), { idempotencyKey, ...impatient });
   },
   async sessions(node) {
     const { result } = await node.runRequest(encodeRequest({ type: "openSession" }), patient);
-    return answerOf(result);
+    return unwrap(result);
   },
 } satisfies Record<string, Step>;
 
@@ -66,7 +66,7 @@ const largeValue = new Uint8Array(400 * KiB).fill(1);
 
 /**
  * Runs a flood. Returns the number of calls for each error code, and the number of successful calls
- * as `answered`.
+ * as `ok`.
  */
 export async function flood(node: Node, plan: Flood): Promise<Record<string, number>> {
   const ends: Record<string, number> = {};
@@ -85,7 +85,7 @@ export async function flood(node: Node, plan: Flood): Promise<Record<string, num
     while (count < plan.maxCalls) {
       count += 1;
       await step(node, draw, count);
-      note("answered");
+      note("ok");
     }
   };
   const callers = Array.from({ length: plan.inFlight }, () =>

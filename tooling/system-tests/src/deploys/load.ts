@@ -35,7 +35,7 @@ export class Load {
   /** Waits until more than 20 further calls are acknowledged. */
   async acknowledgeMore(): Promise<void> {
     const goal = this.acknowledged.size + 20;
-    await until({ what: "more answers", withinMs: 60_000 }, () =>
+    await until({ what: "more results", withinMs: 60_000 }, () =>
       this.acknowledged.size > goal ? true : undefined,
     );
   }

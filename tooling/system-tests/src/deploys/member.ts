@@ -69,7 +69,7 @@ function invoke(functions: object, name: string): Functions[string] {
   return found;
 }
 
-async function answer(request: Request): Promise<Reply> {
+async function handle(request: Request): Promise<Reply> {
   try {
     const operation: (...args: never[]) => unknown = operations[request.name];
     return { id: request.id, value: await operation(...request.args) };
@@ -81,6 +81,6 @@ async function answer(request: Request): Promise<Reply> {
 
 process.on(
   "message",
-  (request: Request) => void answer(request).then((reply) => process.send?.(reply)),
+  (request: Request) => void handle(request).then((reply) => process.send?.(reply)),
 );
 process.on("disconnect", () => process.exit());

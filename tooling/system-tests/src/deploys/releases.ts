@@ -100,7 +100,7 @@ export const store = defineState({
     put({ values }, input: { keys: readonly string[]; value: Data; ttlMs?: number | undefined }) {
       for (const key of input.keys) values.set(key, input.value, { ttlMs: input.ttlMs });
     },
-    answer: (_tables, length: number) => "x".repeat(length),
+    text: (_tables, length: number) => "x".repeat(length),
   },
 });
 

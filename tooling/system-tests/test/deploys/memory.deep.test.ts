@@ -29,7 +29,7 @@ test(`random shapes fill members with little memory (QUORATE_SEED=${seed})`, asy
   await Promise.all(snapshots);
   for (const id of ["a", "b"] as const) {
     expect(await flood(id, "largeCalls", 2000, 2000)).toHaveProperty("QUORATE_BUSY");
-    expect(await flood(id, "largeAnswers", 100, 100)).toEqual({ answered: 100 });
+    expect(await flood(id, "largeResults", 100, 100)).toEqual({ ok: 100 });
   }
 
   // The log that c lacks is compacted, so c installs a snapshot.

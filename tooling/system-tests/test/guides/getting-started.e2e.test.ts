@@ -106,5 +106,5 @@ async function roleAt(url: string): Promise<unknown> {
 async function rowsAt(url: string): Promise<unknown> {
   const input = encodeURIComponent('{ "table": "poll.votes" }');
   const response = await fetch(`${url}/v1/read/quorate/rows?consistency=stale&input=${input}`);
-  return Object(await response.json()).answer?.rows;
+  return Object(await response.json()).result?.rows;
 }

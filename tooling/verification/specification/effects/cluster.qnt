@@ -53,9 +53,10 @@ module cluster {
   // Changes one member, and passes its outputs to Raft and to the callers.
   pure def update(c: Cluster, id: str, rule: Member => Member): Cluster =
     val m = rule(c.members.get(id))
-    val answers = setOf(m.released)
-    val rejected = answers.filter(a => Set(Rejected, Failed, UnknownCommand).contains(a.outcome))
-    val dropped = answers.filter(a => a.outcome == Dropped)
+    val responses = setOf(m.released)
+    val rejected =
+      responses.filter(a => Set(Rejected, Failed, UnknownCommand).contains(a.completion))
+    val dropped = responses.filter(a => a.completion == Dropped)
     {
       ...c,
       members: c.members.set(id, m),

@@ -2,7 +2,7 @@
 module leader {
   import replica.* from "./replica"
 
-  type Answer = { attempt: Attempt, outcome: Outcome, isDuplicate: bool }
+  type Response = { attempt: Attempt, completion: Completion, isDuplicate: bool }
 
   // A barrier is an entry without effects. When it is applied, every earlier batch is applied or
   // lost. A leader that ran calls before that would mostly make batches that are skipped.
@@ -10,8 +10,8 @@ module leader {
   type Proposal = { name: Name, content: Content }
   type Phase = Follower | NeedsBarrier | AwaitsBarrier(Name) | Running
 
-  // The batch that the leader is filling, and the answers that wait for it.
-  type OpenBatch = { effects: List[Effect], acknowledged: str -> int, held: List[Answer] }
+  // The batch that the leader is filling, and the responses that wait for it.
+  type OpenBatch = { effects: List[Effect], acknowledged: str -> int, held: List[Response] }
 
   type Member = {
     committed: Replica,
@@ -22,10 +22,10 @@ module leader {
     queue: List[Attempt],      // attempts that wait for a barrier
     open: OpenBatch,
     inFlight: List[Batch],     // the sealed batches on which the next call runs
-    // Its proposals without a result, and the answers that wait for each. An undo keeps them.
-    awaited: Set[{ name: Name, held: List[Answer] }],
+    // Its proposals without a result, and the responses that wait for each. An undo keeps them.
+    awaited: Set[{ name: Name, held: List[Response] }],
     // The outputs of the current step.
-    released: List[Answer],
+    released: List[Response],
     proposed: List[Proposal],
   }
 
@@ -51,10 +51,10 @@ module leader {
   // The state that queries see. Pending writes may still be lost.
   pure def query(m: Member): Values = m.committed.values
 
-  // Every answer waits for the open batch. Even a rejection or a repeated answer may rest on a
+  // Every response waits for the open batch. Even a rejection or a repeated response may rest on a
   // pending write that is lost.
-  pure def hold(m: Member, answer: Answer): Member =
-    { ...m, open: { ...m.open, held: m.open.held.append(answer) } }
+  pure def hold(m: Member, result: Response): Member =
+    { ...m, open: { ...m.open, held: m.open.held.append(response) } }
 
   // Rule 1, run: a call runs on top of the pending writes, unless it has run before.
   pure def runCall(before: Member, attempt: Attempt): Member =
@@ -63,24 +63,27 @@ module leader {
     val m = { ...before, open: { ...before.open, acknowledged: numbers } }
     val state = m.ahead()
     val earlier = state.effectsOf(call)
-    // The outcome of an acknowledged call is no longer kept, so a late duplicate would run again.
+    // The completion of an acknowledged call is no longer kept, so a late duplicate would run
+    // again.
     if (call.number < state.acknowledged.get(call.session))
-      m.hold({ attempt: attempt, outcome: Forgotten, isDuplicate: false })
+      m.hold({ attempt: attempt, completion: Forgotten, isDuplicate: false })
     else if (earlier != Set())
-      m.hold({ attempt: attempt, outcome: earlier.getOnlyElement().outcome, isDuplicate: true })
+      m.hold({ attempt: attempt, completion: earlier.getOnlyElement().completion,
+        isDuplicate: true })
     else
       val result = execute(state.values, call.command)
       val revision = if (result.writes == Map()) state.revision else state.revision + 1
       val effect =
-        { attempt: attempt, outcome: result.outcome, writes: result.writes, revision: revision }
+        { attempt: attempt, completion: result.completion, writes: result.writes,
+          revision: revision }
       val filled = { ...m, open: { ...m.open, effects: m.open.effects.append(effect) } }
-      filled.hold({ attempt: attempt, outcome: result.outcome, isDuplicate: false })
+      filled.hold({ attempt: attempt, completion: result.completion, isDuplicate: false })
 
   // A name is never used again. With a mere count of applied batches, a batch that timed out could
   // commit in place of its replacement.
   pure def nextName(m: Member): Name = { term: m.term, counter: m.counter + 1 }
 
-  pure def propose(m: Member, proposal: Proposal, held: List[Answer]): Member = {
+  pure def propose(m: Member, proposal: Proposal, held: List[Response]): Member = {
     ...m,
     counter: m.counter + 1,
     awaited: m.awaited.union(Set({ name: proposal.name, held: held })),
@@ -110,15 +113,16 @@ module leader {
   // Rule 4, undo: drops all pending writes. The calls of the open batch were never proposed, so
   // they run again. The callers of a sealed batch go on waiting, because it may still commit.
   pure def dropPending(m: Member): Member =
-    // A repeated answer includes the log position of the first answer. The member learns that
-    // position only while the first answer is pending, so it now lacks it.
-    pure def afterUndo(answer) =
-      val isFirstPending = answer.isDuplicate and m.committed.effectsOf(answer.attempt.call) == Set()
-      if (isFirstPending) { ...answer, outcome: Unknown } else answer
+    // A repeated response includes the log position of the first response. The member learns that
+    // position only while the first response is pending, so it now lacks it.
+    pure def afterUndo(response) =
+      val isFirstPending =
+        response.isDuplicate and m.committed.effectsOf(response.attempt.call) == Set()
+      if (isFirstPending) { ...response, completion: Unknown } else response
     {
       ...m,
       phase: NeedsBarrier,
-      queue: m.open.held.mapList(answer => answer.attempt),
+      queue: m.open.held.mapList(response => response.attempt),
       open: NOTHING,
       inFlight: [],
       awaited: m.awaited.map(sent => { ...sent, held: sent.held.mapList(afterUndo) }),
@@ -126,29 +130,30 @@ module leader {
 
   pure def undo(m: Member): Member = if (m.phase == Running) m.dropPending().turn() else m
 
-  // Ends the wait for a proposal, and releases its answers, changed by `decide`.
-  pure def release(m: Member, name: Name, decide: Answer => Answer): Member =
+  // Ends the wait for a proposal, and releases its responses, changed by `decide`.
+  pure def release(m: Member, name: Name, decide: Response => Response): Member =
     val ended = m.awaited.filter(sent => sent.name == name)
-    val answers = ended.fold([], (list, sent) => list.concat(sent.held.mapList(decide)))
-    { ...m, awaited: m.awaited.exclude(ended), released: m.released.concat(answers) }
+    val responses = ended.fold([], (list, sent) => list.concat(sent.held.mapList(decide)))
+    { ...m, awaited: m.awaited.exclude(ended), released: m.released.concat(responses) }
 
   pure def dropQueue(m: Member): Member =
-    val answers = m.queue.mapList(a => { attempt: a, outcome: Dropped, isDuplicate: false })
-    { ...m, queue: [], released: m.released.concat(answers) }
+    val responses = m.queue.mapList(a => { attempt: a, completion: Dropped, isDuplicate: false })
+    { ...m, queue: [], released: m.released.concat(responses) }
 
   // Rule 3, apply: every member applies or skips a committed batch. The leader's pending writes
   // remain valid only if this is the oldest of its batches in flight, and is not skipped.
   pure def onBatch(m: Member, batch: Batch, loggedInTerm: int): Member =
     pure def commit(member) =
-      { ...member, committed: m.committed.applyBatch(batch) }.release(batch.name, answer => answer)
+      { ...member, committed: m.committed.applyBatch(batch) }
+        .release(batch.name, response => response)
     if (not(m.committed.accepts(batch, loggedInTerm)))
-      m.undo().release(batch.name, answer => { ...answer, outcome: Dropped })
+      m.undo().release(batch.name, response => { ...response, completion: Dropped })
     else if (m.inFlight != [] and m.inFlight.head().name == batch.name)
       { ...m, inFlight: m.inFlight.tail() }.commit().turn()
     else m.undo().commit()
 
   pure def onBarrier(m: Member, name: Name): Member =
-    val ended = m.release(name, answer => answer)
+    val ended = m.release(name, response => response)
     if (m.phase == AwaitsBarrier(name)) { ...ended, phase: Running }.turn() else ended
 
   pure def onEntry(before: Member, proposal: Proposal, term: int): Member =
@@ -164,8 +169,8 @@ module leader {
 
   // A rejected proposal never commits. After a timeout, it still may.
   pure def onProposalFailed(m: Member, name: Name, isRejected: bool): Member =
-    val outcome = if (isRejected) Dropped else Unknown
-    val failed = m.release(name, answer => { ...answer, outcome: outcome })
+    val completion = if (isRejected) Dropped else Unknown
+    val failed = m.release(name, response => { ...response, completion: completion })
     // The next attempt that arrives causes another barrier.
     if (m.phase == AwaitsBarrier(name)) { ...failed, phase: NeedsBarrier }.dropQueue()
     // Without this undo, the leader would build on a batch that may never commit.

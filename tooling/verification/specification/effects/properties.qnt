@@ -4,20 +4,21 @@ module properties {
   import leader.* from "./leader"
   import cluster.* from "./cluster"
 
-  type Serial = { values: Values, revision: int, outcomes: Set[(Call, Outcome)] }
+  type Serial = { values: Values, revision: int, completions: Set[(Call, Completion)] }
 
   // One machine that runs a member's applied calls in order, with no batches and no faults.
   pure def serialRun(m: Member): Serial =
-    val start = { values: EMPTY.values, revision: 0, outcomes: Set() }
+    val start = { values: EMPTY.values, revision: 0, completions: Set() }
     m.committed.history.foldl(start, (state, attempt) =>
       val result = execute(state.values, attempt.call.command)
       {
         values: state.values.overwrite(result.writes),
         revision: if (result.writes == Map()) state.revision else state.revision + 1,
-        outcomes: state.outcomes.union(Set((attempt.call, result.outcome))),
+        completions: state.completions.union(Set((attempt.call, result.completion))),
       })
 
-  pure def isValue(outcome: Outcome): bool = match outcome { | Value(_) => true | _ => false }
+  pure def isValue(completion: Completion): bool =
+    match completion { | Value(_) => true | _ => false }
 
   pure def isPrefixOf(first: List[Attempt], second: List[Attempt]): bool =
     first.length() <= second.length() and second.slice(0, first.length()) == first
@@ -34,15 +35,15 @@ module properties {
     val history = m.committed.history
     history.indices().map(i => history[i].call).size() == history.length())
 
-  // An answer is released only for an applied call, and is its answer in the serial run.
-  val serialAnswers = everyMember(m => setOf(m.released).forall(answer =>
-    Set(Dropped, Forgotten, Unknown).contains(answer.outcome)
-      or m.serialRun().outcomes.contains((answer.attempt.call, answer.outcome))))
+  // A response is released only for an applied call, and is its result in the serial run.
+  val serialResults = everyMember(m => setOf(m.released).forall(response =>
+    Set(Dropped, Forgotten, Unknown).contains(response.completion)
+      or m.serialRun().completions.contains((response.attempt.call, response.completion))))
 
   // A rejected call never succeeds, and a dropped attempt is never applied.
   val noEffectIsTrue = everyMember(m => and {
-    m.serialRun().outcomes.forall(((call, outcome)) =>
-      outcome.isValue() implies not(cluster.rejectedCalls.contains(call))),
+    m.serialRun().completions.forall(((call, completion)) =>
+      completion.isValue() implies not(cluster.rejectedCalls.contains(call))),
     m.committed.history.select(attempt => cluster.droppedAttempts.contains(attempt.id)) == [],
   })
 

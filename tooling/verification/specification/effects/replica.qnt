@@ -2,7 +2,7 @@
 //
 // Read the files in this order: replica, leader, cluster, properties, runs.
 module replica {
-  // The application has counters. Its answers show a wrong order, a lost write and a double run.
+  // The application has counters. Its responses show a wrong order, a lost write and a double run.
   //   Add      adds one, and returns the new value
   //   Take     subtracts one and returns the new value, but rejects if the value is 0
   //   Throw    adds one, and then throws
@@ -10,7 +10,7 @@ module replica {
   type Command = Add(str) | Take(str) | Throw(str) | Missing
   type Values = str -> int
 
-  type Outcome =
+  type Completion =
     | Value(int)
     | Rejected | Failed | UnknownCommand // The call has no effect, and never will.
     | Dropped                           // This attempt has no effect. Another attempt may have.
@@ -26,7 +26,7 @@ module replica {
 
   // The result of one run of a call. The real log has only the call's session and number, and not
   // its command. The whole attempt is here for the properties.
-  type Effect = { attempt: Attempt, outcome: Outcome, writes: Values, revision: int }
+  type Effect = { attempt: Attempt, completion: Completion, writes: Values, revision: int }
 
   type Name = { term: int, counter: int }
   type Batch = { name: Name, predecessor: Name, effects: List[Effect], acknowledged: str -> int }
@@ -36,7 +36,7 @@ module replica {
     revision: int,             // counts the calls that wrote
     lastBatch: Name,
     acknowledged: str -> int,  // for each session
-    kept: Set[Effect],         // the outcomes that a duplicate call may still ask for
+    kept: Set[Effect],         // the completions that a duplicate call may still ask for
     history: List[Attempt],    // all applied runs; only the properties read it
   }
 
@@ -55,9 +55,9 @@ module replica {
   pure def larger(a: int, b: int): int = if (a > b) a else b
 
   // The user's code. A command that does not succeed writes nothing.
-  pure def execute(values: Values, command: Command): { outcome: Outcome, writes: Values } =
-    pure def write(key, value) = { outcome: Value(value), writes: Map(key -> value) }
-    pure def reject(outcome) = { outcome: outcome, writes: Map() }
+  pure def execute(values: Values, command: Command): { completion: Completion, writes: Values } =
+    pure def write(key, value) = { completion: Value(value), writes: Map(key -> value) }
+    pure def reject(completion) = { completion: completion, writes: Map() }
     match command {
       | Add(key) => write(key, values.get(key) + 1)
       | Take(key) => if (values.get(key) > 0) write(key, values.get(key) - 1) else reject(Rejected)
@@ -79,7 +79,7 @@ module replica {
     history: state.history.append(effect.attempt),
   }
 
-  // Discards the outcomes that the callers have acknowledged.
+  // Discards the completions that the callers have acknowledged.
   pure def acknowledge(state: Replica, numbers: str -> int): Replica =
     val highest = SESSIONS.mapBy(s => larger(state.acknowledged.get(s), numbers.get(s)))
     val kept = state.kept.filter(e => e.attempt.call.number >= highest.get(e.attempt.call.session))

@@ -14,7 +14,7 @@ module runs {
   val leaders = MEMBERS.filter(id => member(id).phase != Follower)
   val running = MEMBERS.filter(id => member(id).phase == Running)
 
-  // One attempt in five acknowledges all earlier calls, even if they have no answer yet.
+  // One attempt in five acknowledges all earlier calls, even if they have no response yet.
   action send(targets: Set[str], call: Call): bool =
     nondet id = targets.oneOf()
     nondet die = 1.to(5).oneOf()

@@ -57,7 +57,7 @@ module scenarios {
     send(1, Take("x")), Log(4), ApplyEntry,
   ])
 
-  // A duplicate arrives after its outcome was discarded.
+  // A duplicate arrives after its completion was discarded.
   action acknowledgedDuplicate = play([
     send(1, Add("x")), Log(2), ApplyEntry,
     Send({ number: 2, command: Add("y"), acknowledged: 2 }), Log(3), ApplyEntry,

@@ -27,16 +27,17 @@ module goals {
   pure def goalsOfRequest(w: Cluster, s: Server, m: Message, request: int): str -> bool = {
     val c = s.log.configuration()
     val asker = w.servers.get(m.sender)
-    val isAnswered = w.sent.exists(sent =>
+    val hasResponded = w.sent.exists(sent =>
       sent.body == ReadResponse({ request: request, index: s.commitIndex }))
     val isDeposed = IDS.exists(id =>
       w.servers.get(id).term > s.term and w.servers.get(id).commitIndex > s.commitIndex)
     val isLearner = c.learners.contains(m.sender)
     val isReadmitted = isLearner and m.incarnation > 1 and s.isFromCountedDisk(m)
     Map(
-      "a request confirms a read in a joint configuration" -> (isAnswered and c.outgoing != Set()),
-      "a request confirms a read during a transfer" -> (isAnswered and s.hasHandedOver),
-      "a deposed leader answers a late request" -> (isAnswered and isDeposed),
+      "a request confirms a read in a joint configuration" ->
+        (hasResponded and c.outgoing != Set()),
+      "a request confirms a read during a transfer" -> (hasResponded and s.hasHandedOver),
+      "a deposed leader responds to a late request" -> (hasResponded and isDeposed),
       "a request arrives after its successor was sent" -> (request < asker.lastRequest),
       "a request of an earlier term reaches a leader" -> (m.term < s.term),
       "a request precedes the first commit of a leader" -> not(s.hasCommittedInTerm()),

@@ -1,4 +1,4 @@
-// Linearizable reads (thesis 6.4). A read is confirmed with an index, and may then be answered from
+// Linearizable reads (thesis 6.4). A read is confirmed with an index, and may then be served from
 // any state that has applied that index. These rules keep `readsAreLinearizable`.
 module reads {
   import state.* from "./state"

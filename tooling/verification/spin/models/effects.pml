@@ -5,32 +5,32 @@
 // rejected, or lost, or committed at any later time and in any order, also after its outcome was
 // reported as unknown.
 //
-// The state is the set of calls that have written. A call answers with the state that it has seen.
+// The state is the set of calls that have written. A call responds with the state that it has seen.
 // It writes if that set has an even size, and is rejected otherwise, like a call that takes a lock.
 //
 // Properties:
 // - A batch takes effect only on the state from which it was computed.
 // - A call is decided at most once, however often it is retried.
-// - A caller receives only the answer that is committed for its call.
+// - A caller receives only the response that is committed for its call.
 // - A call whose caller was told "no effect" never takes effect.
 //
 // Assumptions:
 // - The calls belong to one session, which does not expire.
 // - A batch is one entry. The barrier is left out, and so is the record that starts a retry: they
-//   only hold calls back, or reject them with an answer like any other.
+//   only hold calls back, or reject them with a response like any other.
 //
 // Bounds: MAX_CALLS calls, at most 3, with any number of duplicates. MAX_BATCHES batches of this
 // member, at most 5, and MAX_FOREIGN batches of other leaders.
 
 #include "common.h"
 
-#define NONE 8 // no answer: every answer is a set of calls
+#define NONE 8 // no response: every response is a set of calls
 #define isEven(set) ((has(set, 0) + has(set, 1) + has(set, 2)) % 2 == 0)
 
 // The state of a member: committed-state.ts.
 typedef Contents {
   byte written;
-  byte answer[3] = NONE;
+  byte response[3] = NONE;
   byte acknowledgedBelow
 }
 Contents committed;
@@ -43,7 +43,7 @@ typedef Batch {
   byte seen; // the state from which it was computed
   byte ran; // the calls that it decides
   byte held; // the callers that wait for it
-  byte heldAnswer[3];
+  byte heldResponse[3];
   Contents after
 }
 Batch batch[7];
@@ -56,7 +56,7 @@ byte foreign;
 
 // The callers: outgoing-call.ts. `truth` is the committed decision, which no rule reads.
 byte truth[3] = NONE;
-byte answered, inDoubt, toldNoEffect; // sets of calls
+byte responded, inDoubt, toldNoEffect; // sets of calls
 
 byte call, name; // the arguments of the action
 hidden byte i, result, waiting;
@@ -64,7 +64,7 @@ hidden byte i, result, waiting;
 inline copy(from, to) {
   to.written = from.written;
   to.acknowledgedBelow = from.acknowledgedBelow;
-  for (i : 0 .. 2) { to.answer[i] = from.answer[i] }
+  for (i : 0 .. 2) { to.response[i] = from.response[i] }
 }
 
 // Forgets a batch, so that states do not differ by what no longer matters.
@@ -73,7 +73,7 @@ inline clear(b) {
   batch[b].seen = 0;
   batch[b].ran = 0;
   batch[b].held = 0;
-  for (i : 0 .. 2) { batch[b].heldAnswer[i] = 0 }
+  for (i : 0 .. 2) { batch[b].heldResponse[i] = 0 }
   copy(batch[0].after, batch[b].after)
 }
 
@@ -86,9 +86,9 @@ inline undo() {
 }
 
 inline respond(c, value) {
-  printf("the caller of call %d receives the answer %d\n", c, value);
-  check(answer_is_committed, truth[c] == value);
-  answered = answered | only(c)
+  printf("the caller of call %d receives the response %d\n", c, value);
+  check(response_is_committed, truth[c] == value);
+  responded = responded | only(c)
 }
 
 inline decide(c, value) {
@@ -97,11 +97,11 @@ inline decide(c, value) {
   truth[c] = value
 }
 
-// Deduplicator: an acknowledged answer is discarded, and its number is rejected.
+// Deduplicator: an acknowledged result is discarded, and its number is rejected.
 inline acknowledge(state) {
   do
-  :: state.acknowledgedBelow < MAX_CALLS && has(answered, state.acknowledgedBelow) ->
-    state.answer[state.acknowledgedBelow] = NONE;
+  :: state.acknowledgedBelow < MAX_CALLS && has(responded, state.acknowledgedBelow) ->
+    state.response[state.acknowledgedBelow] = NONE;
     state.acknowledgedBelow++
   :: else -> break
   od
@@ -112,12 +112,12 @@ inline acknowledge(state) {
 inline execute(state) {
   result = state.written;
   when(isEven(result), state.written = result | only(call));
-  when(isEven(result) || !planted(FORGETS_REJECTIONS), state.answer[call] = result)
+  when(isEven(result) || !planted(FORGETS_REJECTIONS), state.response[call] = result)
 }
 
-// `Pipeline.run`. A request may be a late duplicate of a call that is answered already.
+// `Pipeline.run`. A request may be a late duplicate of a call that has its response already.
 inline runCall() {
-  result = (planted(IGNORES_PENDING_ANSWERS) -> committed.answer[call] : pending.answer[call]);
+  result = (planted(IGNORES_PENDING_RESULTS) -> committed.response[call] : pending.response[call]);
   if
   :: result == NONE ->
     execute(pending);
@@ -127,11 +127,11 @@ inline runCall() {
     when(!isEven(result) && planted(RELEASES_REJECTION_AT_ONCE), respond(call, result))
   :: else ->
     printf("call %d is retried in batch %d\n", call, open);
-    witness(a_duplicate_finds_a_pending_answer, truth[call] == NONE);
+    witness(a_duplicate_finds_a_pending_response, truth[call] == NONE);
     when(planted(RELEASES_DUPLICATE_AT_ONCE), respond(call, result))
   fi;
   batch[open].held = batch[open].held | only(call);
-  batch[open].heldAnswer[call] = result
+  batch[open].heldResponse[call] = result
 }
 
 #define flying (has(inFlight, 1) + has(inFlight, 2) + has(inFlight, 3) + has(inFlight, 4) \
@@ -167,7 +167,7 @@ inline apply() {
     printf("batch %d is applied\n", name);
     check(effects_fit_the_state, batch[name].seen == committed.written);
     witness(a_batch_takes_effect_after_its_undo, !has(inFlight, name) && batch[name].ran != 0);
-    for (i : 0 .. 2) { when(has(batch[name].ran, i), decide(i, batch[name].heldAnswer[i])) }
+    for (i : 0 .. 2) { when(has(batch[name].ran, i), decide(i, batch[name].heldResponse[i])) }
     copy(batch[name].after, committed);
     lastBatch = name;
     when(planted(COUNTS_BATCHES), applied++);
@@ -179,19 +179,19 @@ inline apply() {
   :: else ->
     printf("batch %d is skipped\n", name);
     witness(a_batch_is_skipped, true);
-    waiting = (planted(ANSWERS_AT_COMMIT) -> batch[name].held : 0);
+    waiting = (planted(RESPONDS_AT_COMMIT) -> batch[name].held : 0);
     undo()
   fi;
-  for (i : 0 .. 2) { when(has(waiting, i), respond(i, batch[name].heldAnswer[i])) }
+  for (i : 0 .. 2) { when(has(waiting, i), respond(i, batch[name].heldResponse[i])) }
   proposed = proposed & ~only(name);
   clear(name)
 }
 
-// Another leader runs the call, and this member applies that batch. Its answer may be lost.
+// Another leader runs the call, and this member applies that batch. Its response may be lost.
 inline applyForeign() {
   printf("another leader commits call %d\n", call);
   foreign++;
-  when(committed.answer[call] == NONE, execute(committed); decide(call, result));
+  when(committed.response[call] == NONE, execute(committed); decide(call, result));
   inDoubt = inDoubt | only(call);
   lastBatch = MAX_BATCHES + foreign;
   when(planted(COUNTS_BATCHES), applied++);
@@ -214,7 +214,7 @@ active proctype member() {
        if
        :: action(maySend && open <= MAX_BATCHES && !isAcknowledged(pending), runCall())
        :: action(maySend && foreign < MAX_FOREIGN && !isAcknowledged(committed), applyForeign())
-       :: action(maySend && !has(answered | inDoubt, call) && !isWaiting(call),
+       :: action(maySend && !has(responded | inDoubt, call) && !isWaiting(call),
             printf("call %d ends with no effect\n", call);
             check(no_effect_means_no_effect, truth[call] == NONE);
             toldNoEffect = toldNoEffect | only(call))
@@ -229,9 +229,9 @@ active proctype member() {
        fi
     fi;
     d_step {
-      witness(an_answer_is_discarded, committed.acknowledgedBelow > 0);
+      witness(a_result_is_discarded, committed.acknowledgedBelow > 0);
       witness(two_batches_are_in_flight, flying == 2);
-      inDoubt = inDoubt & ~answered;
+      inDoubt = inDoubt & ~responded;
       call = 0; name = 0
     }
   }

@@ -43,7 +43,7 @@ export type ShownStep = {
 type Figures = "simulatedMs" | "recoveryMs" | "traceHash" | "committed" | "operations";
 
 /** The result of a run: either every property held, or a property was violated. */
-export type Outcome =
+export type Ending =
   | ({ readonly type: "held" } & Pick<SimulationResult, Figures>)
   | {
       readonly type: "broken";
@@ -54,7 +54,7 @@ export type Outcome =
 
 /** A simulation that has run to its end. */
 export type FinishedRun = {
-  readonly outcome: Outcome;
+  readonly ending: Ending;
   /** The complete settings of the run, including those that the seed chose. */
   readonly settings: Settings;
   /** The injected faults with their times. */

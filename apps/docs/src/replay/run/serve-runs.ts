@@ -8,7 +8,7 @@ import {
   type SimulationStep,
 } from "@quorate/simulator";
 import { narrate } from "./narrate.ts";
-import type { FinishedRun, Outcome, RunOptions, ShownStep, WorkerReport } from "./report.ts";
+import type { FinishedRun, Ending, RunOptions, ShownStep, WorkerReport } from "./report.ts";
 
 /** How many of the latest steps are kept. */
 const MAX_STEPS = 20_000;
@@ -16,21 +16,23 @@ const MAX_STEPS = 20_000;
 const PROGRESS_STEPS = 2_000;
 
 /** The options that are code, which a link cannot contain. */
-type Cluster<Query, Answer, Result> = Pick<
-  SimulationOptions<Query, Answer, Result>,
+type Cluster<Query, QueryResult, Result> = Pick<
+  SimulationOptions<Query, QueryResult, Result>,
   "stateMachine" | "workload"
 >;
 
 /** Waits for the page to request a run. The page starts a new worker for each run. */
-export function serveRuns<Query, Answer, Result>(cluster: Cluster<Query, Answer, Result>): void {
+export function serveRuns<Query, QueryResult, Result>(
+  cluster: Cluster<Query, QueryResult, Result>,
+): void {
   addEventListener(
     "message",
     ({ data }: MessageEvent<RunOptions>) => void run({ ...data, ...cluster }),
   );
 }
 
-async function run<Query, Answer, Result>(
-  options: SimulationOptions<Query, Answer, Result>,
+async function run<Query, QueryResult, Result>(
+  options: SimulationOptions<Query, QueryResult, Result>,
 ): Promise<void> {
   const steps: ShownStep[] = [];
   let forgotten = 0;
@@ -45,11 +47,11 @@ async function run<Query, Answer, Result>(
     if (steps.length >= 2 * MAX_STEPS) forget();
   };
   const finish = (
-    outcome: Outcome,
+    ending: Ending,
     { settings, script }: Pick<FinishedRun, "settings" | "script">,
   ): void => {
     forget();
-    send({ type: "finished", run: { outcome, settings, script, steps, forgotten } });
+    send({ type: "finished", run: { ending, settings, script, steps, forgotten } });
   };
   try {
     const result = await simulate({ ...options, onStep, shrinkRuns: 0 });

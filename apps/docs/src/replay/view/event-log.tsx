@@ -6,7 +6,7 @@ import type { RunProps } from "../playground.ts";
 import { isHeartbeatOnly } from "../run/narrate.ts";
 import type { FinishedRun, Line, ShownStep } from "../run/report.ts";
 import { exactMilliseconds } from "./milliseconds.ts";
-import { Sign } from "./outcome-view.tsx";
+import { Sign } from "./ending-view.tsx";
 
 /** How many steps are listed on each side of the displayed step. */
 const AROUND = 40;

@@ -1,6 +1,6 @@
-// The client: buttons that send calls, and the outcomes of the latest calls.
+// The client: buttons that send calls, and the results of the latest calls.
 import { useState } from "preact/hooks";
-import type { Call, Outcome, Request } from "../../cluster/call.ts";
+import type { Call, Result, Request } from "../../cluster/call.ts";
 import { formatCommand } from "../../cluster/state-machine.ts";
 import type { Texts } from "../texts.ts";
 import { acting, type Controls } from "./controls.ts";
@@ -16,7 +16,7 @@ export function Client(controls: Controls) {
   const running = nodes.find(({ driver }) => driver !== undefined);
   const to = (chosen ?? leader ?? running)?.id ?? "s1";
   const last = calls.at(-1);
-  const retryTo = last?.outcome.kind === "redirected" ? last.outcome.leaderId : to;
+  const retryTo = last?.result.kind === "redirected" ? last.result.leaderId : to;
   return (
     <div class="client" role="group" aria-label={texts.client}>
       <label>
@@ -43,10 +43,9 @@ export function Client(controls: Controls) {
         </button>
       </div>
       <ol>
-        {calls.slice(-SHOWN_CALLS).map(({ id, to: node, request, outcome }, at) => (
-          <li key={at} data-outcome={outcome.kind}>
-            #{id} {describeRequest(request, texts)} → {node}:{" "}
-            <b>{describeOutcome(outcome, texts)}</b>
+        {calls.slice(-SHOWN_CALLS).map(({ id, to: node, request, result }, at) => (
+          <li key={at} data-result={result.kind}>
+            #{id} {describeRequest(request, texts)} → {node}: <b>{describeResult(result, texts)}</b>
           </li>
         ))}
       </ol>
@@ -68,8 +67,8 @@ function describeRequest(request: Request, texts: Texts): string {
   return request.kind === "write" ? formatCommand(request) : texts[request.kind];
 }
 
-function describeOutcome(outcome: Outcome, texts: Texts): string {
-  if (outcome.kind === "answered") return texts.answered(outcome.x, outcome.index);
-  if (outcome.kind === "redirected") return texts.redirected(outcome.leaderId);
-  return texts.outcomes[outcome.kind];
+function describeResult(result: Result, texts: Texts): string {
+  if (result.kind === "ok") return texts.ok(result.x, result.index);
+  if (result.kind === "redirected") return texts.redirected(result.leaderId);
+  return texts.results[result.kind];
 }

@@ -1,11 +1,11 @@
-// The HTTP interface. Every node answers every request, so any load balancer works.
+// The HTTP interface. Every node serves every request, so any load balancer works.
 
 import type { IncomingMessage, RequestListener } from "node:http";
 import { isQuorateError, rejectionOf, type StateNode } from "quorate";
 import type { state } from "./index.ts";
 
 type Node = StateNode<typeof state>;
-type Answer = { readonly status: number; readonly body: object };
+type Reply = { readonly status: number; readonly body: object };
 
 const MAX_BODY_BYTES = 4096;
 const statusOfCode: Readonly<Record<string, number>> = {
@@ -15,15 +15,15 @@ const statusOfCode: Readonly<Record<string, number>> = {
 
 export function routes(node: Node): RequestListener {
   return (request, response) => {
-    const send = ({ status, body }: Answer): void => {
+    const send = ({ status, body }: Reply): void => {
       response.writeHead(status, { "content-type": "application/json" });
       response.end(`${JSON.stringify(body)}\n`);
     };
-    answer(node, request).catch(failure).then(send, console.error);
+    handle(node, request).catch(failure).then(send, console.error);
   };
 }
 
-async function answer(node: Node, request: IncomingMessage): Promise<Answer> {
+async function handle(node: Node, request: IncomingMessage): Promise<Reply> {
   const [path = ""] = (request.url ?? "").split("?");
   const route = `${request.method} ${path}`;
   if (route === "GET /readyz") {
@@ -39,7 +39,7 @@ async function answer(node: Node, request: IncomingMessage): Promise<Answer> {
   return { status: 404, body: { message: "not found" } };
 }
 
-async function book(node: Node, request: IncomingMessage): Promise<Answer> {
+async function book(node: Node, request: IncomingMessage): Promise<Reply> {
   const chunks: Buffer[] = [];
   let sizeBytes = 0;
   for await (const chunk of request) {
@@ -53,7 +53,7 @@ async function book(node: Node, request: IncomingMessage): Promise<Answer> {
   return { status: 201, body: { seat } };
 }
 
-function failure(error: unknown): Answer {
+function failure(error: unknown): Reply {
   if (error instanceof SyntaxError) {
     return { status: 400, body: { message: "the body is not JSON" } };
   }

@@ -1,4 +1,4 @@
-// The HTTP interface. Every node answers every request, so any load balancer works.
+// The HTTP interface. Every node serves every request, so any load balancer works.
 
 import type { Database } from "@quorate/sqlite";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";

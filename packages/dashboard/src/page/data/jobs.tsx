@@ -7,7 +7,7 @@ import { type Freshness, Listing } from "./listing.tsx";
 import { formatDate } from "./parts.tsx";
 import { tabTexts } from "./tabs.tsx";
 
-/** The answer of the query `listJobs` of `@quorate/locks`. Times are milliseconds since 1970. */
+/** The result of the query `listJobs` of `@quorate/locks`. Times are milliseconds since 1970. */
 type JobPage = { readonly jobs: readonly Job[]; readonly next?: string };
 type Job = {
   readonly name: string;
@@ -21,7 +21,7 @@ type Job = {
   readonly lastRun?: {
     readonly owner: string;
     readonly finishedAt: number;
-    readonly outcome: "succeeded" | "failed";
+    readonly status: "succeeded" | "failed";
   };
 };
 
@@ -87,7 +87,7 @@ function cellsOf({ name, state, latestDueAt, running, lastRun, incomplete }: Job
     formatDate(latestDueAt),
     lastRun && (
       <>
-        <Word of={lastRun.outcome} /> {formatDate(lastRun.finishedAt)}
+        <Word of={lastRun.status} /> {formatDate(lastRun.finishedAt)}
         <small>{nameOf(lastRun.owner)}</small>
       </>
     ),

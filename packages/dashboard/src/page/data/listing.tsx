@@ -55,8 +55,8 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
   const input = JSON.stringify({ ...props.input, prefix, after: cursors.at(-1) });
   // A stale read works on any node, even without a leader.
   const parameters = new URLSearchParams({ consistency: "stale", input });
-  const { body, error } = useJson<{ answer: Page }>(`v1/read/${query}?${parameters}`);
-  const page = body?.answer;
+  const { body, error } = useJson<{ result: Page }>(`v1/read/${query}?${parameters}`);
+  const page = body?.result;
   const rows = page === undefined ? [] : rowsOf(page);
   const next = page?.next;
   const noMatch = prefix === "" ? empty : texts().noMatch;

@@ -7,7 +7,7 @@ import { nameOf } from "../requests.ts";
 import { type Freshness, Listing } from "./listing.tsx";
 import { tabTexts } from "./tabs.tsx";
 
-/** The answer of the query `list` of `@quorate/locks`. */
+/** The result of the query `list` of `@quorate/locks`. */
 type LockPage = { readonly locks: readonly Lock[]; readonly next?: string };
 type Lock = {
   readonly name: string;

@@ -9,7 +9,7 @@ import { useJson } from "./use-json.ts";
 type Quota = { readonly used: number; readonly limit: number };
 
 /** The body of `GET /v1/status/usage`. */
-type Usage = Readonly<Record<"stateBytes" | "answerBytes" | "sessions", Quota>> & {
+type Usage = Readonly<Record<"stateBytes" | "resultBytes" | "sessions", Quota>> & {
   readonly keys: number;
   readonly disk?: Readonly<Record<"dataBytes" | "freeBytes" | "totalBytes", number>>;
 };
@@ -42,7 +42,7 @@ const texts = translated(
     quotas: "Quotas",
     keys: "Keys",
     state: "Memory of the tables",
-    answers: "Answers kept for retries",
+    results: "Results kept for retries",
     sessions: "Sessions",
     share: (used: string, limit: string) => `${used} of ${limit}`,
     certificates: "Certificates",
@@ -63,7 +63,7 @@ const texts = translated(
     quotas: "配额",
     keys: "键",
     state: "数据表占用的内存",
-    answers: "为重试保留的应答",
+    results: "为重试保留的结果",
     sessions: "会话",
     share: (used, limit) => `${used} / ${limit}`,
     certificates: "证书",
@@ -91,7 +91,7 @@ export function NodeFacts(): JSX.Element {
           <Group title={texts().quotas}>
             <Fact name={texts().keys}>{formatNumber(usage.keys)}</Fact>
             <Share name={texts().state} {...usage.stateBytes} format={formatSize} />
-            <Share name={texts().answers} {...usage.answerBytes} format={formatSize} />
+            <Share name={texts().results} {...usage.resultBytes} format={formatSize} />
             <Share name={texts().sessions} {...usage.sessions} format={formatNumber} />
           </Group>
         )}

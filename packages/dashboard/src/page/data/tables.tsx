@@ -8,7 +8,7 @@ import { type Freshness, Listing } from "./listing.tsx";
 import { formatSize } from "./parts.tsx";
 import { type Contents, tabTexts } from "./tabs.tsx";
 
-/** The answer of the built-in query `quorate.rows`. */
+/** The result of the built-in query `quorate.rows`. */
 type RowsPage = { readonly keys: number; readonly rows: readonly Row[]; readonly next?: string };
 type Row = {
   readonly key: string;

@@ -7,7 +7,7 @@ import type { CallOptions, Proposed } from "@quorate/raft";
 import { busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
 import {
   type CallResult,
-  decodeOutcome,
+  decodeCompletion,
   type Request,
   resultOf,
   TABLES,
@@ -118,7 +118,7 @@ class ClientRequest implements Submission, Wakeable {
 
   onResult(encoded: EncodedResult): void {
     this.#timer.remove(this.#key);
-    const result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
+    const result = resultOf(decodeCompletion(encoded.completion), encoded, encoded.replayed);
     this.#caller.resolve({ index: result.index, term: result.term, result });
   }
 

@@ -1,5 +1,5 @@
 // Forwards the requests of a follower to its leader. The requests of one turn share one message,
-// one timer and one response. `Forwarder` is the follower's side, `answerForwarded` the leader's.
+// one timer and one response. `Forwarder` is the follower's side, `handleForwarded` the leader's.
 //
 //   message:  type · term of the leader · id of the follower · the requests
 //   response: one reply for each request: its kind, then its result or its error
@@ -28,7 +28,7 @@ export type ForwardedSubmission = Submission & {
   /** How long to wait for the leader's response. */
   readonly timeoutMs: number;
   /** Called if no response arrives. The leader may have stopped while it ran the request. */
-  onUnanswered(error: QuorateError): void;
+  onNoResponse(error: QuorateError): void;
 };
 
 type ForwarderDependencies = {
@@ -54,10 +54,10 @@ export type MessageLimits = { readonly payloadBytes: number; readonly requests: 
 
 const MAX_PAYLOAD_BYTES = 32 * 1024;
 const MAX_REQUESTS = 128;
-/** The space reserved for the header of a request, or for its error or short outcome. */
+/** The space reserved for the header of a request, or for its error or short completion. */
 const BYTES_PER_REQUEST = 512;
-/** An outcome up to this size fits the reserved space, so the response always contains it. */
-const SHORT_OUTCOME_BYTES = 256;
+/** A completion up to this size fits the reserved space, so the response always contains it. */
+const SHORT_COMPLETION_BYTES = 256;
 const kinds = { result: 0, failure: 1, readFromLog: 2 } as const;
 
 const writer = new Encoder();
@@ -151,7 +151,7 @@ export class Forwarder {
       replies = submissions.map(() => readReply(reader));
     } catch (error) {
       const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
-      for (const submission of submissions) submission.onUnanswered(failure);
+      for (const submission of submissions) submission.onNoResponse(failure);
       return;
     } finally {
       this.#inFlight.delete(submissions);
@@ -164,7 +164,7 @@ export class Forwarder {
 }
 
 /** Submits forwarded requests on the leader. Resolves with the response when all have ended. */
-export async function answerForwarded(
+export async function handleForwarded(
   message: Uint8Array,
   { node, layer, callers, limits, notLeading }: ForwardingLeader,
 ): Promise<Uint8Array> {
@@ -239,28 +239,28 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
     writer.block(encodeFailure(reply));
     return;
   }
-  const { index, term, replayed, outcome } = reply;
-  // A transport would drop a response that is too large. The follower finds the omitted outcome in
-  // its own cache when it has applied the effect batch. A provisional outcome is in no batch, so
-  // its engine limits its size.
-  const canOmit = index > 0 && outcome.length > SHORT_OUTCOME_BYTES;
-  if (canOmit && writer.length + outcome.length > payloadBytes) {
+  const { index, term, replayed, completion } = reply;
+  // A transport would drop a response that is too large. The follower finds the omitted completion
+  // in its own cache when it has applied the effect batch. A provisional completion is in no batch,
+  // so its engine limits its size.
+  const canOmit = index > 0 && completion.length > SHORT_COMPLETION_BYTES;
+  if (canOmit && writer.length + completion.length > payloadBytes) {
     writer.byte(kinds.readFromLog);
     return;
   }
   writer.values(kinds.result, index, term, replayed);
-  writer.block(outcome);
+  writer.block(completion);
 }
 
 function readReply(reader: Decoder): Reply {
   const kind = reader.byte();
   if (kind === kinds.failure) return readFailure(reader.block());
-  if (kind === kinds.readFromLog) return outcomeUnknown("this member has not received the answer");
+  if (kind === kinds.readFromLog) return outcomeUnknown("this member has not received the result");
   return {
     index: reader.wholeNumber(0),
     term: reader.wholeNumber(1),
     replayed: reader.value() === true,
-    outcome: reader.block(),
+    completion: reader.block(),
   };
 }
 

@@ -1,7 +1,7 @@
 // Tells the leader which forwarded calls still have a caller. Its side is remote-callers.ts.
 //
 // Raft's heartbeats cannot do that. They continue in the worker while the application hangs, and a
-// restarted process answers them in place of the process that made the calls.
+// restarted process responds to them in place of the process that made the calls.
 //
 //   keep-alive: type · the number of sessions · the sessions that wait · the cancelled calls
 

@@ -2,13 +2,13 @@
 // request until its response. It is never active: one turn runs the commands of many callers.
 
 import {
-  type CallOutcome,
+  type Completion,
   type CallRequest,
   type CallResult,
   callSpan,
   decodeBody,
   decodeBundle,
-  decodeOutcomes,
+  decodeCompletions,
   isTracing,
   nodeAttributes,
   type Request,
@@ -31,11 +31,11 @@ export function leaderSpans(request: Request, node: TracedNode): LeaderSpans | u
     request.engine === TABLES ? spansOfTables(request, node) : spansOfSql(request, node);
   return {
     onResult(result) {
-      const hasSeveral = request.isBundle === true && result.type === "answered";
-      const outcomes = hasSeveral ? outcomesIn(result.answer) : undefined;
+      const hasSeveral = request.isBundle === true && result.type === "ok";
+      const completions = hasSeveral ? completionsIn(result.value) : undefined;
       for (const [position, span] of spans.entries()) {
-        const outcome = outcomes === undefined ? result : outcomes[position];
-        if (outcome?.type === "rejected") span?.fail(outcome);
+        const completion = completions === undefined ? result : completions[position];
+        if (completion?.type === "rejected") span?.fail(completion);
         span?.set({ "quorate.term": result.term, "quorate.replayed": result.replayed });
         // A statement of an open transaction is in no entry yet.
         if (result.index > 0) span?.set({ "quorate.index": result.index });
@@ -71,9 +71,9 @@ function spansOfSql({ traceparents }: CallRequest, node: TracedNode): Span[] {
   return parent === undefined ? [] : [new Span("sqlite", { kind: "server", attributes, parent })];
 }
 
-function outcomesIn(answer: unknown): readonly CallOutcome[] {
+function completionsIn(result: unknown): readonly Completion[] {
   try {
-    return decodeOutcomes(answer, 0);
+    return decodeCompletions(result, 0);
   } catch {
     // A faulty client has sent a bundle under the number of a single call.
     return [];

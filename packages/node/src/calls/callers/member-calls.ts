@@ -2,8 +2,8 @@
 // call takes effect once" (thesis 6.3).
 //
 // Each call gets a sequence number in the member's session. It is submitted locally if this member
-// leads, and forwarded otherwise. It is retried under the same sequence number until it has an
-// answer or its deadline has passed.
+// leads, and forwarded otherwise. It is retried under the same sequence number until it has a
+// result or its deadline has passed.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -16,11 +16,11 @@ import {
   outcomeUnknown,
 } from "@quorate/raft/internal";
 import {
-  answerOf,
+  unwrap,
   CallerSession,
   type CallResult,
   type CallStart,
-  decodeOutcome,
+  decodeCompletion,
   dependsOnRelease,
   errorOf,
   type Request,
@@ -47,15 +47,15 @@ type MemberCallsDependencies = {
   readonly forwarder: Pick<Forwarder, "submit" | "withdraw" | "cancel">;
   readonly clock: Clock;
   readonly operation: Operation;
-  /** New calls are rejected while the bodies of all unanswered calls have this size. */
+  /** New calls are rejected while the bodies of all pending calls have this size. */
   readonly maxBytes: number;
   /** Limits the calls that wait for a session to open. An open session has a limit of its own. */
   readonly maxCalls: number;
 };
 
 /**
- * Each call acknowledges the earlier answers, which frees them in the cache of every member. An
- * idle member sends a separate acknowledgement once its answers have this size.
+ * Each call acknowledges the earlier results, which frees them in the cache of every member. An
+ * idle member sends a separate acknowledgement once its results have this size.
  */
 const UNACKNOWLEDGED_BYTES = 64 * 1024;
 const ACKNOWLEDGE_AFTER_MS = 1000;
@@ -137,9 +137,9 @@ export class MemberCalls implements CallOwner {
   }
 
   onResult(call: OutgoingCall, encoded: EncodedResult, request: Request): void {
-    const result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
-    this.#unacknowledgedBytes += OVERHEAD_BYTES + encoded.outcome.length;
-    if (result.type === "answered" || result.message === undefined) {
+    const result = resultOf(decodeCompletion(encoded.completion), encoded, encoded.replayed);
+    this.#unacknowledgedBytes += OVERHEAD_BYTES + encoded.completion.length;
+    if (result.type === "ok" || result.message === undefined) {
       call.resolve(result);
     } else if (call.start?.correctBy(result) === true) {
       this.send(call);
@@ -254,7 +254,7 @@ export class MemberCalls implements CallOwner {
     this.send(call);
   }
 
-  /** Frees the answers of a session that takes no further calls. They could fill the cache. */
+  /** Frees the results of a session that takes no further calls. They could fill the cache. */
   #acknowledgeReplaced(session: CallerSession): void {
     if (this.#errorOfClose !== undefined) return;
     const startMs = this.#dependencies.clock.now();
@@ -267,7 +267,7 @@ export class MemberCalls implements CallOwner {
 
   #onSessionLost(call: OutgoingCall, error: QuorateError): void {
     if (call.session === this.#session) this.#session = undefined;
-    // An earlier attempt may have taken effect, and its answer was deleted with the session. An
+    // An earlier attempt may have taken effect, and its result was deleted with the session. An
     // attempt in a new session could take effect a second time.
     if (call.withdraw() !== "none") {
       call.reject(error);
@@ -287,7 +287,7 @@ export class MemberCalls implements CallOwner {
     const opening = this.#add(new OutgoingCall({ type: "openSession" }, this, bounds));
     this.#opening = opening;
     opening.promise
-      .then((result) => new CallerSession(answerOf(result)))
+      .then((result) => new CallerSession(unwrap(result)))
       .then(
         (session) => this.#onOpened(session),
         (error: unknown) => this.#onOpened(failureOf(error, "QUORATE_INTERNAL")),
@@ -325,7 +325,7 @@ export class MemberCalls implements CallOwner {
       this.#cancelAcknowledgement = undefined;
       if (this.#calls.size > 0 || this.#session === undefined) return;
       this.#unacknowledgedBytes = 0;
-      // The unacknowledged answers may fill the cache, and block the calls of all other sessions.
+      // The unacknowledged results may fill the cache, and block the calls of all other sessions.
       // So the acknowledgement is repeated for as long as the session lasts.
       const { timeoutMs } = this.#session;
       this.submit({ type: "keepSession" }, { timeoutMs }).catch(() => {});

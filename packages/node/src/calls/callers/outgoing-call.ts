@@ -126,7 +126,7 @@ export class OutgoingCall implements Wakeable {
     if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);
   }
 
-  onUnanswered(attempt: Attempt, error: QuorateError): void {
+  onNoResponse(attempt: Attempt, error: QuorateError): void {
     this.attempts.onLost(attempt, error);
     // The leader may be slow and not lost, so the next attempt waits longer for its response.
     this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
@@ -195,15 +195,15 @@ class Attempt implements ForwardedSubmission {
     this.#call.onFailure(this, error);
   }
 
-  onUnanswered(error: QuorateError): void {
-    this.#call.onUnanswered(this, error);
+  onNoResponse(error: QuorateError): void {
+    this.#call.onNoResponse(this, error);
   }
 }
 
 function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
   if (cause.outcome === outcome) return cause;
   if (cause.code === "QUORATE_PROPOSAL_TIMEOUT") {
-    const message = "no leader answered in time; the call has no effect";
+    const message = "no leader responded in time; the call has no effect";
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, cause });
   }
   if (outcome === "unknown" && cause.retryable) return outcomeUnknown(cause.message);

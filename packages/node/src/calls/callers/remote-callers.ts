@@ -7,7 +7,7 @@
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { outcomeUnknown } from "@quorate/raft/internal";
-import { decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
+import { decodeCompletion, type Request, resultOf } from "@quorate/state/internal";
 import { type EncodedResult, requestIdOf, type Submission } from "../submission.ts";
 import { type CallNumber, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
 import type { LeaderSpans } from "./leader-spans.ts";
@@ -100,7 +100,7 @@ export class RemoteRequest implements Submission {
   }
 
   onResult(result: EncodedResult): void {
-    this.spans?.onResult(resultOf(decodeOutcome(result.outcome), result, result.replayed));
+    this.spans?.onResult(resultOf(decodeCompletion(result.completion), result, result.replayed));
     this.#reply(result);
   }
 

@@ -1,4 +1,4 @@
-// The state that every member derives from the log: the engines, the cached answers, the revision
+// The state that every member derives from the log: the engines, the cached results, the revision
 // and the time. No user code runs here. A member applies an effect batch by copying its bytes.
 
 import type { Engine } from "@quorate/contracts";
@@ -6,7 +6,7 @@ import type { Place } from "@quorate/state/internal";
 import { type EffectBatch, DATABASE } from "../format/effect-batch.ts";
 import { type BatchName, databaseFound, isSameName, versionUnknown } from "../format/entries.ts";
 import { FragmentAssembler } from "../format/fragments.ts";
-import { AnswerCache } from "./answer-cache.ts";
+import { ResultCache } from "./result-cache.ts";
 
 /** A restore skips at least this many revisions, because the lost cluster may have used them. */
 const RESTORE_MARGIN = 2 ** 40;
@@ -15,7 +15,7 @@ const MAX_REVISION_BY_CLOCK = 2 ** 52;
 
 export class CommittedState {
   readonly engines: readonly Engine[];
-  answers: AnswerCache = new AnswerCache();
+  results: ResultCache = new ResultCache();
   readonly assembler: FragmentAssembler = new FragmentAssembler();
   lastBatch: BatchName = { term: 0, counter: 0 };
   revision = 0;
@@ -71,7 +71,7 @@ export class CommittedState {
    * two restores of one backup use different revisions.
    */
   restore(restoredAt: number): void {
-    for (const session of this.answers.sessions.keys()) this.answers.end(session);
+    for (const session of this.results.sessions.keys()) this.results.end(session);
     const byClock = Math.min(restoredAt * 1000, MAX_REVISION_BY_CLOCK);
     this.revision = Math.max(this.revision + RESTORE_MARGIN, byClock);
     this.restoredAt = restoredAt;
@@ -83,6 +83,6 @@ export class CommittedState {
     this.revision = batch.revision;
     this.elapsedMs = batch.elapsedMs;
     if (batch.endsRestore) this.restoredAt = undefined;
-    this.answers.commit(batch.answers, place, batch.elapsedMs);
+    this.results.commit(batch.results, place, batch.elapsedMs);
   }
 }

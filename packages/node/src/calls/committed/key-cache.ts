@@ -1,15 +1,15 @@
-// The part of the answer cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
+// The part of the result cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
 // every member deletes a key at the same effect batch, and neither a wrong clock nor an outage
 // shortens its window.
 //
 // A key is deleted half a window after its window has ended, because a retry that began in time may
 // still be on its way.
 
-import { type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
+import { type CachedResult, sizeOf } from "../format/cache-changes.ts";
 
 export type CachedKey = {
   readonly key: string;
-  readonly answer: CachedAnswer;
+  readonly result: CachedResult;
   readonly windowMs: number;
   /** The end of its window: the last `elapsedMs` at which a retry may begin. */
   readonly keptUntilMs: number;
@@ -41,8 +41,8 @@ export class KeyCache {
     return Math.min(...times) + 1;
   }
 
-  get(key: string): CachedAnswer | undefined {
-    return this.#byKey.get(key)?.answer;
+  get(key: string): CachedResult | undefined {
+    return this.#byKey.get(key)?.result;
   }
 
   add(kept: CachedKey): void {
@@ -102,6 +102,6 @@ function storedUntilMs(kept: CachedKey | undefined): number {
   return kept === undefined ? Infinity : kept.keptUntilMs + Math.floor(kept.windowMs / 2);
 }
 
-function sizeOfKey({ key, answer }: CachedKey): number {
-  return 2 * key.length + sizeOf(answer);
+function sizeOfKey({ key, result }: CachedKey): number {
+  return 2 * key.length + sizeOf(result);
 }

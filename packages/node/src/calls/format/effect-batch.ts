@@ -1,4 +1,4 @@
-// An effect batch contains the effects and answers of the calls that a leader has run in one turn.
+// An effect batch contains the effects and results of the calls that a leader has run in one turn.
 // This file defines the batch and its bytes.
 
 import { Decoder, Encoder } from "@quorate/state/internal";
@@ -19,7 +19,7 @@ export type EffectBatch = {
   readonly revision: number;
   /** True if the batch has the effects of `onRestore`. */
   readonly endsRestore: boolean;
-  readonly answers: CacheChanges;
+  readonly results: CacheChanges;
   /** The effects of each engine, by its number. */
   readonly sections: readonly Uint8Array[];
 };
@@ -28,9 +28,9 @@ const writer = new Encoder();
 
 /** Returns the log entries of a batch. Each carries at most `fragmentBytes` of the batch. */
 export function encodeEffectBatch(batch: EffectBatch, fragmentBytes: number): Uint8Array[] {
-  const { predecessor, elapsedMs, revision, endsRestore, answers, sections } = batch;
+  const { predecessor, elapsedMs, revision, endsRestore, results, sections } = batch;
   writer.values(predecessor.term, predecessor.counter, elapsedMs, revision, endsRestore);
-  answers.write(writer);
+  results.write(writer);
   writer.value(sections.length);
   for (const section of sections) writer.block(section);
   const entries = split(batch.name, writer.view(), fragmentBytes).map(encodeEntry);
@@ -46,7 +46,7 @@ export function decodeEffectBatch(name: BatchName, bytes: Uint8Array): EffectBat
     elapsedMs: reader.wholeNumber(0),
     revision: reader.wholeNumber(0),
     endsRestore: reader.value() === true,
-    answers: CacheChanges.read(reader),
+    results: CacheChanges.read(reader),
     sections: reader.list(() => reader.block()),
   };
 }

@@ -3,19 +3,19 @@
 //
 //   position    the last effect batch, the revision and the time
 //   fragments   the fragments of a batch that is not complete yet
-//   answers     the sessions and the cached answers
+//   results     the sessions and the cached results
 //   engines     one section for each engine
 
 import { fullCodeOf, messageOf } from "@quorate/contracts";
 import { Decoder, Encoder } from "@quorate/state/internal";
-import { AnswerCache, type Session } from "../committed/answer-cache.ts";
+import { ResultCache, type Session } from "../committed/result-cache.ts";
 import type { CommittedState } from "../committed/committed-state.ts";
 import type { CachedKey } from "../committed/key-cache.ts";
 import {
-  type CachedAnswer,
-  readAnswer,
+  type CachedResult,
+  readResult,
   readOpened,
-  writeAnswer,
+  writeResult,
   writeOpened,
 } from "./cache-changes.ts";
 import {
@@ -33,12 +33,12 @@ const FORMAT = "quorate-calls-1";
 const DATABASE_PREFIX = "QSQL";
 const CHUNK_BYTES = 16 * 1024;
 /** The section of an engine is `firstEngine` plus its number. */
-const sections = { position: 0, fragments: 1, answers: 2, firstEngine: 16 } as const;
-/** The kinds of records in the section `answers`. */
-const records = { session: 0, sessionAnswer: 1, keyedAnswer: 2 } as const;
+const sections = { position: 0, fragments: 1, results: 2, firstEngine: 16 } as const;
+/** The kinds of records in the section `results`. */
+const records = { session: 0, sessionResult: 1, keyedResult: 2 } as const;
 
-type SessionView = Omit<Session, "answers"> & {
-  readonly answers: readonly (readonly [sequence: number, CachedAnswer])[];
+type SessionView = Omit<Session, "results"> & {
+  readonly results: readonly (readonly [sequence: number, CachedResult])[];
 };
 
 /**
@@ -48,15 +48,15 @@ type SessionView = Omit<Session, "answers"> & {
 export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array> {
   const position = encodePosition(state);
   const { fragments } = state.assembler;
-  const sessions = Array.from(state.answers.sessions.values(), viewOf);
-  const keys = state.answers.keys.view();
+  const sessions = Array.from(state.results.sessions.values(), viewOf);
+  const keys = state.results.keys.view();
   const engines = state.engines.map((engine) => engine.snapshot()[Symbol.iterator]());
   const release = (): void => engines.forEach((chunks) => chunks.return?.());
   function* allChunks(): Generator<Uint8Array, undefined> {
     try {
       yield* framed(sections.position, [position]);
       for (const fragment of fragments) yield* framed(sections.fragments, [encodeEntry(fragment)]);
-      yield* framed(sections.answers, encodeAnswers(sessions, keys));
+      yield* framed(sections.results, encodeResults(sessions, keys));
       for (const [number, chunks] of engines.entries()) {
         yield* framed(sections.firstEngine + number, { [Symbol.iterator]: () => chunks });
       }
@@ -100,13 +100,13 @@ async function loadSections(state: CommittedState, frames: FrameReader): Promise
   if ((await frames.nextSection()) !== sections.position) {
     throw snapshotCorrupt("it was not written for a replicated state with tables");
   }
-  state.answers = new AnswerCache();
+  state.results = new ResultCache();
   state.assembler.discard();
   for await (const chunk of frames.chunks(sections.position)) loadPosition(state, chunk);
   for await (const chunk of frames.chunks(sections.fragments)) {
     state.assembler.add(decodeFragment(chunk));
   }
-  for await (const chunk of frames.chunks(sections.answers)) loadAnswers(state.answers, chunk);
+  for await (const chunk of frames.chunks(sections.results)) loadResults(state.results, chunk);
   for (const [number, engine] of state.engines.entries()) {
     await engine.restore(frames.chunks(sections.firstEngine + number));
   }
@@ -115,10 +115,10 @@ async function loadSections(state: CommittedState, frames: FrameReader): Promise
 }
 
 function encodePosition(state: CommittedState): Uint8Array {
-  const { lastBatch, revision, elapsedMs, restoredAt, answers } = state;
+  const { lastBatch, revision, elapsedMs, restoredAt, results } = state;
   const writer = new Encoder();
   writer.values(FORMAT, lastBatch.term, lastBatch.counter, revision, elapsedMs);
-  writer.values(answers.lastSession, answers.keys.completeSinceMs, restoredAt);
+  writer.values(results.lastSession, results.keys.completeSinceMs, restoredAt);
   return writer.take();
 }
 
@@ -129,8 +129,8 @@ function loadPosition(state: CommittedState, chunk: Uint8Array): void {
   state.lastBatch = readName(reader);
   state.revision = reader.wholeNumber(0);
   state.elapsedMs = reader.wholeNumber(0);
-  state.answers.lastSession = reader.wholeNumber(0);
-  state.answers.keys.completeSinceMs = reader.wholeNumber(0);
+  state.results.lastSession = reader.wholeNumber(0);
+  state.results.keys.completeSinceMs = reader.wholeNumber(0);
   const restoredAt = reader.value();
   state.restoredAt = typeof restoredAt === "number" ? restoredAt : undefined;
 }
@@ -142,52 +142,52 @@ function decodeFragment(chunk: Uint8Array): Fragment {
 }
 
 function viewOf(session: Session): SessionView {
-  return { ...session, answers: session.answers.entries().toSorted(([a], [b]) => a - b) };
+  return { ...session, results: session.results.entries().toSorted(([a], [b]) => a - b) };
 }
 
-function* encodeAnswers(
+function* encodeResults(
   sessions: readonly SessionView[],
   keys: readonly CachedKey[],
 ): Generator<Uint8Array> {
   const writer = new Encoder();
-  for (const { opened, usedAtMs, acknowledgedBelow, answers } of sessions) {
+  for (const { opened, usedAtMs, acknowledgedBelow, results } of sessions) {
     writer.byte(records.session);
     writeOpened(writer, opened);
     writer.values(usedAtMs, acknowledgedBelow);
-    for (const [sequence, answer] of answers) {
-      writer.values(records.sessionAnswer, opened.session, sequence);
-      writePlacedAnswer(writer, answer);
+    for (const [sequence, result] of results) {
+      writer.values(records.sessionResult, opened.session, sequence);
+      writePlacedResult(writer, result);
       if (writer.length >= CHUNK_BYTES) yield writer.take();
     }
     if (writer.length >= CHUNK_BYTES) yield writer.take();
   }
-  for (const { key, windowMs, keptUntilMs, answer } of keys) {
-    writer.values(records.keyedAnswer, key, windowMs, keptUntilMs);
-    writePlacedAnswer(writer, answer);
+  for (const { key, windowMs, keptUntilMs, result } of keys) {
+    writer.values(records.keyedResult, key, windowMs, keptUntilMs);
+    writePlacedResult(writer, result);
     if (writer.length >= CHUNK_BYTES) yield writer.take();
   }
   if (writer.length > 0) yield writer.take();
 }
 
-function loadAnswers(answers: AnswerCache, chunk: Uint8Array): void {
+function loadResults(results: ResultCache, chunk: Uint8Array): void {
   const reader: Decoder = new Decoder(chunk);
   while (!reader.isAtEnd) {
     const kind = reader.byte();
     if (kind === records.session) {
       const opened = readOpened(reader);
       const usedAtMs = reader.wholeNumber(0);
-      const session = answers.open(opened, usedAtMs);
+      const session = results.open(opened, usedAtMs);
       session.acknowledgedBelow = reader.wholeNumber(1);
-    } else if (kind === records.sessionAnswer) {
-      const session = answers.sessions.get(reader.wholeNumber(1));
-      if (session === undefined) reader.fail("an answer without its session");
-      answers.save(session, reader.wholeNumber(1), readPlacedAnswer(reader));
-    } else if (kind === records.keyedAnswer) {
-      answers.keys.add({
+    } else if (kind === records.sessionResult) {
+      const session = results.sessions.get(reader.wholeNumber(1));
+      if (session === undefined) reader.fail("a result without its session");
+      results.save(session, reader.wholeNumber(1), readPlacedResult(reader));
+    } else if (kind === records.keyedResult) {
+      results.keys.add({
         key: reader.string(),
         windowMs: reader.wholeNumber(1),
         keptUntilMs: reader.wholeNumber(0),
-        answer: readPlacedAnswer(reader),
+        result: readPlacedResult(reader),
         isReplaced: false,
       });
     } else {
@@ -196,15 +196,15 @@ function loadAnswers(answers: AnswerCache, chunk: Uint8Array): void {
   }
 }
 
-/** Writes an answer with its index and term. In a batch, these follow from the entry. */
-function writePlacedAnswer(writer: Encoder, answer: CachedAnswer): void {
-  writeAnswer(writer, answer);
-  writer.values(answer.index, answer.term);
+/** Writes a result with its index and term. In a batch, these follow from the entry. */
+function writePlacedResult(writer: Encoder, result: CachedResult): void {
+  writeResult(writer, result);
+  writer.values(result.index, result.term);
 }
 
-function readPlacedAnswer(reader: Decoder): CachedAnswer {
-  const answer = readAnswer(reader);
-  answer.index = reader.wholeNumber(1);
-  answer.term = reader.wholeNumber(1);
-  return answer;
+function readPlacedResult(reader: Decoder): CachedResult {
+  const result = readResult(reader);
+  result.index = reader.wholeNumber(1);
+  result.term = reader.wholeNumber(1);
+  return result;
 }

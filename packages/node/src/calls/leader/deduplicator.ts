@@ -8,34 +8,34 @@ import type { Random } from "@quorate/contracts";
 import { randomId } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
 import {
-  type CallOutcome,
+  type Completion,
   type CallRequest,
   type RequestId,
-  rejectedOutcome,
+  rejectedWith,
   type SessionName,
   tooLateForKey,
 } from "@quorate/state/internal";
-import type { AnswerCache, Session } from "../committed/answer-cache.ts";
-import { CacheChanges, type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
+import type { ResultCache, Session } from "../committed/result-cache.ts";
+import { CacheChanges, type CachedResult, sizeOf } from "../format/cache-changes.ts";
 
 /** The result of looking up a call by its sequence number and its idempotency key. */
 export type Lookup =
-  /** The call has no answer yet. `started` is present if a leader has logged its start. */
-  | { readonly type: "new"; readonly started: CachedAnswer | undefined }
-  /** The call is a duplicate, and `answer` is its first answer. */
+  /** The call has no result yet. `started` is present if a leader has logged its start. */
+  | { readonly type: "new"; readonly started: CachedResult | undefined }
+  /** The call is a duplicate, and `result` is its first result. */
   | {
-      readonly type: "answered";
-      readonly answer: CachedAnswer;
-      readonly outcome: Uint8Array;
+      readonly type: "duplicate";
+      readonly result: CachedResult;
+      readonly completion: Uint8Array;
       readonly isByKey: boolean;
     }
   /** The call must not run. This rejection is not cached. */
-  | { readonly type: "rejected"; readonly outcome: CallOutcome }
+  | { readonly type: "rejected"; readonly completion: Completion }
   /** The key belongs to another request until it expires. */
-  | { readonly type: "keyTaken"; readonly outcome: CallOutcome; readonly requestHash: number };
+  | { readonly type: "keyTaken"; readonly completion: Completion; readonly requestHash: number };
 
 const unknownCall: Lookup = { type: "new", started: undefined };
-const done: CallOutcome = { type: "answered", answer: undefined };
+const done: Completion = { type: "ok", value: undefined };
 /** The shortest time between two searches for expired sessions. Each search visits all sessions. */
 const MIN_EXPIRY_INTERVAL_MS = 1000;
 /**
@@ -47,13 +47,13 @@ const RESERVED_SESSIONS = 1000;
 export class Deduplicator {
   /** The earliest `elapsedMs` at which a session may expire. */
   nextExpiryMs: number;
-  readonly #committed: AnswerCache;
+  readonly #committed: ResultCache;
   readonly #limits: StateLimits;
   #open: CacheChanges;
   /** The changes of all pending batches, newest first. The first element is `#open`. */
   #changes: readonly CacheChanges[];
 
-  constructor(committed: AnswerCache, limits: StateLimits) {
+  constructor(committed: ResultCache, limits: StateLimits) {
     this.#committed = committed;
     this.#limits = limits;
     this.#open = new CacheChanges(limits.keyWindowMs);
@@ -85,61 +85,61 @@ export class Deduplicator {
     // The key may have been deleted while this call was on its way, or waited in a queue.
     const { completeSinceMs } = this.#committed.keys;
     if (key !== undefined && beganMs < completeSinceMs) {
-      return { type: "rejected", outcome: tooLateForKey({ elapsedMs, completeSinceMs }) };
+      return { type: "rejected", completion: tooLateForKey({ elapsedMs, completeSinceMs }) };
     }
-    // Evicting an answer would let its call run twice. So a full cache rejects new calls.
-    const { maxAnswerBytes } = this.#limits;
-    if (this.#sizeBytes >= maxAnswerBytes && !this.#unblocksAcknowledgement(requestId)) {
-      const message = `the answers that are kept for retries fill ${maxAnswerBytes} bytes`;
-      return rejected("QUORATE_BUSY", message, { maxAnswerBytes });
+    // Evicting a result would let its call run twice. So a full cache rejects new calls.
+    const { maxResultBytes } = this.#limits;
+    if (this.#sizeBytes >= maxResultBytes && !this.#unblocksAcknowledgement(requestId)) {
+      const message = `the results that are kept for retries fill ${maxResultBytes} bytes`;
+      return rejected("QUORATE_BUSY", message, { maxResultBytes });
     }
     return requestId === undefined ? byKey : byId;
   }
 
-  saveById({ session, sequence, acknowledgedBelow }: RequestId, answer: CachedAnswer): void {
-    this.#open.use(session, acknowledgedBelow).answers.set(sequence, answer);
-    this.#open.sizeBytes += sizeOf(answer);
+  saveById({ session, sequence, acknowledgedBelow }: RequestId, result: CachedResult): void {
+    this.#open.use(session, acknowledgedBelow).results.set(sequence, result);
+    this.#open.sizeBytes += sizeOf(result);
   }
 
   /**
-   * Saves the answer of a key under a sequence number too. A duplicate with that number then finds
-   * the answer even after the key has expired.
+   * Saves the result of a key under a sequence number too. A duplicate with that number then finds
+   * the result even after the key has expired.
    */
-  saveDuplicate(requestId: RequestId, key: string, first: CachedAnswer): void {
+  saveDuplicate(requestId: RequestId, key: string, first: CachedResult): void {
     this.saveById(requestId, { ...first });
     if (this.#open.keys.get(key) === first) return;
     this.#open.duplicates.push({ session: requestId.session, sequence: requestId.sequence, key });
   }
 
-  saveByKey(key: string, answer: CachedAnswer): void {
-    this.#open.keys.set(key, answer);
-    this.#open.sizeBytes += sizeOf(answer);
+  saveByKey(key: string, result: CachedResult): void {
+    this.#open.keys.set(key, result);
+    this.#open.sizeBytes += sizeOf(result);
   }
 
-  openSession(random: Random, elapsedMs: number, isForClient: boolean): CallOutcome {
+  openSession(random: Random, elapsedMs: number, isForClient: boolean): Completion {
     const { maxSessions, maxInFlight, sessionTimeoutMs: timeoutMs } = this.#limits;
     const pending = this.#changes.reduce((sum, { opened }) => sum + opened.length, 0);
     const limit = isForClient ? maxSessions : maxSessions + RESERVED_SESSIONS;
     if (this.#committed.sessions.size + pending >= limit) {
-      return rejectedOutcome("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
+      return rejectedWith("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
     }
-    // Session numbers can be guessed. Without the secret, a caller could read the answers of
+    // Session numbers can be guessed. Without the secret, a caller could read the results of
     // another session, or occupy its sequence numbers so that its calls never run.
     const secret = [randomId(random), randomId(random)].join("");
     const session = this.#committed.lastSession + pending + 1;
     const opened = { session, secret, maxInFlight, timeoutMs };
     this.#open.opened.push(opened);
     this.nextExpiryMs = Math.min(this.nextExpiryMs, elapsedMs + timeoutMs);
-    return { type: "answered", answer: opened };
+    return { type: "ok", value: opened };
   }
 
-  keepSession(name: SessionName, acknowledgedBelow: number): CallOutcome {
+  keepSession(name: SessionName, acknowledgedBelow: number): Completion {
     if (this.#findSession(name) === undefined) return sessionUnknown(name);
     this.#open.use(name.session, acknowledgedBelow);
     return done;
   }
 
-  closeSession(name: SessionName): CallOutcome {
+  closeSession(name: SessionName): Completion {
     if (this.#findSession(name) === undefined) return sessionUnknown(name);
     this.#open.ended.add(name.session);
     return done;
@@ -168,40 +168,40 @@ export class Deduplicator {
   }
 
   /**
-   * True if a call may run although the cache is full, because its answer lets the caller
-   * acknowledge later answers.
+   * True if a call may run although the cache is full, because its result lets the caller
+   * acknowledge later results.
    *
-   * Suppose that call 1 of a session is delayed, and the answers to calls 2 to 100 fill the cache.
+   * Suppose that call 1 of a session is delayed, and the results of calls 2 to 100 fill the cache.
    * The caller can acknowledge them only after call 1. Rejecting call 1 would block all sessions.
    */
   #unblocksAcknowledgement(requestId: RequestId | undefined): boolean {
     if (requestId === undefined || requestId.sequence !== requestId.acknowledgedBelow) return false;
     // If the keys alone fill the cache, an acknowledgement would not help.
-    if (this.#committed.keys.sizeBytes >= this.#limits.maxAnswerBytes) return false;
-    const answers = this.#findSession(requestId)?.answers.entries() ?? [];
-    const later = answers.filter(([sequence]) => sequence > requestId.sequence);
-    const laterBytes = later.reduce((sum, [, answer]) => sum + sizeOf(answer), 0);
-    // Without this bound, each of 10,000 sessions could add one large answer to a full cache.
-    return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxAnswerBytes;
+    if (this.#committed.keys.sizeBytes >= this.#limits.maxResultBytes) return false;
+    const results = this.#findSession(requestId)?.results.entries() ?? [];
+    const later = results.filter(([sequence]) => sequence > requestId.sequence);
+    const laterBytes = later.reduce((sum, [, result]) => sum + sizeOf(result), 0);
+    // Without this bound, each of 10,000 sessions could add one large result to a full cache.
+    return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxResultBytes;
   }
 
   #lookUpId(requestId: RequestId, requestHash: number): Lookup {
     const { sequence } = requestId;
     const session = this.#findSession(requestId);
-    if (session === undefined) return { type: "rejected", outcome: sessionUnknown(requestId) };
+    if (session === undefined) return { type: "rejected", completion: sessionUnknown(requestId) };
     this.#open.use(requestId.session, requestId.acknowledgedBelow);
     let { acknowledgedBelow } = session;
-    let answer: CachedAnswer | undefined;
+    let result: CachedResult | undefined;
     for (const { used } of this.#changes) {
       const use = used.get(requestId.session);
       if (use === undefined) continue;
       acknowledgedBelow = Math.max(acknowledgedBelow, use.acknowledgedBelow);
-      answer ??= use.answers.get(sequence);
+      result ??= use.results.get(sequence);
     }
-    // An acknowledged answer is no longer cached. Without this rejection, a late duplicate would
+    // An acknowledged result is no longer cached. Without this rejection, a late duplicate would
     // look like a new call, and run again.
     if (sequence < acknowledgedBelow) {
-      const message = `the answer to call ${sequence} was acknowledged and is no longer kept`;
+      const message = `the result of call ${sequence} was acknowledged and is no longer kept`;
       return rejected("QUORATE_RESULT_DISCARDED", message, { sequence });
     }
     const { maxInFlight } = session.opened;
@@ -209,7 +209,7 @@ export class Deduplicator {
       const message = `call ${sequence} is ${maxInFlight} or more ahead of the oldest open call`;
       return rejected("QUORATE_BUSY", message, { reason: "sessionWindow", maxInFlight });
     }
-    return compare(answer ?? session.answers.get(sequence), requestHash, false);
+    return compare(result ?? session.results.get(sequence), requestHash, false);
   }
 
   /**
@@ -224,26 +224,26 @@ export class Deduplicator {
     return session;
   }
 
-  #findKey(key: string): CachedAnswer | undefined {
+  #findKey(key: string): CachedResult | undefined {
     for (const { keys } of this.#changes) {
-      const answer = keys.get(key);
-      if (answer !== undefined) return answer;
+      const result = keys.get(key);
+      if (result !== undefined) return result;
     }
     return this.#committed.keys.get(key);
   }
 }
 
-/** Classifies a request by the answer that is cached under its number or key. */
-function compare(answer: CachedAnswer | undefined, requestHash: number, isByKey: boolean): Lookup {
-  if (answer === undefined) return unknownCall;
-  if (answer.requestHash !== requestHash) {
+/** Classifies a request by the result that is cached under its number or key. */
+function compare(result: CachedResult | undefined, requestHash: number, isByKey: boolean): Lookup {
+  if (result === undefined) return unknownCall;
+  if (result.requestHash !== requestHash) {
     const code = "QUORATE_KEY_REUSED";
     if (!isByKey) return rejected(code, "the number in the session belongs to another request");
-    const outcome = rejectedOutcome(code, "the idempotency key belongs to another request");
-    return { type: "keyTaken", outcome, requestHash };
+    const completion = rejectedWith(code, "the idempotency key belongs to another request");
+    return { type: "keyTaken", completion, requestHash };
   }
-  if (answer.outcome === undefined) return { type: "new", started: answer };
-  return { type: "answered", answer, outcome: answer.outcome, isByKey };
+  if (result.completion === undefined) return { type: "new", started: result };
+  return { type: "duplicate", result, completion: result.completion, isByKey };
 }
 
 /** Compares in constant time, so that the duration does not reveal where the strings differ. */
@@ -260,10 +260,10 @@ function rejected(
   message: string,
   details?: Record<string, number | string>,
 ): Lookup {
-  return { type: "rejected", outcome: rejectedOutcome(code, message, details) };
+  return { type: "rejected", completion: rejectedWith(code, message, details) };
 }
 
-function sessionUnknown({ session }: SessionName): CallOutcome {
+function sessionUnknown({ session }: SessionName): Completion {
   const message = `session ${session} was closed, or was not used for too long`;
-  return rejectedOutcome("QUORATE_SESSION_UNKNOWN", message, { session });
+  return rejectedWith("QUORATE_SESSION_UNKNOWN", message, { session });
 }

@@ -13,7 +13,7 @@ type IdleDetails = {
   /** The earliest deadline of an engine; Infinity if there is none. */
   readonly deadlineMs: number;
   /** True if there are sessions or keys. Their expiry only frees memory, so it is not urgent. */
-  readonly hasAnswers: boolean;
+  readonly hasResults: boolean;
 };
 
 /** Returns the `elapsedMs` at which the leader seals an empty batch; Infinity for never. */
@@ -21,9 +21,9 @@ export function nextLoggingMs({
   termBeganMs,
   loggedMs,
   deadlineMs,
-  hasAnswers,
+  hasResults,
 }: IdleDetails): number {
-  if (deadlineMs === Infinity) return hasAnswers ? loggedMs + MAX_INTERVAL_MS : Infinity;
+  if (deadlineMs === Infinity) return hasResults ? loggedMs + MAX_INTERVAL_MS : Infinity;
   // With this interval, an election loses at most half of the term's duration, and at most a
   // quarter of the time until the deadline.
   const intervalMs = Math.min(loggedMs - termBeganMs, (deadlineMs - loggedMs) / 4, MAX_INTERVAL_MS);

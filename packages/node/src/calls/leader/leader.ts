@@ -4,8 +4,8 @@
 // their own timer, and are separate from the turns of the driver.
 //
 //   pipeline.ts         runs requests, and holds the pending batches
-//   deduplicator.ts     finds the first answer to a duplicate call
-//   sealed-batches.ts   proposes batches, and answers their callers
+//   deduplicator.ts     finds the first result of a duplicate call
+//   sealed-batches.ts   proposes batches, and responds to their callers
 //   blocked-calls.ts    keeps the calls that wait for an engine, for example for its write lock
 //   ../poison-guard/    protects the leader from a call that may have stopped its predecessor
 
@@ -292,14 +292,14 @@ export class Leader {
 
   /** Returns when an empty batch is due. It logs the time, so that expired keys are deleted. */
   #nextEmptyBatchMs(): number {
-    const { answers, elapsedMs } = this.#dependencies.committed;
+    const { results, elapsedMs } = this.#dependencies.committed;
     const loggingMs = nextLoggingMs({
       termBeganMs: this.#origin?.elapsedMs ?? elapsedMs,
       loggedMs: elapsedMs,
       deadlineMs: this.#nextDeadlineMs(),
-      hasAnswers: answers.sessions.size + answers.keys.size > 0,
+      hasResults: results.sessions.size + results.keys.size > 0,
     });
-    const keysMs = Math.ceil(answers.keys.nextExpiryMs / KEY_EXPIRY_STEP_MS) * KEY_EXPIRY_STEP_MS;
+    const keysMs = Math.ceil(results.keys.nextExpiryMs / KEY_EXPIRY_STEP_MS) * KEY_EXPIRY_STEP_MS;
     return Math.min(loggingMs, keysMs);
   }
 

@@ -5,19 +5,19 @@
 import { type Engine, type EngineContext, messageOf, type Random } from "@quorate/contracts";
 import type { StateLimits } from "@quorate/state";
 import {
-  type CallOutcome,
+  type Completion,
   type CallRequest,
   decodeBundle,
-  encodeOutcome,
-  rejectedOutcome,
+  encodeCompletion,
+  rejectedWith,
   type Request,
   TABLES,
 } from "@quorate/state/internal";
 import type { CommittedState } from "../committed/committed-state.ts";
 import type { EffectBatch } from "../format/effect-batch.ts";
-import type { CachedAnswer } from "../format/cache-changes.ts";
+import type { CachedResult } from "../format/cache-changes.ts";
 import { type BatchName, isSameName } from "../format/entries.ts";
-import { poisonOutcome, startOf, verdictOn } from "../poison-guard/poison-guard.ts";
+import { poisonRejection, startOf, verdictOn } from "../poison-guard/poison-guard.ts";
 import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
@@ -36,13 +36,13 @@ export type PipelineDependencies = {
 
 /**
  * - `held`: the request has run, and its caller waits for the batch.
- * - `answered`: the call is provisional, and its caller has received the outcome.
+ * - `responded`: the call is provisional, and its caller has received the completion.
  * - `blocked`: the engine cannot run the call yet. See blocked-calls.ts.
  * - `needsStart`: the call is a retry. The leader must first commit a record that it starts this
  *   call. See poison-guard.ts.
  * - `timedOut`: a retry was interrupted, and left the engines in an arbitrary state. Undo it.
  */
-export type RunResult = "held" | "answered" | "blocked" | "needsStart" | "timedOut";
+export type RunResult = "held" | "responded" | "blocked" | "needsStart" | "timedOut";
 
 type SealedBatch = { readonly batch: EffectBatch; readonly callers: readonly WaitingCaller[] };
 
@@ -57,14 +57,14 @@ const MAX_IN_FLIGHT = 2;
 const FULL_BYTES = 256 * 1024;
 /** A batch of this size ends a bundle early, because its commit blocks the event loop for long. */
 const LARGE_BYTES = 8 * FULL_BYTES;
-/** Answers of this size end a bundle early, because they must fit one message. */
-const LARGE_ANSWERS_BYTES = 512 * 1024;
+/** Results of this size end a bundle early, because they must fit one message. */
+const LARGE_RESULTS_BYTES = 512 * 1024;
 /** The estimated memory of the objects around a waiting caller. */
 const CALLER_BYTES = 64;
 
 export class Pipeline {
   readonly deduplicator: Deduplicator;
-  /** True if the open batch has anything to log: an answer, an effect, or only the time. */
+  /** True if the open batch has anything to log: a result, an effect, or only the time. */
   mustSeal = false;
   readonly #dependencies: PipelineDependencies;
   readonly #term: number;
@@ -80,7 +80,7 @@ export class Pipeline {
     this.#dependencies = dependencies;
     this.#term = term;
     this.#revision = dependencies.committed.revision;
-    this.deduplicator = new Deduplicator(dependencies.committed.answers, dependencies.limits);
+    this.deduplicator = new Deduplicator(dependencies.committed.results, dependencies.limits);
   }
 
   /** True if the open batch takes another call. A bundle in progress may always continue. */
@@ -123,7 +123,7 @@ export class Pipeline {
   }
 
   /**
-   * Runs a request, or finds its first answer if it is a duplicate. `hasTimedOut` is true for a
+   * Runs a request, or finds its first result if it is a duplicate. `hasTimedOut` is true for a
    * retry that has exceeded its time limit. That call is rejected instead of run.
    */
   run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunResult {
@@ -137,13 +137,15 @@ export class Pipeline {
     const bundle = this.#running.at(-1);
     if (bundle?.nextBody === undefined) return;
     const { call, nextBody, sizeBytes } = bundle;
-    const isLarge = this.#openBytes + sizeBytes >= LARGE_BYTES || sizeBytes >= LARGE_ANSWERS_BYTES;
+    const isLarge = this.#openBytes + sizeBytes >= LARGE_BYTES || sizeBytes >= LARGE_RESULTS_BYTES;
     if (isLarge) bundle.skipRest();
     else bundle.add(this.#execute(call.engine, { body: nextBody }, elapsedMs));
     this.#finishComplete();
   }
 
-  /** Records the start of a retry. Returns false if the call was answered or rejected instead. */
+  /**
+   * Records the start of a retry. Returns false if the call got a result or a rejection instead.
+   */
   start(submission: Submission, elapsedMs: number): boolean {
     const { request } = submission;
     if (request.type !== "call") return false;
@@ -191,7 +193,7 @@ export class Pipeline {
       elapsedMs,
       revision: this.#revision,
       endsRestore: this.#endsRestore,
-      answers: this.deduplicator.seal(),
+      results: this.deduplicator.seal(),
       sections,
     };
     const callers = this.#callers;
@@ -224,12 +226,12 @@ export class Pipeline {
       case "openSession": {
         const { random } = this.#dependencies;
         const isForClient = submission.isOfMember !== true;
-        const outcome = this.deduplicator.openSession(random, elapsedMs, isForClient);
-        return this.#encodeAndHold(submission, outcome);
+        const completion = this.deduplicator.openSession(random, elapsedMs, isForClient);
+        return this.#encodeAndHold(submission, completion);
       }
       case "keepSession": {
-        const outcome = this.deduplicator.keepSession(request, request.acknowledgedBelow);
-        return this.#encodeAndHold(submission, outcome);
+        const completion = this.deduplicator.keepSession(request, request.acknowledgedBelow);
+        return this.#encodeAndHold(submission, completion);
       }
       case "closeSession":
         return this.#encodeAndHold(submission, this.deduplicator.closeSession(request));
@@ -241,11 +243,11 @@ export class Pipeline {
     const engine = this.#dependencies.committed.engines[request.engine];
     if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
-    // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
+    // Without a number or a key, a duplicate cannot be recognised, so no result is cached.
     // Only tables take this short way, because other engines may block a call or spread it.
     if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
-      const { outcome } = this.#execute(engine, request, time.elapsedMs);
-      return this.#hold(submission, outcome);
+      const { completion } = this.#execute(engine, request, time.elapsedMs);
+      return this.#hold(submission, completion);
     }
     const requestHash = hashOfRequest(request);
     const lookup = this.deduplicator.lookUp(request, requestHash, time.elapsedMs);
@@ -258,7 +260,7 @@ export class Pipeline {
 
   #runCall(
     call: NewCall,
-    started: CachedAnswer | undefined,
+    started: CachedResult | undefined,
     { elapsedMs, hasTimedOut }: CallTime,
   ): RunResult {
     const { submission, request, engine } = call;
@@ -268,16 +270,16 @@ export class Pipeline {
     if (verdict === "run") {
       run = this.#execute(engine, request, elapsedMs);
     } else if (verdict === "poison") {
-      run = { outcome: encodeOutcome(poisonOutcome(hasTimedOut)), revisions: 0 };
+      run = { completion: encodeCompletion(poisonRejection(hasTimedOut)), revisions: 0 };
     } else {
       const execute = () => this.#execute(engine, request, elapsedMs);
       run = engine.canBeInterrupted ? this.#dependencies.timeLimit(execute) : execute();
     }
     if (run === undefined) return "timedOut";
-    const { outcome } = run;
+    const { completion } = run;
     if (run.isProvisional === true) {
-      submission.onResult({ index: 0, term: this.#term, outcome, replayed: false });
-      return "answered";
+      submission.onResult({ index: 0, term: this.#term, completion, replayed: false });
+      return "responded";
     }
     const running = new RunningCall(call, [request.body]);
     running.add(run);
@@ -308,24 +310,24 @@ export class Pipeline {
     } catch (error) {
       return this.#encodeAndHold(
         call.submission,
-        rejectedOutcome("QUORATE_INPUT_INVALID", messageOf(error), { reason: "malformedBytes" }),
+        rejectedWith("QUORATE_INPUT_INVALID", messageOf(error), { reason: "malformedBytes" }),
       );
     }
     return this.#finishOrKeep(new RunningCall(call, bodies));
   }
 
   /**
-   * Caches the outcome of a call, and lets its caller wait for the batch. Rejections are cached
+   * Caches the completion of a call, and lets its caller wait for the batch. Rejections are cached
    * too. Otherwise a late duplicate could succeed after the caller was told that the call had no
    * effect.
    */
   #finish(running: RunningCall): RunResult {
     const { submission, request, requestHash } = running.call;
-    const { outcome: view, dependsOnRelease = false } = running.result();
-    // The outcome may be a view of a shared buffer, which the cache must not keep in memory.
-    const outcome = view.slice();
-    this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);
-    return this.#hold(submission, outcome);
+    const { completion: view, dependsOnRelease = false } = running.result();
+    // The completion may be a view of a shared buffer, which the cache must not keep in memory.
+    const completion = view.slice();
+    this.#save(request, { requestHash, completion, index: 0, term: 0 }, !dependsOnRelease);
+    return this.#hold(submission, completion);
   }
 
   #execute(
@@ -339,51 +341,51 @@ export class Pipeline {
   }
 
   /**
-   * Caches an answer under the sequence number and the key of its call.
+   * Caches a result under the sequence number and the key of its call.
    *
-   * A call with a request id saves only a final answer under its key. If this release lacks the
+   * A call with a request id saves only a final result under its key. If this release lacks the
    * command, the caller retries the call under a new request id and the same key, and must not find
    * that rejection.
    */
-  #save({ requestId, key }: CallRequest, answer: CachedAnswer, isFinal: boolean): void {
-    if (requestId !== undefined) this.deduplicator.saveById(requestId, answer);
+  #save({ requestId, key }: CallRequest, result: CachedResult, isFinal: boolean): void {
+    if (requestId !== undefined) this.deduplicator.saveById(requestId, result);
     if (key !== undefined && (isFinal || requestId === undefined)) {
-      this.deduplicator.saveByKey(key, answer);
+      this.deduplicator.saveByKey(key, result);
     }
   }
 
   /**
    * Handles a call that must not run. Its caller waits for the open batch like any other, because
-   * the first answer may be in a pending batch that never commits.
+   * the first result may be in a pending batch that never commits.
    */
   #holdDuplicate(
     submission: Submission,
     { requestId, key }: CallRequest,
     lookup: Exclude<Lookup, { type: "new" }>,
   ): RunResult {
-    if (lookup.type === "rejected") return this.#encodeAndHold(submission, lookup.outcome);
+    if (lookup.type === "rejected") return this.#encodeAndHold(submission, lookup.completion);
     if (lookup.type === "keyTaken") {
       // Cache this rejection. Otherwise a late duplicate could run after the key has expired.
-      const outcome = encodeOutcome(lookup.outcome).slice();
-      const rejection = { requestHash: lookup.requestHash, outcome, index: 0, term: 0 };
+      const completion = encodeCompletion(lookup.completion).slice();
+      const rejection = { requestHash: lookup.requestHash, completion, index: 0, term: 0 };
       if (requestId !== undefined) this.deduplicator.saveById(requestId, rejection);
-      return this.#hold(submission, outcome);
+      return this.#hold(submission, completion);
     }
-    const { answer, outcome, isByKey } = lookup;
+    const { result, completion, isByKey } = lookup;
     if (isByKey && requestId !== undefined && key !== undefined) {
-      this.deduplicator.saveDuplicate(requestId, key, answer);
+      this.deduplicator.saveDuplicate(requestId, key, result);
     }
-    return this.#hold(submission, outcome, answer);
+    return this.#hold(submission, completion, result);
   }
 
-  #encodeAndHold(submission: Submission, outcome: CallOutcome): RunResult {
-    return this.#hold(submission, encodeOutcome(outcome));
+  #encodeAndHold(submission: Submission, completion: Completion): RunResult {
+    return this.#hold(submission, encodeCompletion(completion));
   }
 
-  /** Adds a caller to the open batch. It receives `outcome` when that batch is applied. */
-  #hold(submission: Submission, outcome: Uint8Array, first?: CachedAnswer): RunResult {
-    this.#callers.push({ submission, outcome, first });
-    this.#callersBytes += CALLER_BYTES + outcome.length;
+  /** Adds a caller to the open batch. It receives `completion` when that batch is applied. */
+  #hold(submission: Submission, completion: Uint8Array, first?: CachedResult): RunResult {
+    this.#callers.push({ submission, completion, first });
+    this.#callersBytes += CALLER_BYTES + completion.length;
     this.mustSeal = true;
     return "held";
   }
@@ -399,8 +401,8 @@ function isAnonymous({ requestId, key }: CallRequest): boolean {
   return requestId === undefined && key === undefined;
 }
 
-function engineUnknown({ engine }: CallRequest): CallOutcome {
-  return rejectedOutcome(
+function engineUnknown({ engine }: CallRequest): Completion {
+  return rejectedWith(
     "QUORATE_INPUT_INVALID",
     `the leader has no engine with the number ${engine}`,
     { reason: "malformedBytes" },

@@ -1,4 +1,4 @@
-// The hash that is cached with an answer. It distinguishes a duplicate from a different request
+// The hash that is cached with a result. It distinguishes a duplicate from a different request
 // that uses the same sequence number or idempotency key.
 
 import { type CallRequest, Hash } from "@quorate/state/internal";
@@ -14,7 +14,7 @@ const DIGITS = 13;
  *
  * The secret of a session protects its sequence numbers, so a fast hash is enough for them. A key
  * can be guessed, so it needs SHA-256. Otherwise an attacker could send a request with the key and
- * the hash of an administrator's later call. That call would be answered, but never run.
+ * the hash of an administrator's later call. That call would get a response, but never run.
  */
 export function hashOfRequest({ engine, body, key }: CallRequest): number {
   const crypto = key === undefined ? undefined : findCrypto();

@@ -1,15 +1,15 @@
-// A call from the moment at which the leader begins it, until its outcome is in an effect batch.
+// A call from the moment at which the leader begins it, until its completion is in an effect batch.
 // Most calls are complete at once. Two things take longer:
 //
 // - A bundle has several bodies under one sequence number, and may need several turns.
 // - The effects of a large call need several batches.
 //
-// One rule covers both: the outcome is logged in the batch that makes the effects visible. If an
+// One rule covers both: the completion is logged in the batch that makes the effects visible. If an
 // earlier batch had it and the last one were lost, a retry would report a success without an
 // effect.
 
 import type { Engine, EngineRun } from "@quorate/contracts";
-import { type CallRequest, Encoder, encodeOutcome } from "@quorate/state/internal";
+import { type CallRequest, Encoder, encodeCompletion } from "@quorate/state/internal";
 import type { Submission } from "../submission.ts";
 
 /** A call that is no duplicate. */
@@ -24,7 +24,7 @@ const writer = new Encoder();
 
 export class RunningCall {
   readonly call: NewCall;
-  /** The size of the outcomes so far. */
+  /** The size of the completions so far. */
   sizeBytes = 0;
   #bodies: readonly Uint8Array[];
   readonly #runs: EngineRun[] = [];
@@ -47,7 +47,7 @@ export class RunningCall {
   /** Records the run of `nextBody`. */
   add(run: EngineRun): void {
     this.#runs.push(run);
-    this.sizeBytes += run.outcome.length;
+    this.sizeBytes += run.completion.length;
   }
 
   /** Ends a bundle early. Its caller sends the remaining calls again. */
@@ -55,11 +55,11 @@ export class RunningCall {
     this.#bodies = [];
   }
 
-  /** Returns the outcome of the whole request. */
-  result(): Pick<EngineRun, "outcome" | "dependsOnRelease"> {
+  /** Returns the completion of the whole request. */
+  result(): Pick<EngineRun, "completion" | "dependsOnRelease"> {
     const single = this.call.request.isBundle ? undefined : this.#runs[0];
     if (single !== undefined) return single;
-    for (const { outcome } of this.#runs) writer.raw(outcome);
-    return { outcome: encodeOutcome({ type: "answered", answer: writer.takePooled() }) };
+    for (const { completion } of this.#runs) writer.raw(completion);
+    return { completion: encodeCompletion({ type: "ok", value: writer.takePooled() }) };
   }
 }

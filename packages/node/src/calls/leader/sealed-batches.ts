@@ -1,19 +1,19 @@
 // An effect batch is sealed when it takes no further calls. `BatchProposer` splits sealed batches
 // into fragments, one for each log entry, and proposes them in order. `WaitingCallers` holds the
-// answers back until their batch is applied.
+// results back until their batch is applied.
 
 import { QuorateError } from "@quorate/contracts";
 import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
 import type { Place } from "@quorate/state/internal";
 import { type EffectBatch, encodeEffectBatch } from "../format/effect-batch.ts";
-import type { CachedAnswer } from "../format/cache-changes.ts";
+import type { CachedResult } from "../format/cache-changes.ts";
 import { type BatchName, FRAGMENT_HEADER_BYTES, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";
 import type { Submission } from "../submission.ts";
 
 /**
  * Small enough for the default limits of every transport, so that any later leader can send it.
- * Sizes of values are often powers of two. Without the margin, their keys and answers would need
+ * Sizes of values are often powers of two. Without the margin, their keys and results would need
  * one more entry.
  */
 const MAX_FRAGMENT_BYTES = (512 + 16) * 1024;
@@ -77,7 +77,8 @@ export class BatchProposer {
     const sizeBytes = entry.length;
     this.#inFlightBytes += sizeBytes;
     const onApplied = (): void => {
-      // `apply` of the call layer has already answered the callers, unless it skipped the batch.
+      // `apply` of the call layer has already responded to the callers, unless it skipped the
+      // batch.
       if (isLast) this.#callers.reject(name, dropped);
       this.#inFlightBytes -= sizeBytes;
       this.#proposeWaiting();
@@ -95,9 +96,9 @@ export class BatchProposer {
 
 export type WaitingCaller = {
   readonly submission: Submission;
-  readonly outcome: Uint8Array;
-  /** For a duplicate, the first answer. The caller receives the index and term of that answer. */
-  readonly first: CachedAnswer | undefined;
+  readonly completion: Uint8Array;
+  /** For a duplicate, the first result. The caller receives the index and term of that result. */
+  readonly first: CachedResult | undefined;
 };
 
 type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly WaitingCaller[] };
@@ -108,7 +109,7 @@ type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly Wai
  * Rejections and errors wait too, because they may depend on a pending write that never commits.
  *
  * The callers go on waiting after an undo. A batch that was proposed before a transfer of
- * leadership usually commits, and its callers then get an answer instead of an unknown outcome.
+ * leadership usually commits, and its callers then get a result instead of an unknown outcome.
  */
 export class WaitingCallers {
   #batches: readonly CallersOfBatch[] = [];
@@ -118,24 +119,24 @@ export class WaitingCallers {
   }
 
   /**
-   * Answers the callers of a batch that was applied. A committed proposal is not enough for this,
-   * because a committed batch may be skipped.
+   * Responds to the callers of a batch that was applied. A committed proposal is not enough for
+   * this, because a committed batch may be skipped.
    */
   resolve(name: BatchName, place: Place): void {
-    for (const { submission, outcome, first } of this.#take(name)) {
+    for (const { submission, completion, first } of this.#take(name)) {
       const { index, term } = first ?? place;
-      // A pending answer has index 0 until its batch is confirmed. After an undo, that batch is
+      // A pending result has index 0 until its batch is confirmed. After an undo, that batch is
       // decoded from the log instead, so only the decoded copy of `first` gets the index. The
       // caller's next attempt finds that copy in the cache.
       if (index === 0) {
-        submission.onFailure(outcomeUnknown("the leader changed before it resent the answer"));
+        submission.onFailure(outcomeUnknown("the leader changed before it resent the result"));
         continue;
       }
-      submission.onResult({ index, term, outcome, replayed: first !== undefined });
+      submission.onResult({ index, term, completion, replayed: first !== undefined });
     }
   }
 
-  /** Rejects the callers of a batch. Does nothing if they were already answered. */
+  /** Rejects the callers of a batch. Does nothing if they already have a response. */
   reject(name: BatchName, makeError: () => QuorateError): void {
     const callers = this.#take(name);
     if (callers.length === 0) return;

@@ -1,5 +1,5 @@
 // The notice that a worker sends to the other members while its application hangs, and its effect
-// on them. Their applications answer the notice, not their workers. It has three purposes:
+// on them. Their applications respond to the notice, not their workers. It has three purposes:
 //
 // - A response proves that the member can lead. See watchdog.ts.
 // - The receivers log the condition. The sender's application may never be able to do so.

@@ -20,8 +20,8 @@
 //   hang-notices.ts   keeps SQL, which cannot be interrupted, from blocking a second leader
 
 import { copyError } from "@quorate/contracts/internal";
-import { type CallOutcome, type CallRequest, rejectedOutcome } from "@quorate/state/internal";
-import type { CachedAnswer } from "../format/cache-changes.ts";
+import { type Completion, type CallRequest, rejectedWith } from "@quorate/state/internal";
+import type { CachedResult } from "../format/cache-changes.ts";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 import { TIME_LIMIT_MS } from "./time-limit.ts";
 
@@ -42,7 +42,7 @@ type Verdict = "run" | "needsStart" | "runLimited" | "poison";
 
 type Evidence = {
   /** The logged start of the call, if it has one. */
-  readonly started: CachedAnswer | undefined;
+  readonly started: CachedResult | undefined;
   /** The term of this leader. */
   readonly term: number;
   /** True if the call has just exceeded the time limit on this leader. */
@@ -66,15 +66,15 @@ export function verdictOn(request: CallRequest, { started, term, hasTimedOut }: 
 }
 
 /** Returns the record that is logged in the place of a result when a retry starts. */
-export function startOf({ clearedStarts = 0 }: CallRequest, requestHash: number): CachedAnswer {
-  return { requestHash, outcome: undefined, clearedStarts, index: 0, term: 0 };
+export function startOf({ clearedStarts = 0 }: CallRequest, requestHash: number): CachedResult {
+  return { requestHash, completion: undefined, clearedStarts, index: 0, term: 0 };
 }
 
-export function poisonOutcome(hasTimedOut: boolean): CallOutcome {
+export function poisonRejection(hasTimedOut: boolean): Completion {
   const message = hasTimedOut
     ? `the call was retried after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
     : "the call was retried after its leader was lost, and the next leader was lost with it too";
-  return rejectedOutcome("QUORATE_POISON_COMMAND", message);
+  return rejectedWith("QUORATE_POISON_COMMAND", message);
 }
 
 /** The retries of one leader. Each moves from `#waiting` through `#starting` to `#started`. */
@@ -107,7 +107,7 @@ export class PoisonGuard {
 
   /**
    * Starts the next calls in the batch with this counter, unless earlier retries have not run yet.
-   * `start` returns false for a call that was answered or rejected instead.
+   * `start` returns false for a call that got a result or a rejection instead.
    */
   startNext(counter: number, nowMs: number, start: (submission: Submission) => boolean): void {
     if (this.#waiting.size === 0 || this.isStarting) return;

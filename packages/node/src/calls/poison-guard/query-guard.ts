@@ -44,10 +44,10 @@ export class QueryGuard {
   }
 
   #runLimited(call: Call, read: () => unknown): unknown {
-    const ended = this.#parts.timeLimit(() => ({ answer: read() }), "query");
+    const ended = this.#parts.timeLimit(() => ({ result: read() }), "query");
     if (ended !== undefined) {
       this.#proven.add(call);
-      return ended.answer;
+      return ended.result;
     }
     this.#warn(call, TIME_LIMIT_MS);
     throw new QuorateError({

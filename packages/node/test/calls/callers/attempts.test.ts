@@ -32,7 +32,7 @@ test("a first attempt carries the fields of its call, and no history", async () 
   const history = { isRetry: false, wasLostTwice: false, clearedStarts: 0 };
   expect(member.requests).toEqual([{ ...task, ...fields, requestId, beganMs: 0, ...history }]);
   expect(member.attempts).toMatchObject([{ isOfMember: true, isCancelled: false }]);
-  await member.answer();
+  await member.respond();
   expect(end).toEqual({ result: { ...done, index: 7, term: 2, replayed: false } });
 });
 
@@ -62,7 +62,7 @@ test("the wait for a response doubles up to 8 s, but only if a response was miss
   for (const isLost of [false, true, false, true, true, true, true, true]) {
     const attempt = member.run();
     timeoutsMs.push(attempt.timeoutMs);
-    if (isLost) attempt.onUnanswered(silence);
+    if (isLost) attempt.onNoResponse(silence);
     else attempt.onFailure(noLeader);
     member.calls.onNewLeader();
   }
@@ -74,7 +74,7 @@ const fates = {
   rejected: (member: ScriptedCaller) => member.run().onFailure(noLeader),
   dropped: (member: ScriptedCaller) => member.run().onFailure(dropped),
   undecided: (member: ScriptedCaller) => member.run().onFailure(silence),
-  lost: (member: ScriptedCaller) => member.run().onUnanswered(silence),
+  lost: (member: ScriptedCaller) => member.run().onNoResponse(silence),
   queued: (member: ScriptedCaller) => void member.take(),
 };
 
@@ -127,7 +127,7 @@ test("a new leader gets all calls at once, and their earlier attempts are abando
   ]);
 });
 
-test("an earlier attempt can answer a call, but cannot make it fail", async () => {
+test("an earlier attempt can complete a call, but cannot make it fail", async () => {
   const { member, clock, end } = await calling();
   const first = member.run();
   member.calls.onNewLeader();
@@ -136,12 +136,12 @@ test("an earlier attempt can answer a call, but cannot make it fail", async () =
   first.onFailure(fatal);
   await clock.run(100);
   expect(end).toEqual({});
-  await member.answer(done, second);
+  await member.respond(done, second);
   expect(end).toMatchObject({ result: done });
   expect(member.attempts).toMatchObject([{ isCancelled: true }]);
 });
 
-test("an answer that has arrived through the log needs no further attempt", async () => {
+test("a result that has arrived through the log needs no further attempt", async () => {
   const { member, clock, end } = await calling();
   fates.lost(member);
   member.logged.set(1, { ...committed(done), replayed: true });
@@ -151,12 +151,12 @@ test("an answer that has arrived through the log needs no further attempt", asyn
 });
 
 test.each(["QUORATE_BUSY", "QUORATE_BUSY/sessionWindow"])(
-  "after %s, a call keeps its number and acknowledges the answers that it has by then",
+  "after %s, a call keeps its number and acknowledges the results that it has by then",
   async (code) => {
     const { member, clock } = await calling();
     member.call();
-    await member.answer();
-    await member.answer(rejected(code));
+    await member.respond();
+    await member.respond(rejected(code));
     clock.runSync(10);
     expect(member.requests).toMatchObject([
       { isRetry: false, requestId: { sequence: 2, acknowledgedBelow: 2 } },
@@ -169,24 +169,27 @@ test("a call that the leader lacks gets a new number, and ignores the old one", 
   const first = member.run();
   member.calls.onNewLeader();
   const second = member.run();
-  await member.answer(rejected("QUORATE_NOT_DEFINED/command"), second);
+  await member.respond(rejected("QUORATE_NOT_DEFINED/command"), second);
   clock.runSync(10);
-  await member.answer(rejected("QUORATE_NOT_DEFINED/command"), first);
+  await member.respond(rejected("QUORATE_NOT_DEFINED/command"), first);
   clock.runSync(100);
   expect(member.attempts).toMatchObject([
     { isCancelled: false, request: { isRetry: false, requestId: { sequence: 2 } } },
   ]);
-  await member.answer();
+  await member.respond();
   expect(end).toMatchObject({ result: done });
 });
 
 test.each([
-  { by: "Quorate", outcome: rejected("QUORATE_KEY_REUSED") },
-  { by: "the command", outcome: { type: "rejected", code: "QUORATE_BUSY", details: 1 } as const },
-])("a final rejection by $by is the result of the call", async ({ outcome }) => {
+  { by: "Quorate", completion: rejected("QUORATE_KEY_REUSED") },
+  {
+    by: "the command",
+    completion: { type: "rejected", code: "QUORATE_BUSY", details: 1 } as const,
+  },
+])("a final rejection by $by is the result of the call", async ({ completion }) => {
   const { member, end } = await calling();
-  await member.answer(outcome);
-  expect(end).toMatchObject({ result: outcome });
+  await member.respond(completion);
+  expect(end).toMatchObject({ result: completion });
 });
 
 test("an error that is not retryable ends a call at once", async () => {
@@ -274,7 +277,7 @@ test("a call whose signal is already aborted sends nothing", () => {
 test("a call that has ended no longer listens to its signal", async () => {
   const { signal } = new AbortController();
   const { member } = await calling({ signal });
-  await member.answer();
+  await member.respond();
   expect(getEventListeners(signal, "abort")).toEqual([]);
 });
 
@@ -299,9 +302,9 @@ test("the metrics count each call of a bundle, and no request about a session", 
   member.call();
   member.clock.skip(100);
   await member.open();
-  await member.answer();
+  await member.respond();
   member.take().onFailure(fatal);
-  await member.answer();
+  await member.respond();
   expect(member.operation.durationsMs.sum).toBe(4 * 100);
   expect([...member.operation.errors]).toEqual([["FATAL", 5]]);
 });

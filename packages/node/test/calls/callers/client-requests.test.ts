@@ -64,14 +64,14 @@ test("an aborted request has an unknown outcome", async () => {
 
 test("closing rejects only the requests in flight, and leaves no timer", async () => {
   const { clock, requests, submit } = started();
-  const [answered, failed, running, queued] = [submit(), submit(), submit(), submit()];
-  answered.submission.onResult(committed(done));
+  const [succeeded, failed, running, queued] = [submit(), submit(), submit(), submit()];
+  succeeded.submission.onResult(committed(done));
   failed.submission.onFailure(noLeader);
   running.run();
   const errorOf = vi.fn<Parameters<ClientRequests["close"]>[0]>((outcome) => stopped("a", outcome));
   requests.close(errorOf);
   await clock.run(0);
-  expect([answered.end, failed.end, running.end, queued.end]).toEqual([
+  expect([succeeded.end, failed.end, running.end, queued.end]).toEqual([
     { result: { index: 7, term: 2, result: { ...done, index: 7, term: 2, replayed: false } } },
     { error: noLeader },
     { error: stopped("a", "unknown") },

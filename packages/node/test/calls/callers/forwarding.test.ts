@@ -5,7 +5,7 @@ import { callTypes } from "@quorate/raft/internal";
 import { bytesOf, encodeResult, type Request } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import {
-  answerForwarded,
+  handleForwarded,
   type ForwardedSubmission,
   Forwarder,
   type MessageLimits,
@@ -43,7 +43,7 @@ class Link {
         limits,
         notLeading: () => noLeader,
       };
-      return this.respond?.() ?? answerForwarded(data, leader);
+      return this.respond?.() ?? handleForwarded(data, leader);
     };
     const { clock, findLeader } = this;
     this.#forwarder = new Forwarder({ id: "a", peers: { call }, clock, limits, findLeader });
@@ -56,9 +56,9 @@ class Link {
       request,
       isCancelled: false,
       timeoutMs: 500,
-      onResult: (result) => void events.push({ ...result, outcome: [...result.outcome] }),
+      onResult: (result) => void events.push({ ...result, completion: [...result.completion] }),
       onFailure: (failure) => void events.push({ failure }),
-      onUnanswered: (unanswered) => void events.push({ unanswered }),
+      onNoResponse: (noResponse) => void events.push({ noResponse }),
       ...fields,
     });
     return events;
@@ -158,17 +158,17 @@ test("a message without requests has an empty response", async () => {
     notLeading: () => noLeader,
   };
   const message = bytesOf((writer) => writer.values(callTypes.requests, 2, "a"));
-  expect(await answerForwarded(message, leader)).toHaveLength(0);
+  expect(await handleForwarded(message, leader)).toHaveLength(0);
 });
 
 test("each request gets its own reply, in whichever order the leader ends them", async () => {
   const first = committed(done);
   const retried = { ...first, index: 5, term: 1, replayed: true };
-  const outcome = [...first.outcome];
+  const completion = [...first.completion];
   expect(await new Link().exchange([first, silence, retried])).toEqual([
-    { ...first, outcome },
+    { ...first, completion },
     { failure: silence },
-    { ...retried, outcome },
+    { ...retried, completion },
   ]);
 });
 
@@ -176,7 +176,7 @@ const sent = { term: 2 };
 const omitted = {
   failure: {
     code: "QUORATE_PROPOSAL_TIMEOUT",
-    message: "this member has not received the answer; the outcome is unknown",
+    message: "this member has not received the result; the outcome is unknown",
   },
 };
 
@@ -186,13 +186,13 @@ test.each([
   { payloadBytes: 300, index: 7, sizes: [100, 257], replies: [sent, omitted] },
   { payloadBytes: 300, index: 7, sizes: [100, 256], replies: [sent, sent] },
   { payloadBytes: 300, index: 0, sizes: [301], replies: [sent] },
-])("a response omits only long outcomes that are logged and do not fit: %j", async (row) => {
+])("a response omits only long completions that are logged and do not fit: %j", async (row) => {
   const { payloadBytes, index, sizes, replies } = row;
   const link = new Link({ payloadBytes, requests: 10 });
   const results = sizes.map((size) => ({
     ...committed(done),
     index,
-    outcome: new Uint8Array(size),
+    completion: new Uint8Array(size),
   }));
   expect(await link.exchange(results)).toMatchObject(replies);
 });
@@ -206,12 +206,12 @@ test.each([
   { name: "a timeout", respond: () => Promise.reject(silence), error: { message: "silence" } },
   { name: "another error", respond: () => Promise.reject(new Error("oops")), error: unreadable },
   { name: "an empty response", respond: async () => new Uint8Array(0), error: unreadable },
-])("$name leaves all requests of a message unanswered", async ({ respond, error }) => {
+])("$name leaves all requests of a message without a response", async ({ respond, error }) => {
   const link = new Link();
   link.respond = respond;
   const events = [link.submit(), link.submit()];
   await link.clock.run(0);
-  const expected = [{ unanswered: error }];
+  const expected = [{ noResponse: error }];
   expect(events).toMatchObject([expected, expected]);
 });
 

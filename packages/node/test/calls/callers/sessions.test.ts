@@ -1,7 +1,7 @@
 // How a member opens, replaces and acknowledges its session, and how many calls it lets wait.
 import { QuorateError } from "@quorate/contracts";
 import { stopped } from "@quorate/raft/internal";
-import { type CallOutcome, encodeOutcome } from "@quorate/state/internal";
+import { type Completion, encodeCompletion } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { OVERHEAD_BYTES } from "../../../src/calls/format/cache-changes.ts";
 import {
@@ -44,20 +44,23 @@ describe("opening a session", () => {
 
   test.each([
     {
-      answer: rejected("QUORATE_VERSION_MISMATCH/log"),
+      completion: rejected("QUORATE_VERSION_MISMATCH/log"),
       code: "QUORATE_VERSION_MISMATCH",
       details: { reason: "log" },
     },
-    { answer: done, code: "QUORATE_RESPONSE_INVALID" },
-  ])("$code rejects the waiting calls, and a later call asks again", async ({ answer, code }) => {
-    const member = new ScriptedCaller();
-    const ends = [member.call(), member.call()];
-    await member.answer(answer);
-    const error = { code, outcome: "none" };
-    expect(ends).toMatchObject([{ error }, { error }]);
-    member.call();
-    expect(member.requests).toEqual([opening]);
-  });
+    { completion: done, code: "QUORATE_RESPONSE_INVALID" },
+  ])(
+    "$code rejects the waiting calls, and a later call asks again",
+    async ({ completion, code }) => {
+      const member = new ScriptedCaller();
+      const ends = [member.call(), member.call()];
+      await member.respond(completion);
+      const error = { code, outcome: "none" };
+      expect(ends).toMatchObject([{ error }, { error }]);
+      member.call();
+      expect(member.requests).toEqual([opening]);
+    },
+  );
 
   test("a call that times out without a session reports why it has none", async () => {
     const member = new ScriptedCaller();
@@ -93,7 +96,7 @@ describe("opening a session", () => {
     const end = member.call();
     await member.clock.run(0);
     await member.open();
-    await member.answer();
+    await member.respond();
     expect(end).toMatchObject({ result: done });
   });
 });
@@ -104,7 +107,7 @@ describe("keeping a session", () => {
     const end = endOf(member.calls.submit({ type: "keepSession" }, {}));
     await member.open();
     expect(member.requests).toEqual([keep(1)]);
-    await member.answer(rejected("QUORATE_VERSION_MISMATCH/log"));
+    await member.respond(rejected("QUORATE_VERSION_MISMATCH/log"));
     expect(end).toMatchObject({
       error: { code: "QUORATE_VERSION_MISMATCH", details: { reason: "log" } },
     });
@@ -114,7 +117,7 @@ describe("keeping a session", () => {
     const member = new ScriptedCaller();
     const end = endOf(member.calls.submit({ type: "keepSession" }, { timeoutMs: 5 }));
     await member.open();
-    member.run().onUnanswered(stopped("a", "unknown"));
+    member.run().onNoResponse(stopped("a", "unknown"));
     await member.clock.run(5);
     expect(end.error).toMatchObject({ code: "QUORATE_CLOSED", retryable: true, outcome: "none" });
   });
@@ -130,7 +133,7 @@ describe("an idle session", () => {
     // The time of opening does not count.
     member.clock.skip(2000);
     await member.open({ timeoutMs: 1000 });
-    await member.answer();
+    await member.respond();
     member.clock.skip(idleMs);
     member.call();
     expect(member.requests).toMatchObject([request]);
@@ -140,7 +143,7 @@ describe("an idle session", () => {
     const member = new ScriptedCaller();
     await member.firstCall({}, { timeoutMs: 1000 });
     for (let count = 0; count < 2; count += 1) {
-      await member.answer();
+      await member.respond();
       member.clock.skip(400);
       member.call();
     }
@@ -178,7 +181,7 @@ describe("an idle session", () => {
   test("does not end the next session when it is lost", async () => {
     const { member, old } = await replacing();
     await member.open();
-    await member.answer(sessionUnknown, old);
+    await member.respond(sessionUnknown, old);
     member.call();
     expect(member.requests).toMatchObject([withId(2, 1), withId(2, 2)]);
   });
@@ -188,7 +191,7 @@ describe("a lost session", () => {
   test("is replaced for a call that has had no effect", async () => {
     const member = new ScriptedCaller();
     await member.firstCall();
-    await member.answer(sessionUnknown);
+    await member.respond(sessionUnknown);
     member.clock.runSync(10);
     expect(member.clock.dueTimesMs, "only the deadline").toEqual([5000]);
     await member.open();
@@ -198,9 +201,9 @@ describe("a lost session", () => {
   test("ends a call that may have taken effect", async () => {
     const member = new ScriptedCaller();
     const end = await member.firstCall();
-    member.run().onUnanswered(silence);
+    member.run().onNoResponse(silence);
     member.clock.runSync(10);
-    await member.answer(sessionUnknown);
+    await member.respond(sessionUnknown);
     await member.clock.run(100);
     expect(end.error).toMatchObject({ code: "QUORATE_SESSION_UNKNOWN", outcome: "unknown" });
     expect(member.attempts).toEqual([]);
@@ -214,7 +217,7 @@ describe("a full window", () => {
     await member.firstCall({}, { maxInFlight: 6, timeoutMs: 20_000 });
     for (let count = 1; count < 6; count += 1) member.call();
     const old = member.attempts.splice(0, oldCalls);
-    while (member.attempts.length > 0) await member.answer();
+    while (member.attempts.length > 0) await member.respond();
     return { member, old };
   }
 
@@ -241,9 +244,9 @@ describe("a full window", () => {
     member.call();
     await member.open();
     member.take();
-    await member.answer(done, old[0]);
+    await member.respond(done, old[0]);
     expect(member.attempts).toEqual([]);
-    await member.answer(done, old[1]);
+    await member.respond(done, old[1]);
     expect(member.requests).toEqual([keep(7)]);
     await member.clock.run(19_999);
     expect(member.attempts).toMatchObject([{ isCancelled: false }]);
@@ -264,47 +267,47 @@ describe("a full window", () => {
 });
 
 describe("the acknowledgement of an idle member", () => {
-  function answerOfLength(length: number): CallOutcome {
-    return { type: "answered", answer: new Uint8Array(length) };
+  function resultOfLength(length: number): Completion {
+    return { type: "ok", value: new Uint8Array(length) };
   }
 
-  /** Returns a member whose answers, with that of the opening, take `sizeBytes` in a cache. */
-  async function answered(sizeBytes = 100_000) {
+  /** Returns a member whose results, with that of the opening, take `sizeBytes` in a cache. */
+  async function withResults(sizeBytes = 100_000) {
     const member = new ScriptedCaller();
     const session = { session: 1, secret: "s", maxInFlight: 8, timeoutMs: 60_000 };
     await member.firstCall({ timeoutMs: Infinity }, session);
-    const openingBytes = encodeOutcome({ type: "answered", answer: session }).length;
-    const headerBytes = encodeOutcome(answerOfLength(60_000)).length - 60_000;
-    await member.answer(
-      answerOfLength(sizeBytes - 2 * OVERHEAD_BYTES - openingBytes - headerBytes),
+    const openingBytes = encodeCompletion({ type: "ok", value: session }).length;
+    const headerBytes = encodeCompletion(resultOfLength(60_000)).length - 60_000;
+    await member.respond(
+      resultOfLength(sizeBytes - 2 * OVERHEAD_BYTES - openingBytes - headerBytes),
     );
     return member;
   }
 
-  test("is not sent for less than 64 KiB of answers", async () => {
-    const member = await answered(64 * 1024 - 1);
+  test("is not sent for less than 64 KiB of results", async () => {
+    const member = await withResults(64 * 1024 - 1);
     expect(member.clock.dueTimesMs).toEqual([]);
   });
 
   test("is sent once, after a second", async () => {
-    const member = await answered(64 * 1024);
+    const member = await withResults(64 * 1024);
     member.clock.runSync(999);
     expect(member.attempts).toEqual([]);
     member.clock.runSync(1);
     expect(member.requests).toEqual([keep(2)]);
-    await member.answer();
+    await member.respond();
     member.clock.runSync(5000);
     expect(member.attempts).toEqual([]);
   });
 
   test("waits until a second after the last call in flight", async () => {
-    const member = await answered();
+    const member = await withResults();
     member.call();
     member.call();
     member.clock.runSync(1000);
-    await member.answer();
+    await member.respond();
     member.clock.runSync(500);
-    await member.answer();
+    await member.respond();
     member.clock.runSync(999);
     expect(member.attempts).toEqual([]);
     member.clock.runSync(1);
@@ -312,15 +315,15 @@ describe("the acknowledgement of an idle member", () => {
   });
 
   test("is not sent if the session is lost", async () => {
-    const member = await answered();
+    const member = await withResults();
     member.call({}, { timeoutMs: 5 });
-    await member.answer(sessionUnknown);
+    await member.respond(sessionUnknown);
     await member.clock.run(2000);
     expect(member.attempts).toEqual([]);
   });
 
   test("leaves no timer after closing, even if closing ends the last call", async () => {
-    const member = await answered();
+    const member = await withResults();
     member.call();
     member.clock.runSync(1000);
     close(member);
@@ -337,7 +340,7 @@ describe("the limits of waiting calls", () => {
     expect(() => member.calls.submit({ type: "keepSession" }, {})).toThrow(QuorateError);
     member.call({ holdsLock: true });
     await member.open();
-    await member.answer();
+    await member.respond();
     member.call();
     expect(member.attempts).toHaveLength(3);
   });

@@ -24,10 +24,10 @@ describe.each(["apply", "confirm"] as const)("%s", (method) => {
   test("takes the name, the revision, the time and the sessions of the batch", async () => {
     const state = new CommittedState([]);
     const batch = batchOf({ revision: 4, elapsedMs: 5 });
-    batch.answers.opened.push(sessionOf(8));
+    batch.results.opened.push(sessionOf(8));
     await state[method](batch, place);
     expect(state).toMatchObject({ lastBatch: batch.name, revision: 4, elapsedMs: 5 });
-    expect(state.answers.sessions.get(8)?.usedAtMs).toBe(5);
+    expect(state.results.sessions.get(8)?.usedAtMs).toBe(5);
   });
 
   test("ends a restore only with the batch that says so", async () => {
@@ -93,11 +93,11 @@ describe("the effects of a batch", () => {
 describe("a restore", () => {
   test("ends all sessions and discards an incomplete batch", () => {
     const state = new CommittedState([]);
-    state.answers.open(sessionOf(1), 0);
-    state.answers.open(sessionOf(2), 0);
+    state.results.open(sessionOf(1), 0);
+    state.results.open(sessionOf(2), 0);
     state.assembler.add(fragmentOf(0));
     state.restore(6);
-    expect(state.answers.sessions.size).toBe(0);
+    expect(state.results.sessions.size).toBe(0);
     expect(state.assembler.fragments).toEqual([]);
   });
 

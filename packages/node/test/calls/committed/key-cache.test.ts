@@ -1,13 +1,13 @@
 // Idempotency keys are kept for their window, and leave all members at the same batch.
 import { expect, test } from "vitest";
 import { type CachedKey, KeyCache } from "../../../src/calls/committed/key-cache.ts";
-import { answerOf } from "../../support/batch-parts.ts";
+import { cachedResult } from "../../support/batch-parts.ts";
 
 const MAX_EXPIRIES = 10_000;
-const answer = answerOf(5);
+const result = cachedResult(5);
 
 function kept(key: string, keptUntilMs: number, windowMs = 10): CachedKey {
-  return { key, answer, windowMs, keptUntilMs, isReplaced: false };
+  return { key, result, windowMs, keptUntilMs, isReplaced: false };
 }
 
 function cacheOf(...keys: readonly CachedKey[]): KeyCache {
@@ -23,7 +23,7 @@ function keysOf(cache: KeyCache): readonly string[] {
 test("a key is stored for half a window more, and its deletion is recorded", () => {
   const cache = cacheOf(kept("a", 10));
   cache.expire(15);
-  expect([cache.get("a"), cache.completeSinceMs]).toEqual([answer, 0]);
+  expect([cache.get("a"), cache.completeSinceMs]).toEqual([result, 0]);
   cache.expire(16);
   expect([cache.get("a"), cache.completeSinceMs]).toEqual([undefined, 11]);
 });
@@ -34,7 +34,7 @@ test("the deletion of an older key with a longer window does not hide a later on
   expect(cache.completeSinceMs).toBe(121);
 });
 
-test("a key counts two bytes for each character, and its answer", () => {
+test("a key counts two bytes for each character, and its result", () => {
   expect(cacheOf(kept("abc", 10))).toMatchObject({ size: 1, sizeBytes: 411 });
 });
 
@@ -68,7 +68,7 @@ test("a key that is used again counts once, and outlives its old record", () => 
   expect(cache.view()).toEqual([kept("a", 21)]);
   expect(cache).toMatchObject({ size: 1, sizeBytes: 407 });
   cache.expire(16);
-  expect(cache.get("a")).toBe(answer);
+  expect(cache.get("a")).toBe(result);
   expect(cache).toMatchObject({ size: 1, sizeBytes: 407 });
 });
 

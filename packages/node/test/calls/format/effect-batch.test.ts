@@ -1,20 +1,26 @@
-// The bytes of a batch, and of its changes to the sessions and the cached answers.
+// The bytes of a batch, and of its changes to the sessions and the cached results.
 import { Decoder } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { decodeEffectBatch, encodeEffectBatch } from "../../../src/calls/format/effect-batch.ts";
-import { CacheChanges, readAnswer, sizeOf } from "../../../src/calls/format/cache-changes.ts";
+import { CacheChanges, readResult, sizeOf } from "../../../src/calls/format/cache-changes.ts";
 import { encodeEntry } from "../../../src/calls/format/entries.ts";
-import { answerOf, batchOf, encoded, fragmentOf, sessionOf } from "../../support/batch-parts.ts";
+import {
+  cachedResult,
+  batchOf,
+  encoded,
+  fragmentOf,
+  sessionOf,
+} from "../../support/batch-parts.ts";
 
-const startedRetry = answerOf(0, { outcome: undefined, clearedStarts: 2 });
+const startedRetry = cachedResult(0, { completion: undefined, clearedStarts: 2 });
 
 function everyChange(): CacheChanges {
   const changes = new CacheChanges(100);
   changes.opened.push(sessionOf(8));
-  changes.use(8, 3).answers.set(3, answerOf(1)).set(4, startedRetry);
+  changes.use(8, 3).results.set(3, cachedResult(1)).set(4, startedRetry);
   changes.use(6, 5);
   changes.ended.add(9);
-  changes.keys.set("a", answerOf(2)).set("b", answerOf(3));
+  changes.keys.set("a", cachedResult(2)).set("b", cachedResult(3));
   changes.duplicates.push({ session: 8, sequence: 3, key: "c" });
   return changes;
 }
@@ -25,7 +31,7 @@ test.each([true, false])("a batch with endsRestore %s has a fixed format", (ends
     elapsedMs: 12,
     revision: 13,
     endsRestore,
-    answers: everyChange(),
+    results: everyChange(),
     sections: [new Uint8Array(0), Uint8Array.of(14, 15)],
   });
   const position = [10, 11, 12, 13, endsRestore];
@@ -48,18 +54,18 @@ test("a batch contains no bytes of the batch before it", () => {
   expect(encodeEffectBatch(batchOf(), 1000)).toEqual(before);
 });
 
-test("an outcome that is not bytes is malformed", () => {
-  expect(() => readAnswer(new Decoder(encoded(7, null)))).toThrow(
+test("a completion that is not bytes is malformed", () => {
+  expect(() => readResult(new Decoder(encoded(7, null)))).toThrow(
     expect.objectContaining({
       code: "QUORATE_INPUT_INVALID",
       details: { reason: "malformedBytes" },
-      message: "byte 2 of 2: an outcome expected",
+      message: "byte 2 of 2: a completion expected",
     }),
   );
 });
 
-test("the size of an answer is its outcome and a fixed overhead", () => {
-  expect([sizeOf(answerOf(5)), sizeOf(startedRetry)]).toEqual([405, 400]);
+test("the size of a result is its completion and a fixed overhead", () => {
+  expect([sizeOf(cachedResult(5)), sizeOf(startedRetry)]).toEqual([405, 400]);
 });
 
 test.each([
@@ -67,7 +73,7 @@ test.each([
   [5, 3],
 ])("requests that acknowledge below %i and then %i acknowledge below 5", (earlier, later) => {
   const changes = new CacheChanges(100);
-  changes.use(1, earlier).answers.set(6, answerOf(1));
-  const answers = new Map([[6, answerOf(1)]]);
-  expect(changes.use(1, later)).toEqual({ acknowledgedBelow: 5, answers });
+  changes.use(1, earlier).results.set(6, cachedResult(1));
+  const results = new Map([[6, cachedResult(1)]]);
+  expect(changes.use(1, later)).toEqual({ acknowledgedBelow: 5, results });
 });

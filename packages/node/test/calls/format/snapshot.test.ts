@@ -1,11 +1,17 @@
 // The snapshot of the committed state: its bytes, its chunks, and what corrupted bytes cause.
 import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
-import type { CachedAnswer } from "../../../src/calls/format/cache-changes.ts";
+import type { CachedResult } from "../../../src/calls/format/cache-changes.ts";
 import { encodeEntry } from "../../../src/calls/format/entries.ts";
 import { framed } from "../../../src/calls/format/frames.ts";
 import { loadSnapshot, takeSnapshot } from "../../../src/calls/format/snapshot.ts";
-import { answerOf, encoded, fragmentOf, sessionOf, streamOf } from "../../support/batch-parts.ts";
+import {
+  cachedResult,
+  encoded,
+  fragmentOf,
+  sessionOf,
+  streamOf,
+} from "../../support/batch-parts.ts";
 import { Tape } from "../../support/tape.ts";
 
 const CHUNK_BYTES = 16 * 1024;
@@ -15,12 +21,12 @@ function frame(section: number, chunk: Uint8Array): Uint8Array[] {
   return [...framed(section, [chunk])];
 }
 
-function placed(outcomeBytes: number): CachedAnswer {
-  return answerOf(outcomeBytes, { index: 20, term: 2 });
+function placed(completionBytes: number): CachedResult {
+  return cachedResult(completionBytes, { index: 20, term: 2 });
 }
 
-function addKey({ answers }: CommittedState, key: string, answer: CachedAnswer): void {
-  answers.keys.add({ key, answer, windowMs: 100, keptUntilMs: 105, isReplaced: false });
+function addKey({ results }: CommittedState, key: string, result: CachedResult): void {
+  results.keys.add({ key, result, windowMs: 100, keptUntilMs: 105, isReplaced: false });
 }
 
 function tapeOf(...committed: number[]): Tape {
@@ -35,11 +41,11 @@ function fullState(): CommittedState {
   state.restoredAt = 6;
   state.assembler.add(fragmentOf(0));
   state.assembler.add(fragmentOf(1));
-  const session = state.answers.open(sessionOf(8), 1);
+  const session = state.results.open(sessionOf(8), 1);
   session.acknowledgedBelow = 14;
-  for (const sequence of [16, 15, 17]) state.answers.save(session, sequence, placed(1));
-  state.answers.lastSession = 9;
-  state.answers.keys.completeSinceMs = 8;
+  for (const sequence of [16, 15, 17]) state.results.save(session, sequence, placed(1));
+  state.results.lastSession = 9;
+  state.results.keys.completeSinceMs = 8;
   addKey(state, "k", placed(2));
   return state;
 }
@@ -64,7 +70,7 @@ describe("taking a snapshot", () => {
     expect([...takeSnapshot(new CommittedState([]))]).toEqual(emptySnapshot);
   });
 
-  test("the sections have a fixed format, with answers in the order of their numbers", () => {
+  test("the sections have a fixed format, with results in the order of their numbers", () => {
     expect([...takeSnapshot(fullState())]).toEqual(fullSnapshot());
   });
 
@@ -72,7 +78,7 @@ describe("taking a snapshot", () => {
     const state = fullState();
     const snapshot = takeSnapshot(state);
     state.restore(50);
-    state.answers.keys.expire(1000);
+    state.results.keys.expire(1000);
     expect([...snapshot]).toEqual(fullSnapshot());
   });
 });
@@ -80,8 +86,8 @@ describe("taking a snapshot", () => {
 describe.each([
   ["stays open one byte below 16 KiB", CHUNK_BYTES - 1, 1],
   ["ends at 16 KiB", CHUNK_BYTES, 2],
-])("a chunk of answers %s", (_, sizeBytes, chunkCount) => {
-  function countAnswerChunks(state: CommittedState): number {
+])("a chunk of results %s", (_, sizeBytes, chunkCount) => {
+  function countResultChunks(state: CommittedState): number {
     const chunks = [...takeSnapshot(state)];
     return (chunks.length - emptySnapshot.length) / 2;
   }
@@ -89,18 +95,18 @@ describe.each([
   test("after a session", () => {
     const state = new CommittedState([]);
     const otherBytes = 9;
-    state.answers.open(sessionOf(1, "s".repeat(sizeBytes - otherBytes)), 0);
-    state.answers.open(sessionOf(2), 0);
-    expect(countAnswerChunks(state)).toBe(chunkCount);
+    state.results.open(sessionOf(1, "s".repeat(sizeBytes - otherBytes)), 0);
+    state.results.open(sessionOf(2), 0);
+    expect(countResultChunks(state)).toBe(chunkCount);
   });
 
-  test("after a session's answer", () => {
+  test("after a session's result", () => {
     const state = new CommittedState([]);
     const otherBytes = 19;
-    const session = state.answers.open(sessionOf(1), 0);
-    state.answers.save(session, 1, placed(sizeBytes - otherBytes));
-    state.answers.save(session, 2, placed(1));
-    expect(countAnswerChunks(state)).toBe(chunkCount);
+    const session = state.results.open(sessionOf(1), 0);
+    state.results.save(session, 1, placed(sizeBytes - otherBytes));
+    state.results.save(session, 2, placed(1));
+    expect(countResultChunks(state)).toBe(chunkCount);
   });
 
   test("after a key", () => {
@@ -108,7 +114,7 @@ describe.each([
     const otherBytes = 13;
     addKey(state, "a", placed(sizeBytes - otherBytes));
     addKey(state, "b", placed(1));
-    expect(countAnswerChunks(state)).toBe(chunkCount);
+    expect(countResultChunks(state)).toBe(chunkCount);
   });
 });
 
@@ -153,7 +159,7 @@ describe("loading a snapshot", () => {
     const state = new CommittedState([new Tape(), new Tape()]);
     await loadSnapshot(state, streamOf(fullSnapshot()));
     expect([...takeSnapshot(state)]).toEqual(fullSnapshot());
-    expect(state.answers.size).toEqual(fullState().answers.size);
+    expect(state.results.size).toEqual(fullState().results.size);
   });
 
   test("leaves nothing of the previous state", async () => {
@@ -185,9 +191,9 @@ describe("loading a snapshot", () => {
   });
 
   test.each([
-    [encoded(1, 8), "byte 2 of 2: an answer without its session"],
+    [encoded(1, 8), "byte 2 of 2: a result without its session"],
     [encoded(3), "byte 1 of 1: unknown kind of record 3"],
-  ])("fails for the malformed answers %j, and names the cause", async (chunk, problem) => {
+  ])("fails for the malformed results %j, and names the cause", async (chunk, problem) => {
     await expect(load(withSection(2, chunk))).rejects.toMatchObject({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: `the snapshot of the state cannot be read: ${problem}`,

@@ -1,17 +1,17 @@
 // How a leader tells new calls from duplicates, and when it opens and ends sessions.
 import type { StateLimits } from "@quorate/state";
-import { type RequestId, rejectedOutcome, resolveLimits } from "@quorate/state/internal";
+import { type RequestId, rejectedWith, resolveLimits } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
-import { AnswerCache } from "../../../src/calls/committed/answer-cache.ts";
+import { ResultCache } from "../../../src/calls/committed/result-cache.ts";
 import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";
-import { answerOf, sessionOf } from "../../support/batch-parts.ts";
+import { cachedResult, sessionOf } from "../../support/batch-parts.ts";
 import { callOf } from "../../support/leader-parts.ts";
 import { seededRandom } from "../../support/seeded-random.ts";
 
 const name = { session: 1, secret: "s" };
 const isNew = { type: "new", started: undefined };
-const done = { type: "answered", answer: undefined };
-const unknown = rejectedOutcome(
+const done = { type: "ok", value: undefined };
+const unknown = rejectedWith(
   "QUORATE_SESSION_UNKNOWN",
   "session 1 was closed, or was not used for too long",
   { session: 1 },
@@ -21,14 +21,14 @@ function requestIdOf(sequence: number, acknowledgedBelow = 1): RequestId {
   return { ...name, sequence, acknowledgedBelow };
 }
 
-/** Returns an answer that takes this much memory in the cache. */
-function answerOfSize(sizeBytes: number) {
-  return answerOf(sizeBytes - 400);
+/** Returns a result that takes this much memory in the cache. */
+function resultOfSize(sizeBytes: number) {
+  return cachedResult(sizeBytes - 400);
 }
 
 /** Session 1 is open. It has a window of 4 calls, and expires at 5000 ms. */
 function started(limits: Partial<StateLimits> = {}) {
-  const cache = new AnswerCache();
+  const cache = new ResultCache();
   cache.open({ ...sessionOf(1), timeoutMs: 5000 }, 0);
   const deduplicator = new Deduplicator(cache, resolveLimits(limits));
   return {
@@ -44,31 +44,36 @@ function started(limits: Partial<StateLimits> = {}) {
   };
 }
 
-function rejected(...reason: Parameters<typeof rejectedOutcome>) {
-  return { type: "rejected", outcome: rejectedOutcome(...reason) };
+function rejected(...reason: Parameters<typeof rejectedWith>) {
+  return { type: "rejected", completion: rejectedWith(...reason) };
 }
 
 describe("a call with a request id", () => {
-  test("gets its first answer when it is retried", () => {
+  test("gets its first result when it is retried", () => {
     const { deduplicator, lookUp } = started();
-    const answer = answerOf(1);
-    deduplicator.saveById(requestIdOf(1), answer);
-    const { outcome } = answer;
-    expect(lookUp(requestIdOf(1))).toEqual({ type: "answered", answer, outcome, isByKey: false });
+    const result = cachedResult(1);
+    deduplicator.saveById(requestIdOf(1), result);
+    const { completion } = result;
+    expect(lookUp(requestIdOf(1))).toEqual({
+      type: "duplicate",
+      result,
+      completion,
+      isByKey: false,
+    });
   });
 
   test("is rejected if another request has its number", () => {
     const { deduplicator, lookUp } = started();
-    deduplicator.saveById(requestIdOf(1), answerOf(1));
+    deduplicator.saveById(requestIdOf(1), cachedResult(1));
     expect(lookUp(requestIdOf(1), 8)).toEqual(
       rejected("QUORATE_KEY_REUSED", "the number in the session belongs to another request"),
     );
   });
 
-  test("is rejected if its answer was acknowledged", () => {
+  test("is rejected if its result was acknowledged", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.keepSession(name, 3)).toEqual(done);
-    const message = "the answer to call 2 was acknowledged and is no longer kept";
+    const message = "the result of call 2 was acknowledged and is no longer kept";
     expect(lookUp(requestIdOf(2))).toEqual(
       rejected("QUORATE_RESULT_DISCARDED", message, { sequence: 2 }),
     );
@@ -87,10 +92,10 @@ describe("a call with a request id", () => {
 describe("a call with a key", () => {
   test("is rejected if another request has its key", () => {
     const { deduplicator } = started();
-    deduplicator.saveByKey("k", answerOf(1));
+    deduplicator.saveByKey("k", cachedResult(1));
     expect(deduplicator.lookUp(callOf(1, { key: "k" }), 8, 0)).toEqual({
       type: "keyTaken",
-      outcome: rejectedOutcome(
+      completion: rejectedWith(
         "QUORATE_KEY_REUSED",
         "the idempotency key belongs to another request",
       ),
@@ -98,9 +103,9 @@ describe("a call with a key", () => {
     });
   });
 
-  test("is logged as a duplicate only if its first answer is in an earlier batch", () => {
+  test("is logged as a duplicate only if its first result is in an earlier batch", () => {
     const { deduplicator } = started();
-    const first = answerOf(1);
+    const first = cachedResult(1);
     deduplicator.saveByKey("k", first);
     deduplicator.saveDuplicate(requestIdOf(1), "k", first);
     expect(deduplicator.seal().duplicates).toEqual([]);
@@ -110,38 +115,38 @@ describe("a call with a key", () => {
 });
 
 describe("a full cache", () => {
-  const limits = { maxAnswerBytes: 1000 };
-  const message = "the answers that are kept for retries fill 1000 bytes";
+  const limits = { maxResultBytes: 1000 };
+  const message = "the results that are kept for retries fill 1000 bytes";
   const isFull = rejected("QUORATE_BUSY", message, limits);
 
   test.each([
     [999, isNew],
     [1000, isFull],
-  ])("counts pending answers by number and by key: %i bytes", (sizeBytes, expected) => {
+  ])("counts pending results by number and by key: %i bytes", (sizeBytes, expected) => {
     const { deduplicator, lookUp } = started(limits);
-    deduplicator.saveById(requestIdOf(1), answerOfSize(500));
+    deduplicator.saveById(requestIdOf(1), resultOfSize(500));
     deduplicator.seal();
-    deduplicator.saveByKey("k", answerOfSize(sizeBytes - 500));
+    deduplicator.saveByKey("k", resultOfSize(sizeBytes - 500));
     expect(lookUp(requestIdOf(2))).toEqual(expected);
   });
 
-  test("still answers a duplicate", () => {
+  test("still responds to a duplicate", () => {
     const { deduplicator, lookUp } = started(limits);
-    deduplicator.saveById(requestIdOf(2), answerOfSize(1000));
-    expect(lookUp(requestIdOf(2)).type).toBe("answered");
+    deduplicator.saveById(requestIdOf(2), resultOfSize(1000));
+    expect(lookUp(requestIdOf(2)).type).toBe("duplicate");
   });
 
-  test("takes only the oldest open call, which lets the caller acknowledge later answers", () => {
+  test("takes only the oldest open call, which lets the caller acknowledge later results", () => {
     const { deduplicator, lookUp, commit } = started(limits);
-    deduplicator.saveById(requestIdOf(3), answerOfSize(1000));
+    deduplicator.saveById(requestIdOf(3), resultOfSize(1000));
     commit();
     expect([lookUp(requestIdOf(1)), lookUp(requestIdOf(2))]).toEqual([isNew, isFull]);
   });
 
-  test("rejects the oldest open call if no later answer waits for it", () => {
+  test("rejects the oldest open call if no later result waits for it", () => {
     const { deduplicator, lookUp, commit } = started(limits);
-    deduplicator.saveById(requestIdOf(1), answerOfSize(1000));
-    deduplicator.saveById(requestIdOf(2), answerOf(0, { outcome: undefined }));
+    deduplicator.saveById(requestIdOf(1), resultOfSize(1000));
+    deduplicator.saveById(requestIdOf(2), cachedResult(0, { completion: undefined }));
     commit();
     expect(lookUp(requestIdOf(2, 2))).toEqual(isFull);
   });
@@ -151,9 +156,9 @@ describe("a full cache", () => {
     [1000, isFull],
   ])("takes the oldest open call unless the keys alone fill it: %i bytes", (bytes, expected) => {
     const { deduplicator, lookUp, commit } = started(limits);
-    deduplicator.saveById(requestIdOf(2), answerOfSize(500));
+    deduplicator.saveById(requestIdOf(2), resultOfSize(500));
     // The key itself takes two bytes.
-    deduplicator.saveByKey("k", answerOfSize(bytes - 2));
+    deduplicator.saveByKey("k", resultOfSize(bytes - 2));
     commit();
     expect(lookUp(requestIdOf(1))).toEqual(expected);
   });
@@ -163,8 +168,8 @@ describe("a full cache", () => {
     [2000, isFull],
   ])("takes the oldest open call unless others fill it twice: %i bytes", (bytes, expected) => {
     const { cache, deduplicator, lookUp, commit } = started(limits);
-    cache.save(cache.open(sessionOf(2), 0), 1, answerOfSize(bytes));
-    deduplicator.saveById(requestIdOf(2), answerOfSize(500));
+    cache.save(cache.open(sessionOf(2), 0), 1, resultOfSize(bytes));
+    deduplicator.saveById(requestIdOf(2), resultOfSize(500));
     commit();
     expect(lookUp(requestIdOf(1))).toEqual(expected);
   });
@@ -173,19 +178,17 @@ describe("a full cache", () => {
 describe("a session", () => {
   test("counts towards the numbers and the limit before it is committed", () => {
     const { deduplicator, open } = started({ maxSessions: 3 });
-    expect(open()).toMatchObject({ answer: { session: 2 } });
+    expect(open()).toMatchObject({ value: { session: 2 } });
     deduplicator.seal();
-    expect(open()).toMatchObject({ answer: { session: 3 } });
-    expect(open()).toEqual(
-      rejectedOutcome("QUORATE_BUSY", "3 sessions are open", { maxSessions: 3 }),
-    );
+    expect(open()).toMatchObject({ value: { session: 3 } });
+    expect(open()).toEqual(rejectedWith("QUORATE_BUSY", "3 sessions are open", { maxSessions: 3 }));
   });
 
   test("is unknown as soon as it is closed", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.closeSession(name)).toEqual(done);
     expect([...deduplicator.seal().ended]).toEqual([1]);
-    expect(lookUp(requestIdOf(1))).toEqual({ type: "rejected", outcome: unknown });
+    expect(lookUp(requestIdOf(1))).toEqual({ type: "rejected", completion: unknown });
     expect(deduplicator.keepSession(name, 1)).toEqual(unknown);
     expect(deduplicator.closeSession(name)).toEqual(unknown);
   });
@@ -222,7 +225,7 @@ describe("the next search for expired sessions", () => {
 
   test("is not due before the first session can expire", () => {
     const limits = resolveLimits({ sessionTimeoutMs: 5000 });
-    const deduplicator = new Deduplicator(new AnswerCache(), limits);
+    const deduplicator = new Deduplicator(new ResultCache(), limits);
     expect(deduplicator.nextExpiryMs).toBe(Infinity);
     deduplicator.openSession(seededRandom(1), 100, true);
     expect(deduplicator.nextExpiryMs).toBe(5100);

@@ -11,5 +11,5 @@ test.each([
   ["at least a second", 100_000, 2000, 1000],
 ])("before it logs its time, a leader waits %s", (_rule, ledMs, leftMs, expectedMs) => {
   const details = { loggedMs, termBeganMs: loggedMs - ledMs, deadlineMs: loggedMs + leftMs };
-  expect(nextLoggingMs({ ...details, hasAnswers: false })).toBe(loggedMs + expectedMs);
+  expect(nextLoggingMs({ ...details, hasResults: false })).toBe(loggedMs + expectedMs);
 });

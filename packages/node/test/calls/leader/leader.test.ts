@@ -1,5 +1,5 @@
 // The phases, the limits and the turns of a leader.
-import { type CallRequest, decodeOutcome, type Request } from "@quorate/state/internal";
+import { type CallRequest, decodeCompletion, type Request } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
 import { decodeEntry, encodeEntry, restoreCommand } from "../../../src/calls/format/entries.ts";
 import { decodeProposal } from "../../support/call-layer.ts";
@@ -56,7 +56,7 @@ describe("a barrier", () => {
     await log.commit();
     await log.commit(late);
     await log.commitAll();
-    expect(attempt).toMatchObject({ result: { answer: 1 } });
+    expect(attempt).toMatchObject({ result: { value: 1 } });
   });
 
   test("whose proposal fails after it was applied is not proposed again", async () => {
@@ -216,7 +216,7 @@ describe("a retry that exceeds its time limit", () => {
     const others = [await leader.send(add(1)), await leader.send(add(1))];
     await log.commitAll();
     expect(slow).toMatchObject({ result: { code: "QUORATE_POISON_COMMAND" } });
-    expect(others).toMatchObject([{ result: { answer: 1 } }, { result: { answer: 2 } }]);
+    expect(others).toMatchObject([{ result: { value: 1 } }, { result: { value: 2 } }]);
     expect(leader.read()).toBe(2);
   });
 
@@ -241,7 +241,7 @@ describe("a retry that exceeds its time limit", () => {
     const { results } = queue(callOf(1, retry));
     await log.commitAll();
     expect(engine.runs).toEqual([1]);
-    expect(results.map(({ outcome }) => decodeOutcome(outcome))).toMatchObject([
+    expect(results.map(({ completion }) => decodeCompletion(completion))).toMatchObject([
       { code: "QUORATE_POISON_COMMAND" },
     ]);
   });

@@ -2,8 +2,8 @@
 import {
   type CallRequest,
   Encoder,
-  decodeOutcome,
-  rejectedOutcome,
+  decodeCompletion,
+  rejectedWith,
   resolveLimits,
   TABLES,
 } from "@quorate/state/internal";
@@ -33,7 +33,7 @@ function started(fields: Partial<PipelineDependencies> = {}) {
   const tables = new RecordedEngine();
   const engine = new RecordedEngine();
   const committed = new CommittedState([tables, engine]);
-  committed.answers.open(sessionOf(1), 0);
+  committed.results.open(sessionOf(1), 0);
   const dependencies: PipelineDependencies = {
     committed,
     limits: resolveLimits(),
@@ -49,14 +49,15 @@ function started(fields: Partial<PipelineDependencies> = {}) {
     if (sealed === undefined) throw new Error("an engine has rejected its writes");
     return sealed;
   };
-  const sealOutcomes = () => seal().callers.map(({ outcome }) => decodeOutcome(outcome));
+  const sealCompletions = () =>
+    seal().callers.map(({ completion }) => decodeCompletion(completion));
   /** Commits the start of `retry` in a term. */
   const commitStart = (term: number) => {
     pipeline.start(new RecordedSubmission(retry), 0);
     committed.confirm(seal().batch, { index: 1, term });
     pipeline.confirm();
   };
-  return { tables, engine, pipeline, run, seal, sealOutcomes, commitStart };
+  return { tables, engine, pipeline, run, seal, sealCompletions, commitStart };
 }
 
 describe("a call", () => {
@@ -67,7 +68,7 @@ describe("a call", () => {
     expect(submission).toMatchObject({ results: [] });
   });
 
-  test("has its outcome in the last batch that its effects need", () => {
+  test("has its completion in the last batch that its effects need", () => {
     const { pipeline, engine, seal } = started();
     const submission = new RecordedSubmission();
     engine.hasBacklog = true;
@@ -77,13 +78,13 @@ describe("a call", () => {
     expect(seal().callers).toMatchObject([{ submission }]);
   });
 
-  test("is answered at once if it is provisional", () => {
+  test("gets a response at once if it is provisional", () => {
     const { pipeline, engine } = started();
     const submission = new RecordedSubmission();
-    const { outcome } = engine.result;
-    engine.result = { outcome, revisions: 0, isProvisional: true };
-    expect(pipeline.run(submission, 0, false)).toBe("answered");
-    expect(submission.results).toEqual([{ index: 0, term: 1, outcome, replayed: false }]);
+    const { completion } = engine.result;
+    engine.result = { completion, revisions: 0, isProvisional: true };
+    expect(pipeline.run(submission, 0, false)).toBe("responded");
+    expect(submission.results).toEqual([{ index: 0, term: 1, completion, replayed: false }]);
   });
 
   test("runs once if its duplicate is in the same batch", () => {
@@ -94,17 +95,17 @@ describe("a call", () => {
   });
 
   test("is rejected if the leader lacks its engine", () => {
-    const { run, sealOutcomes } = started();
+    const { run, sealCompletions } = started();
     run(callOf(1, { engine: 2 }));
-    expect(sealOutcomes()).toEqual([
-      rejectedOutcome("QUORATE_INPUT_INVALID", "the leader has no engine with the number 2", {
+    expect(sealCompletions()).toEqual([
+      rejectedWith("QUORATE_INPUT_INVALID", "the leader has no engine with the number 2", {
         reason: "malformedBytes",
       }),
     ]);
   });
 
   test("to tables runs despite a full cache if it has neither number nor key", () => {
-    const { tables, run } = started({ limits: resolveLimits({ maxAnswerBytes: 1 }) });
+    const { tables, run } = started({ limits: resolveLimits({ maxResultBytes: 1 }) });
     run(callOf(1, { engine: TABLES, key: "first" }));
     run(callOf(2, { engine: TABLES, key: "second" }));
     run(callOf(3, { engine: TABLES }));
@@ -122,11 +123,11 @@ describe("a call", () => {
 });
 
 describe("the cache", () => {
-  test("does not keep the buffer that an outcome shares with others", () => {
+  test("does not keep the buffer that a completion shares with others", () => {
     const { engine, run, seal } = started();
-    engine.result = { outcome: new Uint8Array(100).subarray(0, 2), revisions: 0 };
+    engine.result = { completion: new Uint8Array(100).subarray(0, 2), revisions: 0 };
     run(callOf(1, { key: "k" }));
-    expect(seal().batch.answers.keys.get("k")?.outcome?.buffer.byteLength).toBe(2);
+    expect(seal().batch.results.keys.get("k")?.completion?.buffer.byteLength).toBe(2);
   });
 
   test("keeps the rejection of a taken key under the number of the call, in its own buffer", () => {
@@ -135,10 +136,15 @@ describe("the cache", () => {
     run(callOf(1, { key: "k" }));
     run(request);
     const { batch, callers } = seal();
-    const rejection = batch.answers.used.get(1)?.answers.get(1);
-    const outcome = callers[1]?.outcome;
-    expect(rejection).toEqual({ requestHash: hashOfRequest(request), outcome, index: 0, term: 0 });
-    expect(rejection?.outcome?.buffer.byteLength).toBe(outcome?.length);
+    const rejection = batch.results.used.get(1)?.results.get(1);
+    const completion = callers[1]?.completion;
+    expect(rejection).toEqual({
+      requestHash: hashOfRequest(request),
+      completion,
+      index: 0,
+      term: 0,
+    });
+    expect(rejection?.completion?.buffer.byteLength).toBe(completion?.length);
   });
 });
 
@@ -146,9 +152,9 @@ describe("a batch", () => {
   test.each([
     [256 * KiB - 1, true],
     [256 * KiB, false],
-  ])("is full with 256 KiB of effects, outcomes and callers: %i bytes", (sizeBytes, hasRoom) => {
+  ])("is full with 256 KiB of effects, completions and callers: %i bytes", (sizeBytes, hasRoom) => {
     const { pipeline, engine, run } = started();
-    engine.result = { outcome: new Uint8Array(36), revisions: 0 };
+    engine.result = { completion: new Uint8Array(36), revisions: 0 };
     run(callOf(1));
     // The caller counts as 64 bytes.
     engine.unsealedBytes = sizeBytes - 100;
@@ -188,15 +194,15 @@ describe("a batch", () => {
 
 describe("a bundle", () => {
   test.each([
-    { effectBytes: 0, outcomeBytes: 512 * KiB - 1, runs: [5, 6] },
-    { effectBytes: 0, outcomeBytes: 512 * KiB, runs: [5] },
-    { effectBytes: 2048 * KiB - 3, outcomeBytes: 2, runs: [5, 6] },
-    { effectBytes: 2048 * KiB - 2, outcomeBytes: 2, runs: [5] },
+    { effectBytes: 0, completionBytes: 512 * KiB - 1, runs: [5, 6] },
+    { effectBytes: 0, completionBytes: 512 * KiB, runs: [5] },
+    { effectBytes: 2048 * KiB - 3, completionBytes: 2, runs: [5, 6] },
+    { effectBytes: 2048 * KiB - 2, completionBytes: 2, runs: [5] },
   ])(
-    "ends early at 512 KiB of outcomes, or 2 MiB in all: $effectBytes + $outcomeBytes bytes",
-    ({ effectBytes, outcomeBytes, runs }) => {
+    "ends early at 512 KiB of completions, or 2 MiB in all: $effectBytes + $completionBytes bytes",
+    ({ effectBytes, completionBytes, runs }) => {
       const { pipeline, engine, run } = started();
-      engine.result = { outcome: new Uint8Array(outcomeBytes), revisions: 0 };
+      engine.result = { completion: new Uint8Array(completionBytes), revisions: 0 };
       expect(run(bundle)).toBe("held");
       pipeline.continueBundle(0);
       engine.unsealedBytes = effectBytes;
@@ -213,9 +219,9 @@ describe("a bundle", () => {
   });
 
   test("is rejected as a whole if it is malformed", () => {
-    const { engine, run, sealOutcomes } = started();
+    const { engine, run, sealCompletions } = started();
     run({ ...bundle, body: bundle.body.subarray(0, -1) });
-    expect(sealOutcomes()).toMatchObject([
+    expect(sealCompletions()).toMatchObject([
       { type: "rejected", code: "QUORATE_INPUT_INVALID", details: { reason: "malformedBytes" } },
     ]);
     expect(engine.runs).toEqual([]);
@@ -223,13 +229,13 @@ describe("a bundle", () => {
 });
 
 describe("a retry", () => {
-  test("is answered instead of started if its first attempt has run meanwhile", () => {
+  test("completes instead of starting if its first attempt has run meanwhile", () => {
     const { pipeline, run, seal } = started();
     const submission = new RecordedSubmission(retry);
     run(callOf(1, { key: "k" }));
-    const first = seal().batch.answers.keys.get("k");
+    const first = seal().batch.results.keys.get("k");
     expect(pipeline.start(submission, 0)).toBe(false);
-    expect(seal().callers).toEqual([{ submission, outcome: first?.outcome, first }]);
+    expect(seal().callers).toEqual([{ submission, completion: first?.completion, first }]);
   });
 
   test("is neither run nor abandoned while its start is not committed", () => {
@@ -244,28 +250,28 @@ describe("a retry", () => {
     expect(engine.runs).toEqual([1]);
   });
 
-  test("with a number does not take its key before it has an answer", () => {
+  test("with a number does not take its key before it has a result", () => {
     const { pipeline, seal } = started();
     pipeline.start(new RecordedSubmission({ ...retry, requestId }), 0);
-    expect(seal().batch.answers.keys.size).toBe(0);
+    expect(seal().batch.results.keys.size).toBe(0);
   });
 
   test("is abandoned after it has exceeded its time limit", () => {
-    const { pipeline, run, sealOutcomes, commitStart } = started({ timeLimit: () => undefined });
+    const { pipeline, run, sealCompletions, commitStart } = started({ timeLimit: () => undefined });
     commitStart(1);
     expect(run(retry)).toBe("timedOut");
     pipeline.run(new RecordedSubmission(retry), 0, true);
     const message =
       "the call was retried after its leader was lost, and did not end within 1000 ms";
-    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_POISON_COMMAND", message)]);
+    expect(sealCompletions()).toEqual([rejectedWith("QUORATE_POISON_COMMAND", message)]);
   });
 
   test("is abandoned if the leader that started it was lost too", () => {
-    const { run, sealOutcomes, commitStart } = started();
+    const { run, sealCompletions, commitStart } = started();
     commitStart(0);
     run(retry);
     const message =
       "the call was retried after its leader was lost, and the next leader was lost with it too";
-    expect(sealOutcomes()).toEqual([rejectedOutcome("QUORATE_POISON_COMMAND", message)]);
+    expect(sealCompletions()).toEqual([rejectedWith("QUORATE_POISON_COMMAND", message)]);
   });
 });

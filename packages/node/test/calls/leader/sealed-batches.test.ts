@@ -6,10 +6,10 @@ import { encodeEffectBatch } from "../../../src/calls/format/effect-batch.ts";
 import { FRAGMENT_HEADER_BYTES } from "../../../src/calls/format/entries.ts";
 import { BatchProposer, WaitingCallers } from "../../../src/calls/leader/sealed-batches.ts";
 import type { Log } from "../../../src/calls/log.ts";
-import { answerOf, batchOf } from "../../support/batch-parts.ts";
+import { cachedResult, batchOf } from "../../support/batch-parts.ts";
 import { RecordedSubmission } from "../../support/leader-parts.ts";
 
-const outcome = Uint8Array.of(7);
+const completion = Uint8Array.of(7);
 const place = { index: 5, term: 1 };
 /** A batch of three fragments. The first two have the same size. */
 const batch = batchOf({ sections: [new Uint8Array(250)] });
@@ -37,7 +37,7 @@ function sent(windowBytes = 1000) {
   };
   const submission = new RecordedSubmission();
   const callers = new WaitingCallers();
-  callers.add(batch.name, [{ submission, outcome, first: undefined }]);
+  callers.add(batch.name, [{ submission, completion, first: undefined }]);
   const undo = vi.fn<() => void>();
   const proposer = new BatchProposer(log, callers, undo);
   proposer.send(batch);
@@ -91,26 +91,26 @@ describe("the callers of a batch", () => {
     expect(errors).toMatchObject([{ code: "QUORATE_INVARIANT_VIOLATED", message: "oops" }]);
   });
 
-  test("are answered once, and a later rejection does not even create its error", () => {
+  test("get a response once, and a later rejection does not even create its error", () => {
     const submission = new RecordedSubmission();
     const callers = new WaitingCallers();
     const makeError = vi.fn<() => QuorateError>();
-    callers.add(batch.name, [{ submission, outcome, first: undefined }]);
+    callers.add(batch.name, [{ submission, completion, first: undefined }]);
     callers.resolve(batch.name, place);
     callers.reject(batch.name, makeError);
-    expect(submission.results).toEqual([{ ...place, outcome, replayed: false }]);
+    expect(submission.results).toEqual([{ ...place, completion, replayed: false }]);
     expect(makeError).not.toHaveBeenCalled();
   });
 
-  test("must retry a duplicate if the index of its first answer is unknown", () => {
+  test("must retry a duplicate if the index of its first result is unknown", () => {
     const submission = new RecordedSubmission();
     const callers = new WaitingCallers();
-    callers.add(batch.name, [{ submission, outcome, first: answerOf(1) }]);
+    callers.add(batch.name, [{ submission, completion, first: cachedResult(1) }]);
     callers.resolve(batch.name, place);
     expect(submission).toMatchObject({
       results: [],
       errors: [
-        { message: "the leader changed before it resent the answer; the outcome is unknown" },
+        { message: "the leader changed before it resent the result; the outcome is unknown" },
       ],
     });
   });

@@ -18,7 +18,7 @@ test("a retry runs only after its start is committed", async () => {
   const call = await leader.send(add(1), retry);
   expect(runs).toBe(0);
   await log.commitAll();
-  expect({ runs, call }).toMatchObject({ runs: 1, call: { result: { answer: 1 } } });
+  expect({ runs, call }).toMatchObject({ runs: 1, call: { result: { value: 1 } } });
 });
 
 test("a call that was started under a lost leader is abandoned, but not the retries behind it", async () => {
@@ -30,7 +30,7 @@ test("a call that was started under a lost leader is abandoned, but not the retr
   log.proposals.length = 0;
   const second = await log.addLeader();
   expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
-  expect(await second.call(add(10), { ...retry, key: "innocent" })).toMatchObject({ answer: 10 });
+  expect(await second.call(add(10), { ...retry, key: "innocent" })).toMatchObject({ value: 10 });
 });
 
 test("an endless loop in a retry is ended and undone, and the other calls take effect", async () => {
@@ -49,7 +49,7 @@ test("an endless loop in a retry is ended and undone, and the other calls take e
   const others = [await leader.send(add(1)), await leader.send(add(1))];
   await log.commitAll();
   expect(loop.result).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
-  expect(others).toMatchObject([{ result: { answer: 1 } }, { result: { answer: 2 } }]);
+  expect(others).toMatchObject([{ result: { value: 1 } }, { result: { value: 2 } }]);
   expect(await leader.call({ path: "bank.loop" }, retry)).toMatchObject({ replayed: true });
 });
 
@@ -81,7 +81,7 @@ test("a call is started again if the leader that started it has only transferred
   await log.commit();
   log.proposals.length = 0;
   const second = await log.addLeader();
-  expect(await second.call(add(1), lostOnce)).toMatchObject({ answer: 1 });
+  expect(await second.call(add(1), lostOnce)).toMatchObject({ value: 1 });
 });
 
 test("a leader reports that it has survived a started retry, and the next leader runs the call", async () => {
@@ -93,7 +93,7 @@ test("a leader reports that it has survived a started retry, and the next leader
   expect(attempt.error?.details).toEqual({ clearedStarts: 1 });
   log.proposals.length = 0;
   const second = await log.addLeader();
-  expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ answer: 1 });
+  expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ value: 1 });
 });
 
 test("a call that a leader has survived once is still abandoned if it then stops that leader", async () => {

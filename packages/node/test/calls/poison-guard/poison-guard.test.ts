@@ -68,7 +68,7 @@ test("a retry may run only when the batch with its start is committed", () => {
   expect(guard).toMatchObject({ isStarting: true, hasStarted: true });
 });
 
-test("a retry that is answered instead of started does not delay later retries", () => {
+test("a retry that completes instead of starting does not delay later retries", () => {
   const guard = new PoisonGuard();
   add(guard, { count: 1, atMs: 0 });
   guard.startNext(1, 0, () => false);

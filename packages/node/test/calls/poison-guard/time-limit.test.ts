@@ -3,7 +3,7 @@ import vm from "node:vm";
 import { afterEach, expect, test, vi } from "vitest";
 import { vmTimeLimit } from "../../../src/calls/poison-guard/time-limit.ts";
 
-const result = { answer: 1 };
+const result = { value: 1 };
 
 afterEach(() => {
   vi.restoreAllMocks();

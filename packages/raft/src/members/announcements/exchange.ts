@@ -235,7 +235,7 @@ export class AnnouncementExchange {
    * Learns the addresses that a peer reports.
    *
    * Unknown servers are added only if the peer has a newer configuration. An empty node with
-   * `peers` adds all of them, because its own DNS answer may omit the instances that have data.
+   * `peers` adds all of them, because its own DNS response may omit the instances that have data.
    */
   #learnMembers(
     { configurationIndex, routes, excludedAtIndex }: Announcement,

@@ -60,7 +60,7 @@ export type WaitReason =
       readonly initialVoters: readonly NodeId[];
     }
   | { readonly type: "peerWaits"; readonly peer: NodeId }
-  | { readonly type: "noAnswer"; readonly peers: readonly NodeId[] };
+  | { readonly type: "noResponse"; readonly peers: readonly NodeId[] };
 
 /**
  * How long an empty node waits for replies of all initial voters before it adopts the id of the
@@ -164,7 +164,7 @@ export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefin
     }
   }
   const peers = silentInitialVoters(node);
-  return peers.length === 0 ? undefined : { type: "noAnswer", peers };
+  return peers.length === 0 ? undefined : { type: "noResponse", peers };
 }
 
 export function areSameInitialVoters(one: readonly NodeId[], other: readonly NodeId[]): boolean {

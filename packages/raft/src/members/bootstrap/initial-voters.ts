@@ -24,7 +24,7 @@ export type InstancesWaitReason =
   | { readonly type: "hasVoted" };
 
 /**
- * DNS answers must stay the same for this long. A stale or partial answer may omit exactly the
+ * DNS responses must stay the same for this long. A stale or partial response may omit exactly the
  * instances that have the data.
  */
 export const STABLE_DNS_MS = 5000;

@@ -31,7 +31,7 @@ export function notBootstrapped(
   const [reason, hint] = ofBroker ?? describeWaitReason(node, cause, around);
   const detail = `${node.id} has no data and bootstraps no cluster: ${reason}`;
   const condition = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
-  return cause.type === "noAnswer" ? { ...condition, lacksInitialVoters: true } : condition;
+  return cause.type === "noResponse" ? { ...condition, lacksInitialVoters: true } : condition;
 }
 
 export type Leaderless = {
@@ -52,9 +52,9 @@ export type Leaderless = {
 export function noLeader(node: Leaderless): Condition {
   const { id, voters, replaced, gap, isAlone, peers } = node;
   const silent = node.silent.filter((voter) => !replaced.includes(voter));
-  const answering = voters.length - silent.length - replaced.length;
-  const hasMajority = 2 * answering > voters.length;
-  const details = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
+  const responding = voters.length - silent.length - replaced.length;
+  const hasMajority = 2 * responding > voters.length;
+  const details = [`${id} has no leader, and reaches ${responding} of ${voters.length} voters`];
   const hints = hasMajority
     ? ["see the conditions of the other voters, and check that they reach each other"]
     : hintsWithoutMajority({ ...node, silent });
@@ -68,7 +68,7 @@ export function noLeader(node: Leaderless): Condition {
     details.push(`Nodes with other disks run in the place of ${list(replaced)}`);
     hints.unshift(`keep the directory of ${id}, and check the volumes of those nodes`);
   }
-  if (silent.length > 0) details.push(`No answer: ${describeSilent(silent, peers)}`);
+  if (silent.length > 0) details.push(`No response: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
     const describe = node.usesBroker === true ? describeBrokerGap : describeGap;
     const [reason, hint] = describe(gap);
@@ -95,7 +95,7 @@ function describeWaitReason(
     }
     case "dataExists":
       return [
-        `${clusterOf(cause.holder)}, and no leader of that cluster has answered`,
+        `${clusterOf(cause.holder)}, and no leader of that cluster has responded`,
         "start a majority of that cluster, or recover it from a node with data. To bootstrap a new " +
           "cluster instead, stop the nodes with data, then restart the empty nodes",
       ];
@@ -112,10 +112,10 @@ function describeWaitReason(
       return describeOtherInitialVoters(node, cause);
     case "peerWaits":
       return [`${cause.peer} waits for a leader`, `see the condition of ${cause.peer}`];
-    case "noAnswer":
+    case "noResponse":
       return [
         `bootstrapping a cluster requires all ${node.initialVoters.length} voters. ` +
-          `No answer: ${describeSilent(cause.peers, around.peers)}`,
+          `No response: ${describeSilent(cause.peers, around.peers)}`,
         hintsForInitialVoters(cause.peers, around.peers).join("; "),
       ];
     case "gap":
@@ -129,7 +129,7 @@ function describeWaitReason(
     case "dnsChanges":
       return [
         `the addresses of peers must stay the same for ${STABLE_DNS_MS / 1000} s`,
-        "wait until all instances run. DNS must return all of them in every answer",
+        "wait until all instances run. DNS must return all of them in every response",
       ];
     case "hasVoted":
       return [
@@ -186,14 +186,14 @@ function describeOtherInitialVoters(
   }
   return [
     `it has chosen the initial voters ${own}, but ${peer} has chosen ${other}`,
-    "give all instances the same peers and voters, and check that they get the same DNS answers",
+    "give all instances the same peers and voters, and check that they get the same DNS responses",
   ];
 }
 
 function describeGap(gap: Gap): readonly [reason: string, hint: string] {
   switch (gap.type) {
     case "pending":
-      return ["not all addresses of peers have answered yet", "wait, or check the network"];
+      return ["not all addresses of peers have responded yet", "wait, or check the network"];
     case "unresolved":
       return [
         `${gap.name} does not resolve (${printable(gap.cause)})`,
@@ -201,7 +201,7 @@ function describeGap(gap: Gap): readonly [reason: string, hint: string] {
       ];
     case "silent":
       return [
-        `no instance answers at ${list(gap.addresses)} (${printable(gap.cause)})`,
+        `no instance responds at ${list(gap.addresses)} (${printable(gap.cause)})`,
         "start an instance at each address of peers, and check the option listen and the " +
           "firewall. If one instance has a secret, all need it",
       ];

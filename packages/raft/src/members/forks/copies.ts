@@ -129,7 +129,7 @@ export class Copies {
     onChange();
   }
 
-  /** Resolves with undefined if no server of this cluster answers. */
+  /** Resolves with undefined if no server of this cluster responds. */
   async #identify(address: string): Promise<FoundServer | undefined> {
     return this.#dependencies.loop.transport.discovery?.identify(address).catch(() => undefined);
   }

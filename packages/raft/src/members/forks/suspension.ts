@@ -18,9 +18,9 @@ type Dependencies = CopiesDependencies & {
   readonly notebook: Notebook;
 };
 
-/** How long a starting node waits for addresses that neither answer nor refuse the connection. */
+/** How long a starting node waits for addresses that neither respond nor refuse the connection. */
 const FIRST_LOOK_MS = 2000;
-/** A longer time between two reviews is a pause of this process, in which no answer arrives. */
+/** A longer time between two reviews is a pause of this process, in which no response arrives. */
 const MAX_STEP_MS = 300;
 
 export class Suspension {

@@ -4,7 +4,7 @@
 // run of a copy, the healthy original would look like an older copy, and would stop for good. So:
 //
 // 1. A new run counts only when it replies. Announcements go to the address of the original for as
-//    long as the original answers there.
+//    long as the original responds there.
 // 2. Meanwhile, those announcements "contest" the known generation. An original that still runs
 //    begins a new generation, which turns the copy into an older copy.
 // 3. A broker delivers each announcement to both processes, so the original gets time for step 2.
@@ -28,7 +28,9 @@ type Verdict = "accepted" | "contested" | "rejected";
 /** The claim of a new run to continue `predecessor`. */
 type Claim = { readonly run: number; readonly predecessor: KnownStore; readonly sinceMs: number };
 
-/** How long an original has to answer a contest over a broker. It must sync its disk for that. */
+/**
+ * How long an original has to respond to a contest over a broker. It must sync its disk for that.
+ */
 const CONTEST_MS = 1000;
 
 export class Succession {

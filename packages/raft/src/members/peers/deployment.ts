@@ -2,7 +2,7 @@
 // address and, with `peers`, the instances that it has discovered.
 //
 // A broker takes the place of `peers`. It cannot report which nodes are missing, so all rules treat
-// it like a DNS name with partial answers.
+// it like a DNS name with partial responses.
 
 import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";

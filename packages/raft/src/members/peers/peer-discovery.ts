@@ -68,7 +68,7 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
   searching: RETRY_MS,
   /**
    * The node leads, and `bootstrapUntil` still lets new instances bootstrap a cluster. If their DNS
-   * answers omit this cluster, the leader must reach them before those answers count as stable.
+   * responses omit this cluster, the leader must reach them before those responses count as stable.
    */
   guarding: 2000,
   /**
@@ -129,7 +129,7 @@ export class PeerDiscovery {
     return !fitOneHost(addresses.filter((address) => this.#serverAt(address)?.nodeId === id));
   }
 
-  /** True once every address has answered or failed. */
+  /** True once every address has responded or failed. */
   get hasProbedAll(): boolean {
     const hasEnded = ({ found, failure }: Probe) => found !== undefined || failure !== undefined;
     return this.#lookups.length > 0 && [...this.#probes.values()].every(hasEnded);
@@ -238,7 +238,7 @@ export class PeerDiscovery {
     return this.#serverAt(inUse)?.nodeId === id ? inUse : foundAt;
   }
 
-  /** Returns the server that has answered the latest probe of an address. */
+  /** Returns the server that has responded to the latest probe of an address. */
   #serverAt(address: string): FoundServer | undefined {
     const probe = this.#probes.get(address);
     return probe?.failure === undefined ? probe?.found : undefined;

@@ -29,7 +29,7 @@ export type PeersOptions = {
   readonly peers?: string | readonly string[] | undefined;
   /**
    * The `host:port` at which the other members reach this node. Default: the address among `peers`
-   * at which this node answers, or else the address from which it connects.
+   * at which this node responds, or else the address from which it connects.
    */
   readonly address?: string | undefined;
   /**

@@ -6,17 +6,17 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { writesOf } from "../request-writes.ts";
-import { answerClientError, endWithProblem, sendProblem } from "../responses/early-problems.ts";
+import { respondToClientError, endWithProblem, sendProblem } from "../responses/early-problems.ts";
 import type { HttpLimits } from "./limits.ts";
 
 /** Only watches, snapshots and reads that wait for an index take longer. */
 const ORDINARY_REQUEST_MS = 5000;
 
-/** These requests monitor the node, so they are answered even under overload. */
+/** These requests monitor the node, so they are served even under overload. */
 const probeUrl = /^\/(?:livez|readyz|metrics|v1\/status)(?:[?#]|$)/;
 
 /** Passes a request on to the handler. */
-type Answer = (incoming: IncomingMessage, outgoing: ServerResponse) => void;
+type Handler = (incoming: IncomingMessage, outgoing: ServerResponse) => void;
 
 /** A connection is busy while it has a request without a complete response, and otherwise idle. */
 type Connection = {
@@ -34,7 +34,7 @@ type Connection = {
 /** All open connections of one server. */
 export class Connections {
   readonly #limits: HttpLimits;
-  readonly #answer: Answer;
+  readonly #handler: Handler;
   readonly #open = new Map<Socket, Connection>();
   #busyCount = 0;
   /**
@@ -44,9 +44,9 @@ export class Connections {
   #arrived: Connection[] = [];
   #isTurnDue = false;
 
-  constructor(limits: HttpLimits, answer: Answer) {
+  constructor(limits: HttpLimits, handler: Handler) {
     this.#limits = limits;
-    this.#answer = answer;
+    this.#handler = handler;
   }
 
   /** Adds a connection. If there are too many, closes the connection that has been idle longest. */
@@ -109,7 +109,7 @@ export class Connections {
    */
   onClientError(error: Error, socket: Socket): void {
     const connection = this.#open.get(socket);
-    if (connection === undefined || ruleOutEffects(connection)) answerClientError(error, socket);
+    if (connection === undefined || ruleOutEffects(connection)) respondToClientError(error, socket);
     else socket.destroy();
   }
 
@@ -145,7 +145,7 @@ export class Connections {
         });
       });
     }
-    this.#answer(incoming, outgoing);
+    this.#handler(incoming, outgoing);
   }
 
   /**

@@ -30,8 +30,8 @@ export type HttpLimits = {
   readonly headersTimeoutMs: number;
   /** Time for a request with its body, in ms. Default 30 000. */
   readonly requestTimeoutMs: number;
-  /** Time in which a client must read some of its answer, in ms. Default 30 000. */
-  readonly answerTimeoutMs: number;
+  /** Time in which a client must read some of its response, in ms. Default 30 000. */
+  readonly responseTimeoutMs: number;
   /** How long an idle connection stays open, in ms. Default 60 000. */
   readonly keepAliveTimeoutMs: number;
 };
@@ -47,7 +47,7 @@ export const defaultHttpLimits: HttpLimits = {
   maxHeaderBytes: 16 * 1024,
   headersTimeoutMs: 10_000,
   requestTimeoutMs: 30_000,
-  answerTimeoutMs: 30_000,
+  responseTimeoutMs: 30_000,
   keepAliveTimeoutMs: 60_000,
 };
 

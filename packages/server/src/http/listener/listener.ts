@@ -1,5 +1,5 @@
-// The HTTP server of a node. It sets the timeouts and limits of the sockets, answers errors below
-// the level of routes, and shuts down in order.
+// The HTTP server of a node. It sets the timeouts and limits of the sockets, responds to errors
+// below the level of routes, and shuts down in order.
 
 import { createServer, type Server } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
@@ -17,7 +17,7 @@ import { Connections } from "./connections.ts";
 import { earlyProblem, sendProblem } from "../responses/early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
-/** Answers one request, like `fetch` of a Hono app. Must not reject. */
+/** Serves one request, like `fetch` of a Hono app. Must not reject. */
 export type HttpHandler = (
   request: Request,
   bindings?: ServiceEnv["Bindings"],
@@ -55,7 +55,7 @@ type ListenOptions = {
 };
 
 /**
- * Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`,
+ * Starts to serve HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`,
  * `QUORATE_OPTIONS_INVALID/address` or `QUORATE_TLS_FAILED/unusable`.
  */
 export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
@@ -95,7 +95,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) =>
     connections.add(socket),
   );
-  server.setTimeout(limits.answerTimeoutMs, (socket) => connections.onTimeout(socket));
+  server.setTimeout(limits.responseTimeoutMs, (socket) => connections.onTimeout(socket));
   server.on("clientError", (error, socket: Socket) => connections.onClientError(error, socket));
   server.on("connect", ({ socket }) => {
     // Node has removed its own listener for errors, and a reset would end the process.
@@ -126,7 +126,7 @@ function requestListener(
   // If the host application has let the library replace `Response`, this constant is an instance of
   // the replacement, and the library would send it. A clone is always a real `Response`.
   const alreadySent = RESPONSE_ALREADY_SENT.clone();
-  const answer: Parameters<typeof getRequestListener>[0] = async (request, bindings) => {
+  const handle: Parameters<typeof getRequestListener>[0] = async (request, bindings) => {
     // The library also serves HTTP/2, but this server does not.
     const { incoming, outgoing } = bindings as HttpBindings;
     const { headers, httpVersion, socket } = incoming;
@@ -144,7 +144,7 @@ function requestListener(
     outgoing.end(text);
     return alreadySent;
   };
-  return getRequestListener(answer, {
+  return getRequestListener(handle, {
     // By default, the library replaces `Request` and `Response` for the whole process.
     overrideGlobalObjects: false,
     // HTTP/1.0 has no Host header, and health checks of load balancers use it.

@@ -11,7 +11,7 @@ import { openScope, scopeOf, type ServiceEnv } from "../context.ts";
 import { DirectWrites } from "../direct-writes.ts";
 import type { ListedRoute } from "../route-list.ts";
 import type { Service } from "../service.ts";
-import { answerUnauthenticated, tokenOf } from "./authentication.ts";
+import { handleUnauthenticated, tokenOf } from "./authentication.ts";
 import { rejectOtherSites, type SiteRules } from "./other-sites.ts";
 import { checkDefaultRole } from "./roles.ts";
 import { countRequestBytes, countResponse } from "./usage.ts";
@@ -20,7 +20,7 @@ type AdmissionParts = {
   readonly access: AccessControl;
   readonly siteRules: SiteRules;
   readonly routes: readonly ListedRoute[];
-  /** Answers the health checks and serves the cluster page, which need no credentials. */
+  /** Serves the health checks and the cluster page, which need no credentials. */
   readonly publicApp: Hono;
 };
 
@@ -30,7 +30,7 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
   return async (c, next) => {
     const request = c.req.raw;
     const caller = access.identify(tokenOf(request), c.env.remote, request.headers);
-    if ("code" in caller) return answerUnauthenticated(c, caller, publicApp);
+    if ("code" in caller) return handleUnauthenticated(c, caller, publicApp);
     openScope(c, service, caller);
     caller.countRequest();
 

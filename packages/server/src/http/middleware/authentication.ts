@@ -1,4 +1,4 @@
-// Reads the token of a request, and answers requests without valid credentials.
+// Reads the token of a request, and handles requests without valid credentials.
 
 import type { Context, Hono } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
@@ -12,7 +12,7 @@ export function tokenOf({ headers }: Request): string | undefined {
 }
 
 /** Responds with 401, except to health checks. No response has information about the cluster. */
-export async function answerUnauthenticated(
+export async function handleUnauthenticated(
   c: Context,
   { code, detail }: ClientRejection,
   publicApp: Hono,

@@ -1,6 +1,6 @@
 // CORS for the route of `@quorate/client`, so that a client in a browser can follow the leader.
 //
-// Hono's `cors` does not fit here. It answers the preflight of every origin, whereas a rejected
+// Hono's `cors` does not fit here. It responds to the preflight of every origin, whereas a rejected
 // page must get the same 401 as any other client without a token.
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";

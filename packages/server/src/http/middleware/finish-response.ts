@@ -3,7 +3,7 @@
 // pass here: see ../responses/early-problems.ts.
 
 import type { MiddlewareHandler } from "hono";
-import { replaceResponse } from "../responses/answers.ts";
+import { replaceResponse } from "../responses/success.ts";
 import { errorResponse, settleOutcome } from "../responses/errors.ts";
 import type { Service } from "../service.ts";
 

@@ -4,7 +4,7 @@
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import { scopeOf } from "../context.ts";
-import { replaceResponse } from "../responses/answers.ts";
+import { replaceResponse } from "../responses/success.ts";
 import { observeRequestBody, observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
 
 export function countRequestBytes(c: Context): void {
@@ -30,7 +30,7 @@ function checkIsResponse(c: Context): void {
   const method = c.req.method === "HEAD" ? "GET" : c.req.method;
   throw new Error(
     `the route ${method} ${routePath(c)} has returned no Response: ` +
-      "return the result of answer or c.json, and await next() in a middleware",
+      "return the result of respond or c.json, and await next() in a middleware",
   );
 }
 

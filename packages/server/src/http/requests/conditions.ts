@@ -3,7 +3,7 @@
 import type { Context, Next } from "hono";
 import * as v from "valibot";
 import { scopeOf } from "../context.ts";
-import { replaceResponse } from "../responses/answers.ts";
+import { replaceResponse } from "../responses/success.ts";
 import { requestError } from "../responses/problem.ts";
 import { optional } from "./schemas.ts";
 import { checkHeaders } from "./validators.ts";
@@ -25,7 +25,7 @@ type ConditionHeader = "If-Match" | "If-None-Match";
 const tag = String.raw`(?:W/)?"[!#-~\x80-\xff]*"`;
 const starOrList = new RegExp(String.raw`^(?:\*|[\t ,]*${tag}(?:[\t ]*,[\t ,]*${tag})*[\t ,]*)$`);
 const tagList = v.pipe(v.string(), v.regex(starOrList, 'must be * or tags in quotes: "17", "18"'));
-const answerHeader = /^(?:raft-|x-accel-|content-(?!security-))/;
+const resultHeader = /^(?:raft-|x-accel-|content-(?!security-))/;
 
 export const conditionHeaders: Record<ConditionHeader, v.GenericSchema<string | undefined>> = {
   "If-Match": optional(tagList, "Only if the ETag is one of these. With *, only if it exists."),
@@ -75,8 +75,8 @@ export async function conditionalRead(c: Context, next: Next): Promise<void> {
   await response.body?.cancel();
   if (failed === "If-Match" || c.req.method === "POST") {
     // Hono copies the headers of `c.res` to the problem. It keeps the ETag and the headers of
-    // middleware, but none that describe the answer.
-    const kept = [...response.headers].filter(([name]) => !answerHeader.test(name));
+    // middleware, but none that describe the result.
+    const kept = [...response.headers].filter(([name]) => !resultHeader.test(name));
     replaceResponse(c, new Response(null, { headers: kept }));
     throw requestError("QUORATE_PRECONDITION", `The condition in ${failed} does not hold.`);
   }

@@ -17,12 +17,12 @@ type Field<Value> = v.GenericSchema<string | undefined, Value | undefined>;
 const levels = v.picklist(consistencies, `must be one of ${consistencies.join(", ")}`);
 const readQuery = {
   consistency: optional(levels, "Default: linearizable."),
-  forward: optional(flag, "A follower answers instead of redirecting. Not for stale reads."),
+  forward: optional(flag, "A follower responds instead of redirecting. Not for stale reads."),
   max_age_ms: optional(
     decimal(0),
     "The longest time since the node had contact with a leader. Only for stale reads.",
   ),
-  max_wait_ms: optional(decimal(1, 60_000), "How long the node may wait until it can answer."),
+  max_wait_ms: optional(decimal(1, 60_000), "How long the node may wait until it can respond."),
 };
 const readHeaders = {
   "Raft-Min-Index": optional(decimal(0), "Waits for this index, such as that of your last write."),

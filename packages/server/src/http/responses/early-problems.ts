@@ -37,8 +37,10 @@ export function sendProblem(outgoing: ServerResponse, code: string, detail: stri
   outgoing.writeHead(describeProblem(code).status, headers).end(text);
 }
 
-/** Answers bytes that are not valid HTTP, and closes the connection even if the client does not. */
-export function answerClientError(error: Error, socket: Duplex): void {
+/**
+ * Responds to bytes that are not valid HTTP, and closes the connection even if the client does not.
+ */
+export function respondToClientError(error: Error, socket: Duplex): void {
   if (codeOf(error) === "ECONNRESET" || !socket.writable) {
     socket.destroy();
     return;

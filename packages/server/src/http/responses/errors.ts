@@ -7,7 +7,7 @@ import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
 import { rejectsRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
-import { replaceResponse } from "./answers.ts";
+import { replaceResponse } from "./success.ts";
 import {
   detailOf,
   impliesNoEffect,
@@ -40,7 +40,7 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
 export function settleOutcome(c: Context, service: Service): void {
   const scope = findScope(c);
   if (scope === undefined) return;
-  // The application's own `onError` may have answered with a status that invites a retry.
+  // The application's own `onError` may have responded with a status that invites a retry.
   if (c.error !== undefined) noteStatus(c, c.res.status);
   if (scope.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
   if (!scope.writes.mayHaveEffect) {

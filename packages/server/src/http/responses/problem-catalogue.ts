@@ -65,7 +65,7 @@ const entries: Readonly<Record<string, Entry>> = {
   "QUORATE_CHANGE_REJECTED/unknownServer": known(404),
   // Waiting may help after the other reasons.
   QUORATE_CHANGE_REJECTED: known(409),
-  // 503 and not 504: another node may answer at once.
+  // 503 and not 504: another node may respond at once.
   "QUORATE_MEMBER_BEHIND/minIndex": known(503),
   QUORATE_STALE_TOO_OLD: known(503, "Read from the leader, or raise max_age_ms."),
 

@@ -9,7 +9,7 @@ import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
-import { textResponse } from "./answers.ts";
+import { textResponse } from "./success.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
 /** Overrides for the response to one error. */

@@ -13,8 +13,8 @@ export const progress: Record<"matchIndex" | "lastContactMs", v.GenericSchema> =
   lastContactMs: v.optional(whole),
 };
 
-/** Returns the schema of the body that `answer` sends: these fields, with `index` and `term`. */
-export function answerSchema(fields: v.ObjectEntries): v.GenericSchema {
+/** Returns the schema of the body that `respond` sends: these fields, with `index` and `term`. */
+export function responseSchema(fields: v.ObjectEntries): v.GenericSchema {
   checkSchemas(fields);
   return v.object({ ...fields, index: whole, term: whole });
 }
@@ -47,7 +47,7 @@ export const newLeader: v.GenericSchema = v.object({
   term: whole,
 });
 
-export const takenSnapshot: v.GenericSchema = answerSchema({
+export const takenSnapshot: v.GenericSchema = responseSchema({
   node: text,
   sizeBytes: whole,
   firstIndex: whole,

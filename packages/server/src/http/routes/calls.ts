@@ -11,12 +11,12 @@ import { jsonInQuery, readJson } from "../requests/body.ts";
 import { nameParam } from "../requests/names.ts";
 import { optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
-import { answerSchema } from "../responses/schemas.ts";
-import { answer, callCommand, readQuery, streamWatch } from "../state.ts";
+import { responseSchema } from "../responses/schemas.ts";
+import { respond, callCommand, readQuery, streamWatch } from "../state.ts";
 
-/** `answer` is absent if the command or query returned undefined. */
-const result = { answer: v.optional(v.unknown()) };
-const responses = { 200: answerSchema(result) };
+/** `respond` is absent if the command or query returned undefined. */
+const resultField = { result: v.optional(v.unknown()) };
+const responses = { 200: responseSchema(resultField) };
 const inputQuery = { input: optional(v.string(), "The input of the query, as JSON.") };
 
 export function callRoutes(): Hono {
@@ -32,25 +32,25 @@ export function callRoutes(): Hono {
     }),
     async (c) => {
       const call = { path: callPathOf(c, "command"), input: await readJson(c) };
-      return answer(c, resultOf(await callCommand(c, call)));
+      return respond(c, resultOf(await callCommand(c, call)));
     },
   );
 
   app.post(
     "/v1/read/:definition/:query",
     requireRole("read"),
-    operation({ summary: "Answer any query", kind: "read", body: "application/json", responses }),
+    operation({ summary: "Run any query", kind: "read", body: "application/json", responses }),
     async (c) => {
       const call = { path: callPathOf(c, "query"), input: await readJson(c) };
-      return answer(c, resultOf(await readQuery(c, call)));
+      return respond(c, resultOf(await readQuery(c, call)));
     },
   );
 
   app.get(
     "/v1/read/:definition/:query",
-    operation({ summary: "Answer any query", kind: "read", responses }),
+    operation({ summary: "Run any query", kind: "read", responses }),
     validateQuery(inputQuery),
-    async (c) => answer(c, resultOf(await readQuery(c, queryInUrl(c)))),
+    async (c) => respond(c, resultOf(await readQuery(c, queryInUrl(c)))),
   );
 
   app.get(
@@ -58,7 +58,7 @@ export function callRoutes(): Hono {
     operation({
       summary: "Watch any query",
       kind: "watch",
-      responses: { 200: v.object({ ...result, index: v.number() }) },
+      responses: { 200: v.object({ ...resultField, index: v.number() }) },
     }),
     validateQuery(inputQuery),
     (c) => streamWatch(c, queryInUrl(c), resultOf),
@@ -77,5 +77,5 @@ function callPathOf(c: Context, parameter: "command" | "query"): string {
 }
 
 function resultOf(data: unknown): object {
-  return { answer: plainJson(data) };
+  return { result: plainJson(data) };
 }

@@ -15,7 +15,7 @@ import { encodeFailure } from "@quorate/state/internal";
 import { type Context, Hono } from "hono";
 import type { Caller } from "../../access/access-control.ts";
 import { defaultClientLimits } from "../../client-port/limits.ts";
-import { checkRole, type NodeAnswers, type SingleRequest } from "../../node/node-answers.ts";
+import { checkRole, type RequestHandler, type SingleRequest } from "../../node/request-handler.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
 import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";
 import { hasClientLeft, scopeOf } from "../context.ts";
@@ -23,7 +23,7 @@ import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import type { RequestWrites } from "../request-writes.ts";
 import { readBytes, rejectContentCoding } from "../requests/body.ts";
-import { streamHeaders } from "../responses/answers.ts";
+import { streamHeaders } from "../responses/success.ts";
 import { requestError } from "../responses/problem.ts";
 import { endingWithRequest, observedResponse } from "../streams/observed-bodies.ts";
 import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
@@ -31,14 +31,14 @@ import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
 type ClientParts = {
   readonly caller: Caller;
   readonly writes: RequestWrites;
-  readonly answers: NodeAnswers;
+  readonly handler: RequestHandler;
   readonly streams: WatchStreams;
 };
 
 const { maxRequestBytes } = defaultClientLimits;
 
-export function clientRoutes(answers: NodeAnswers, clock: Clock): Hono {
-  const streams = new WatchStreams(answers, clock);
+export function clientRoutes(handler: RequestHandler, clock: Clock): Hono {
+  const streams = new WatchStreams(handler, clock);
   return new Hono().post(
     clientPath,
     // Writes and transfers need more. `checkRole` enforces that once the body is decoded.
@@ -50,27 +50,27 @@ export function clientRoutes(answers: NodeAnswers, clock: Clock): Hono {
     }),
     (c) => {
       const { caller, writes } = scopeOf(c);
-      return answerClient(c, { caller, writes, answers, streams });
+      return handleClientRequest(c, { caller, writes, handler, streams });
     },
   );
 }
 
 /** Rejects if the request is malformed, too large, forbidden, or above the caller's rate limit. */
-export async function answerClient(
+export async function handleClientRequest(
   c: Context,
-  { caller, writes, answers, streams }: ClientParts,
+  { caller, writes, handler, streams }: ClientParts,
 ): Promise<Response> {
   const request = await readRequest(c);
   const sender = { caller, expectedClusterId: expectedClusterOf(c.req.raw) };
   switch (request.type) {
     case "open": {
       const stream = endingWithRequest(c, streams.open(request, sender));
-      const response = c.body(stream, 200, { ...headersOf(answers), ...streamHeaders });
+      const response = c.body(stream, 200, { ...headersOf(handler), ...streamHeaders });
       return observedResponse(response, { mustEnd: () => caller.refresh() !== undefined });
     }
     case "change": {
       const isDone = streams.change(request, sender);
-      return c.body(Uint8Array.of(Number(isDone)), 200, headersOf(answers));
+      return c.body(Uint8Array.of(Number(isDone)), 200, headersOf(handler));
     }
     case "watch":
     case "cancel":
@@ -81,31 +81,31 @@ export async function answerClient(
     case "transfer": {
       const writer = { ...sender, hasLeft: () => hasClientLeft(c) };
       // A failure is part of the bytes, so even a failed write counts as a possible effect.
-      const bytes = await writes.track(() => answerSingle(answers, request, writer));
-      return c.body(new Uint8Array(bytes), 200, headersOf(answers));
+      const bytes = await writes.track(() => handleSingle(handler, request, writer));
+      return c.body(new Uint8Array(bytes), 200, headersOf(handler));
     }
     case "query":
     case "status": {
-      const bytes = await answerSingle(answers, request, sender);
-      return c.body(new Uint8Array(bytes), 200, headersOf(answers));
+      const bytes = await handleSingle(handler, request, sender);
+      return c.body(new Uint8Array(bytes), 200, headersOf(handler));
     }
   }
 }
 
-async function answerSingle(
-  answers: NodeAnswers,
+async function handleSingle(
+  handler: RequestHandler,
   request: SingleRequest,
   { caller, expectedClusterId, hasLeft }: Sender & { readonly hasLeft?: () => boolean },
 ): Promise<Uint8Array> {
   try {
-    answers.checkCluster(request, expectedClusterId);
+    handler.checkCluster(request, expectedClusterId);
   } catch (error) {
     return encodeFailure(error);
   }
   const audit = checkRole(caller, request);
   const { permissions } = caller;
   const allowed = permissions === undefined ? request : permitted(permissions, request);
-  return answers.answer(allowed, { audit, hasLeft });
+  return handler.handle(allowed, { audit, hasLeft });
 }
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
@@ -128,11 +128,11 @@ async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   }
 }
 
-function headersOf(answers: NodeAnswers): Record<string, string> {
+function headersOf(handler: RequestHandler): Record<string, string> {
   return {
     "content-type": contentType,
     "cache-control": "no-store",
-    [keyWindowHeader]: String(answers.keyWindowMs),
-    ...clusterHeaderOf(answers),
+    [keyWindowHeader]: String(handler.keyWindowMs),
+    ...clusterHeaderOf(handler),
   };
 }

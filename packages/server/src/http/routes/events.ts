@@ -5,7 +5,7 @@ import { operation } from "../operation.ts";
 import { lastEventIdOf } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
-import { eventStreamHeaders } from "../responses/answers.ts";
+import { eventStreamHeaders } from "../responses/success.ts";
 import * as schemas from "../responses/schemas.ts";
 import type { EventFeed } from "../streams/event-feed.ts";
 import { endingWithRequest } from "../streams/observed-bodies.ts";

@@ -9,7 +9,7 @@ import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { optional } from "../requests/schemas.ts";
 import { rejectHeaders, validateJson } from "../requests/validators.ts";
-import { jsonAnswer } from "../responses/answers.ts";
+import { jsonResponse } from "../responses/success.ts";
 import { detailOf, leaderOf, type ProblemOptions, problemResponse } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
 import { memberIdOf } from "../../node/status.ts";
@@ -58,7 +58,7 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
   const leader = name === leaderId ? place : { ...place, name };
   const { clusterId, lastApplied: index } = raft.currentStatus();
   const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-  return jsonAnswer(c, { leader, term }, { details });
+  return jsonResponse(c, { leader, term }, { details });
 }
 
 /** Returns the status and hint for errors that mean something special in a transfer. */

@@ -5,7 +5,7 @@ import { keyWindowHeader } from "@quorate/client/internal";
 import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
 import { formatClusterIndex } from "../requests/cluster-index.ts";
-import { jsonAnswer } from "../responses/answers.ts";
+import { jsonResponse } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 import { leaderOf } from "../responses/problem.ts";
 
@@ -57,7 +57,7 @@ export function memberListResponse(
     etag: memberListEtag(service),
     [keyWindowHeader]: String(machine.limits.keyWindowMs),
   };
-  return jsonAnswer(c, memberList(service), { details, headers });
+  return jsonResponse(c, memberList(service), { details, headers });
 }
 
 /**

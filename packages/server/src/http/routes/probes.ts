@@ -1,5 +1,5 @@
 // The health checks for supervisors and load balancers. `/livez` fails only if a restart would
-// help. `/readyz` fails while this node cannot answer requests.
+// help. `/readyz` fails while this node cannot serve requests.
 //
 // A rolling restart waits for `/readyz` before it stops the next node. So a node is not ready until
 // it has caught up with the leader and its vote counts.
@@ -16,7 +16,7 @@ import { problemResponse, requestError } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
 
-/** Why the node cannot answer reads, and why it cannot accept writes. Empty if it can. */
+/** Why the node cannot serve reads, and why it cannot accept writes. Empty if it can. */
 type Readiness = { readonly reads: readonly string[]; readonly writes: readonly string[] };
 
 /** A ready node catches up with the leader in this time. Kubernetes waits for 1 s by default. */
@@ -61,7 +61,7 @@ export function probeRoutes(service: Service): Hono {
   return app;
 }
 
-/** Health checks are answered without a token, and for any host name. */
+/** Health checks are served without a token, and for any host name. */
 export function isHealthCheck(path: string): boolean {
   return path === "/livez" || path === "/readyz";
 }
@@ -86,7 +86,7 @@ function writeReasons(
     : leaderRejections.map((cause) => `writes are rejected: ${cause}`);
 }
 
-/** Returns why the node cannot answer reads. */
+/** Returns why the node cannot serve reads. */
 async function readReasons(service: Service): Promise<readonly string[]> {
   const reasons = knownReasons(service);
   if (reasons.length > 0) return reasons;
@@ -98,7 +98,7 @@ async function readReasons(service: Service): Promise<readonly string[]> {
 }
 
 /**
- * A member with a new disk answers reads before its vote counts. If the next node stopped in that
+ * A member with a new disk serves reads before its vote counts. If the next node stopped in that
  * time, the cluster could lose its quorum.
  */
 function placeReasons({ node: { raft } }: Service): readonly string[] {
@@ -127,7 +127,7 @@ function knownReasons(service: Service): readonly string[] {
 }
 
 /**
- * Returns why this node cannot answer a linearizable read, which needs every committed entry.
+ * Returns why this node cannot serve a linearizable read, which needs every committed entry.
  *
  * The commit index of a follower is not sufficient for this check. The leader reports only those
  * entries as committed that the follower already has.

@@ -9,7 +9,7 @@ import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { queryOptionsOf } from "../requests/parameters.ts";
 import { validateJson } from "../requests/validators.ts";
-import { headersOf, jsonAnswer, streamHeaders } from "../responses/answers.ts";
+import { headersOf, jsonResponse, streamHeaders } from "../responses/success.ts";
 import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
 import { endingWithRequest } from "../streams/observed-bodies.ts";
@@ -56,7 +56,7 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
       const { clusterId, firstIndex } = node.raft.currentStatus();
       const body: TakenSnapshot = { node: node.id, index, term, sizeBytes, firstIndex };
       const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonAnswer(c, body, { details });
+      return jsonResponse(c, body, { details });
     },
   );
 

@@ -1,4 +1,4 @@
-// `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, even without
+// `GET /v1/status`: one node's view of itself and of the cluster. Every node responds, even without
 // a leader.
 
 import type { ServerStatus } from "@quorate/client";
@@ -18,7 +18,7 @@ import { operation } from "../operation.ts";
 import { leader, progress, whole } from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
 import { serverStatus } from "../../node/status.ts";
-import { jsonAnswer } from "../responses/answers.ts";
+import { jsonResponse } from "../responses/success.ts";
 import { leaderOf } from "../responses/problem.ts";
 
 /**
@@ -150,7 +150,7 @@ export function statusRoutes(service: Service): Hono {
     (c) => {
       const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
       const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonAnswer(c, statusOf(service), { details });
+      return jsonResponse(c, statusOf(service), { details });
     },
   );
 }

@@ -12,7 +12,7 @@ const quota = v.object({ used: whole, limit: whole });
 const usageSchema = v.object({
   keys: whole,
   stateBytes: quota,
-  answerBytes: quota,
+  resultBytes: quota,
   sessions: quota,
   disk: v.optional(v.object({ dataBytes: whole, freeBytes: whole, totalBytes: whole })),
 });
@@ -39,7 +39,7 @@ export function usageRoutes({ node: { machine, monitor } }: Service): Hono {
       const usage: v.InferOutput<typeof usageSchema> = {
         keys: size.keys,
         stateBytes: { used: size.bytes, limit: limits.maxStateBytes },
-        answerBytes: { used: size.answerBytes, limit: limits.maxAnswerBytes },
+        resultBytes: { used: size.resultBytes, limit: limits.maxResultBytes },
         sessions: { used: size.sessions, limit: limits.maxSessions },
         disk,
       };

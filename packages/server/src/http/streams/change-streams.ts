@@ -67,7 +67,7 @@ export class ChangeStreams {
 
     const accepted = Promise.withResolvers<void>();
     const watch = async function* (call: Call) {
-      yield await firstPage(watches, call, { signal, onAnswer: accepted.resolve });
+      yield await firstPage(watches, call, { signal, onResult: accepted.resolve });
     };
     const items = followChanges(watch, table, { after: view.after, signal });
     const first = items.next();
@@ -117,20 +117,20 @@ export function problemEvent(error: unknown): ServerSentEvent {
   };
 }
 
-/** Watches a query until it answers with a page. Resolves with undefined if the signal aborts. */
+/** Watches a query until it responds with a page. Resolves with undefined if the signal aborts. */
 function firstPage(
   watches: OpenWatches,
   call: Call,
-  { signal, onAnswer }: { readonly signal: AbortSignal; readonly onAnswer: () => void },
+  { signal, onResult }: { readonly signal: AbortSignal; readonly onResult: () => void },
 ): Promise<unknown> {
   if (signal.aborted) return Promise.resolve(undefined);
   const { promise, resolve, reject } = Promise.withResolvers<unknown>();
   const onAbort = (): void => resolve(undefined);
   const callbacks = {
     isReady: () => true,
-    onAnswer(answer: unknown): void {
-      onAnswer();
-      if (answer !== undefined) resolve(answer);
+    onResult(result: unknown): void {
+      onResult();
+      if (result !== undefined) resolve(result);
     },
     onError: reject,
   };

@@ -1,5 +1,5 @@
-// Watches as server-sent events. The first event is the current answer of the query, and each
-// further event is a changed answer.
+// Watches as server-sent events. The first event is the current result of the query, and each
+// further event is a changed result.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
@@ -15,7 +15,7 @@ type EventStreamsParts = WatchParts & {
 type EventOptions = {
   /** The last event of an earlier stream. */
   readonly lastEvent: ClusterIndex | undefined;
-  readonly membersOf: (answer: unknown) => object;
+  readonly membersOf: (result: unknown) => object;
 };
 
 /** How long a new stream waits for a leader. Unlike browsers, many readers do not reconnect. */
@@ -54,9 +54,9 @@ export class EventStreams extends OpenWatches {
     if (!this.#mayContinue(lastEvent)) return emptyStream();
     const patience = { startMs: lastEvent === undefined ? FIRST_EVENT_MS : 0 };
     return this.#streams.open(({ isReady, send, close }) => {
-      const onAnswer = (answer: unknown, index: number): void => {
+      const onResult = (result: unknown, index: number): void => {
         try {
-          const data = { ...membersOf(answer), index };
+          const data = { ...membersOf(result), index };
           const id = formatClusterIndex({ index, clusterId: node.clusterId });
           send([{ id, data }]);
         } catch (error) {
@@ -66,7 +66,7 @@ export class EventStreams extends OpenWatches {
           onDefect(error);
         }
       };
-      const watch = this.follow(call, { isReady, onAnswer, onError: close }, patience);
+      const watch = this.follow(call, { isReady, onResult, onError: close }, patience);
       return watch;
     });
   }

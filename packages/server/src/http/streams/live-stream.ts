@@ -1,7 +1,7 @@
 // The body of a response that stays open. Watches, change feeds and `/v1/events` are built on it.
 //
 // Hono's `streamSSE` queues every event that is written. Here the source asks whether the client
-// has read the previous bytes, so it can skip outdated answers for a slow client.
+// has read the previous bytes, so it can skip outdated results for a slow client.
 
 import type { Clock } from "@quorate/contracts";
 import type { Watch } from "../../node/watches.ts";

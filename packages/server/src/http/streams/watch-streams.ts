@@ -1,5 +1,5 @@
 // The responses that carry all watches of one `@quorate/client` over HTTP. For each watch, at most
-// one answer or failure waits for a client that reads slowly.
+// one response or failure waits for a client that reads slowly.
 
 import { hash } from "node:crypto";
 import {
@@ -18,7 +18,7 @@ import { Decoder, encodeFailure } from "@quorate/state/internal";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";
-import { type NodeAnswers, tooLarge } from "../../node/node-answers.ts";
+import { type RequestHandler, tooLarge } from "../../node/request-handler.ts";
 import type { Watch } from "../../node/watches.ts";
 
 /** The sender of a request, and the cluster that it requires. */
@@ -29,12 +29,12 @@ const unchanged = new Uint8Array(0);
 
 /** The streams of one node. */
 export class WatchStreams {
-  readonly #answers: NodeAnswers;
+  readonly #handler: RequestHandler;
   readonly #clock: Clock;
   readonly #open = new Map<string, WatchStream>();
 
-  constructor(answers: NodeAnswers, clock: Clock) {
-    this.#answers = answers;
+  constructor(handler: RequestHandler, clock: Clock) {
+    this.#handler = handler;
     this.#clock = clock;
   }
 
@@ -46,7 +46,7 @@ export class WatchStreams {
       this.#open.get(keyOf(sender, request.replacedId))?.close();
     }
     return liveStream(this.#clock, emptyFrames, (writer) => {
-      const stream = new WatchStream(this.#answers, writer, () => this.#open.delete(key));
+      const stream = new WatchStream(this.#handler, writer, () => this.#open.delete(key));
       this.#open.set(key, stream);
       stream.change(request, sender);
       return stream;
@@ -60,21 +60,21 @@ export class WatchStreams {
 }
 
 class WatchStream implements Watch {
-  readonly #answers: NodeAnswers;
+  readonly #handler: RequestHandler;
   readonly #writer: StreamWriter;
   readonly #onEnd: () => void;
-  /** The id in the header of the response. The client attributes all answers to this cluster. */
+  /** The id in the header of the response. The client attributes all responses to this cluster. */
   readonly #clusterId: string | undefined;
   readonly #watches = new Map<number, Watch>();
   /** The watches that have a frame to send, in order. So a busy watch cannot delay the others. */
   readonly #waiting = new Set<number>();
   #isOver = false;
 
-  constructor(answers: NodeAnswers, writer: StreamWriter, onEnd: () => void) {
-    this.#answers = answers;
+  constructor(handler: RequestHandler, writer: StreamWriter, onEnd: () => void) {
+    this.#handler = handler;
     this.#writer = writer;
     this.#onEnd = onEnd;
-    this.#clusterId = answers.clusterId;
+    this.#clusterId = handler.clusterId;
   }
 
   change({ ended, started }: StreamRequest, sender: Sender): boolean {
@@ -123,40 +123,40 @@ class WatchStream implements Watch {
       this.#fail(id, failure);
       this.resume();
     };
-    const onAnswer = (bytes: Uint8Array): void => {
-      if (this.#clusterId !== undefined && this.#clusterId !== this.#answers.clusterId) {
+    const onResult = (bytes: Uint8Array): void => {
+      if (this.#clusterId !== undefined && this.#clusterId !== this.#handler.clusterId) {
         this.close();
         return;
       }
       if (bytes.length > maxContentBytes) {
-        onEnd(encodeFailure(tooLarge("answer", bytes.length, maxContentBytes)));
+        onEnd(encodeFailure(tooLarge("response", bytes.length, maxContentBytes)));
         return;
       }
       const digest = digestOf(bytes);
-      const answer = digest === sentDigest ? unchanged : bytes;
+      const response = digest === sentDigest ? unchanged : bytes;
       sentDigest = digest;
-      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest, answer })));
+      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest, response })));
     };
     try {
       // Without the copy, a small watch would keep the whole request in memory.
       const request = decodeRequest({ kind: watchKind, content: new Uint8Array(content) });
       if (request.type !== "watch") return;
-      const answers = this.#answers;
+      const handler = this.#handler;
       const { caller, expectedClusterId } = sender;
-      answers.checkCluster(request, expectedClusterId);
-      const asked = { answers, request };
-      this.#watches.set(id, watchAs(caller, asked, { isReady, onAnswer, onEnd }));
+      handler.checkCluster(request, expectedClusterId);
+      const asked = { handler, request };
+      this.#watches.set(id, watchAs(caller, asked, { isReady, onResult, onEnd }));
     } catch (error) {
       this.#fail(id, encodeFailure(error));
     }
   }
 
   /** A failure counts as a watch until it is sent, which limits the number of unread failures. */
-  #fail(id: number, answer: Uint8Array): void {
+  #fail(id: number, response: Uint8Array): void {
     this.#remove(id);
     const resume = (): void => {
       this.#watches.delete(id);
-      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest: undefined, answer })));
+      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest: undefined, response })));
     };
     this.#watches.set(id, { resume, end: () => {} });
     this.#waiting.add(id);
@@ -177,7 +177,7 @@ function keyOf({ caller }: Sender, streamId: string): string {
   return JSON.stringify([caller.name, streamId]);
 }
 
-/** Leaves out index and term, which differ between nodes that have the same answer. */
+/** Leaves out index and term, which differ between nodes that have the same result. */
 function digestOf(result: Uint8Array): string {
   const reader = new Decoder(result);
   reader.byte();

@@ -89,11 +89,11 @@ export class InstanceProcess {
     return until({ what: `the end of ${this.host}`, withinMs: PATIENCE_MS }, () => this.#exit);
   }
 
-  async #ask<Type extends "status" | "counts">(question: Type): Promise<ReportOf<Type>> {
+  async #ask<Type extends "status" | "counts">(request: Type): Promise<ReportOf<Type>> {
     await this.#waitFor("started", 0);
     // If the process has ended, `next` reports that.
-    this.#child.send(question, () => {});
-    return this.next(question);
+    this.#child.send(request, () => {});
+    return this.next(request);
   }
 
   #waitFor<Type extends Report["type"]>(type: Type, position: number): Promise<ReportOf<Type>> {

@@ -66,7 +66,7 @@ process.on("SIGTERM", () => {
   isStopping = true;
   void node.close();
 });
-process.on("message", (question) => void answer(question).catch(reportFailure));
+process.on("message", (request) => void handle(request).catch(reportFailure));
 process.on("disconnect", () => process.exit(1));
 // The process must end by itself when the node has closed.
 process.channel?.unref();
@@ -103,8 +103,8 @@ async function work(): Promise<void> {
   }
 }
 
-async function answer(question: unknown): Promise<void> {
-  if (question === "counts") {
+async function handle(request: unknown): Promise<void> {
+  if (request === "counts") {
     report({ type: "counts", counts: await node.read.counter.counts(undefined, patience) });
     return;
   }

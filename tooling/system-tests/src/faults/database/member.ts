@@ -104,7 +104,7 @@ worker.addEventListener("message", (event) => {
   if ((event as MessageEvent).data === "done") ordersInFlight.shift()?.();
   else send({ type: "event", name: "stopped", text: "" });
 });
-process.on("message", (request: Request) => void answer(request));
+process.on("message", (request: Request) => void handle(request));
 process.on("disconnect", () => process.exit(1));
 
 const database = await openDatabase({
@@ -130,7 +130,7 @@ opened.resolve(database);
 // Node writes its compile cache when a process exits, but the test kills every member.
 flushCompileCache();
 
-async function answer({ number, method, argument }: Request): Promise<void> {
+async function handle({ number, method, argument }: Request): Promise<void> {
   try {
     send({ type: "reply", number, reply: { value: await methods[method](argument) } });
   } catch (error) {

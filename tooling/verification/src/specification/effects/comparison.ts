@@ -13,7 +13,7 @@ export const effects: Comparison<State> = {
     invariants: [
       "serialState",
       "atMostOnce",
-      "serialAnswers",
+      "serialResults",
       "noEffectIsTrue",
       "noDirtyRead",
       "equalReplicas",

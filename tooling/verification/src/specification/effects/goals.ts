@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual as isEqual } from "node:util";
 import type { Goals } from "../comparison.ts";
-import type { Answer, Attempt, Batch, Member, State, Step } from "./trace.ts";
+import type { Response, Attempt, Batch, Member, State, Step } from "./trace.ts";
 
 /** One step, as seen by the member that takes it. */
 type Change = {
@@ -33,7 +33,7 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
     held(is).some(
       ({ attempt, isDuplicate }) => isDuplicate && attempt.id === step.value.attempt.id,
     ),
-  "a duplicate acknowledges further answers": ({ is }) =>
+  "a duplicate acknowledges further results": ({ is }) =>
     is.proposed.some(
       ({ content }) =>
         content.tag === "Effects" &&
@@ -43,25 +43,25 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
         ),
     ),
   "a rejection is repeated": ({ is }) =>
-    is.released.some(({ outcome, isDuplicate }) => isDuplicate && outcome.tag === "Rejected"),
+    is.released.some(({ completion, isDuplicate }) => isDuplicate && completion.tag === "Rejected"),
   "a late duplicate is below the acknowledged number": ({ is }) =>
     is.released.some(
-      ({ attempt, outcome }) =>
-        outcome.tag === "Forgotten" && isAmong(attempt, is.committed.history),
+      ({ attempt, completion }) =>
+        completion.tag === "Forgotten" && isAmong(attempt, is.committed.history),
     ),
   "a held rejection is dropped": ({ was, is }) =>
     is.released.some(
-      ({ attempt, outcome }) =>
-        outcome.tag === "Dropped" &&
-        held(was).some((old) => old.attempt.id === attempt.id && old.outcome.tag === "Rejected"),
+      ({ attempt, completion }) =>
+        completion.tag === "Dropped" &&
+        held(was).some((old) => old.attempt.id === attempt.id && old.completion.tag === "Rejected"),
     ),
   "a command throws after a write": ({ is }) => hasReleased(is, "Failed"),
   "a command is unknown": ({ is }) => hasReleased(is, "UnknownCommand"),
   "an undo queues the calls of the open batch again": ({ was, is }) =>
     was.open.held.length > 0 && is.queue.length > 0,
-  "a batch is answered after an undo": (change) =>
+  "a batch gets a response after an undo": (change) =>
     isApplied(change) && !isOldestInFlight(change) && hasReleased(change.is, "Value"),
-  "a repeated answer becomes unknown after an undo": (change) =>
+  "a repeated result becomes unknown after an undo": (change) =>
     isApplied(change) && hasReleased(change.is, "Unknown"),
   "a barrier fails while calls wait for it": ({ step, was, is }) =>
     step.tag === "Fail" && was.queue.length > 0 && is.phase.tag === "NeedsBarrier",
@@ -69,7 +69,7 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
     step.tag === "Elect" && was.inFlight.length > 0,
   "a leader with pending writes steps down": ({ step, was }) =>
     step.tag === "StepDown" && was.inFlight.length > 0,
-  "a member restarts from a snapshot with answers": ({ step, is }) =>
+  "a member restarts from a snapshot with results": ({ step, is }) =>
     step.tag === "Restart" && is.committed.history.length > 0,
   "a member restarts without a snapshot": ({ step, was, is }) =>
     step.tag === "Restart" && is.committed.history.length < was.committed.history.length,
@@ -124,10 +124,10 @@ function pendingRuns({ inFlight, open }: Member): Attempt[] {
   return [...inFlight, open].flatMap(({ effects }) => effects.map(({ attempt }) => attempt));
 }
 
-function held({ awaited, open }: Member): Answer[] {
+function held({ awaited, open }: Member): Response[] {
   return [...awaited, open].flatMap((batch) => batch.held);
 }
 
-function hasReleased({ released }: Member, tag: Answer["outcome"]["tag"]): boolean {
-  return released.some(({ outcome }) => outcome.tag === tag);
+function hasReleased({ released }: Member, tag: Response["completion"]["tag"]): boolean {
+  return released.some(({ completion }) => completion.tag === tag);
 }

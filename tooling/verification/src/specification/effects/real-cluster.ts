@@ -37,7 +37,7 @@ class RealCluster implements System<State> {
     await this.#clock.run(0);
     // The iterator also yields the batch that the leader proposes after its barrier.
     for (const [name, entry] of this.#proposals) {
-      for (const opened of decodeProposal(entry).batch?.answers.opened ?? []) {
+      for (const opened of decodeProposal(entry).batch?.results.opened ?? []) {
         this.#sessions.set(required(SESSIONS[opened.session - 1], "session"), opened);
       }
       this.#commit(name);

@@ -1,5 +1,5 @@
 // The real call layer with the real engine for tables, and the application of the specification.
-// The member records its proposals and answers. It has no Raft: real-cluster.ts decides on each
+// The member records its proposals and results. It has no Raft: real-cluster.ts decides on each
 // proposal.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
@@ -10,9 +10,14 @@ import {
 } from "@quorate/node/test/support/call-layer.ts";
 import { seededRandom } from "@quorate/node/test/support/seeded-random.ts";
 import { defineState, rejection, table } from "@quorate/state";
-import { decodeOutcome, type Request, resolveLimits, TableEngine } from "@quorate/state/internal";
+import {
+  decodeCompletion,
+  type Request,
+  resolveLimits,
+  TableEngine,
+} from "@quorate/state/internal";
 import { describeName, KEYS, SESSIONS } from "./trace.ts";
-import type { MemberView, OutcomeView, ProposalView } from "./view.ts";
+import type { MemberView, CompletionView, ProposalView } from "./view.ts";
 
 const app = defineState({
   tables: { counters: table<number>("counters") },
@@ -37,7 +42,7 @@ const app = defineState({
 });
 
 /** The specification's names for the codes of rejections. */
-const outcomesByCode: Readonly<Record<string, string>> = {
+const completionsByCode: Readonly<Record<string, string>> = {
   EMPTY: "Rejected",
   QUORATE_COMMAND_FAILED: "Failed",
   QUORATE_NOT_DEFINED: "UnknownCommand",
@@ -53,7 +58,7 @@ export class RealMember {
   readonly awaited = new Map<string, PromiseWithResolvers<void>>();
   readonly #tables: TableEngine;
   #proposed: ProposalView[] = [];
-  #released: (readonly [number, OutcomeView])[] = [];
+  #released: (readonly [number, CompletionView])[] = [];
 
   /** The member adds its proposals to `proposals`, by name. */
   constructor(clock: Clock, proposals: Map<string, Uint8Array>) {
@@ -79,18 +84,18 @@ export class RealMember {
     });
   }
 
-  /** Submits an attempt, whose answer appears in a later view. */
+  /** Submits an attempt, whose result appears in a later view. */
   submit(id: number, request: Request): void {
     this.layer.submit({
       request,
       isCancelled: false,
-      onResult: ({ outcome }) => this.#released.push([id, outcomeView(outcome)]),
+      onResult: ({ completion }) => this.#released.push([id, completionView(completion)]),
       onFailure: ({ outcome }) =>
         this.#released.push([id, outcome === "none" ? "Dropped" : "Unknown"]),
     });
   }
 
-  /** Forgets the proposals and answers of the previous step. */
+  /** Forgets the proposals and results of the previous step. */
   beginStep(): void {
     this.#proposed = [];
     this.#released = [];
@@ -122,23 +127,24 @@ export class RealMember {
   }
 }
 
-function batchView({ predecessor, answers }: LoggedBatch): NonNullable<ProposalView["batch"]> {
-  const outcomes: Record<string, OutcomeView> = {};
+function batchView({ predecessor, results }: LoggedBatch): NonNullable<ProposalView["batch"]> {
+  const completions: Record<string, CompletionView> = {};
   const acknowledged: Record<string, number> = {};
   for (const [position, session] of SESSIONS.entries()) {
-    const use = answers.used.get(position + 1);
+    const use = results.used.get(position + 1);
     acknowledged[session] = use?.acknowledgedBelow ?? 1;
-    for (const [number, { outcome }] of use?.answers ?? []) {
-      outcomes[`${session}${number}`] = outcome === undefined ? "Started" : outcomeView(outcome);
+    for (const [number, { completion }] of use?.results ?? []) {
+      completions[`${session}${number}`] =
+        completion === undefined ? "Started" : completionView(completion);
     }
   }
-  return { predecessor: describeName(predecessor), outcomes, acknowledged };
+  return { predecessor: describeName(predecessor), completions, acknowledged };
 }
 
-function outcomeView(bytes: Uint8Array): OutcomeView {
-  const outcome = decodeOutcome(bytes);
-  if (outcome.type === "answered") return Number(outcome.answer);
-  return outcomesByCode[outcome.code] ?? outcome.code;
+function completionView(bytes: Uint8Array): CompletionView {
+  const completion = decodeCompletion(bytes);
+  if (completion.type === "ok") return Number(completion.value);
+  return completionsByCode[completion.code] ?? completion.code;
 }
 
 function raise(error: unknown): never {

@@ -3,7 +3,7 @@
 type Variant<Tag extends string, Value = unknown> = { readonly tag: Tag; readonly value: Value };
 
 export type Command = Variant<"Add" | "Take" | "Throw", string> | Variant<"Missing">;
-export type Outcome =
+export type Completion =
   | Variant<"Value", number>
   | Variant<"Rejected" | "Failed" | "UnknownCommand" | "Dropped" | "Forgotten" | "Unknown">;
 
@@ -13,13 +13,13 @@ export type Name = { readonly term: number; readonly counter: number };
 
 type Effect = {
   readonly attempt: Attempt;
-  readonly outcome: Outcome;
+  readonly completion: Completion;
   readonly writes: ReadonlyMap<string, number>;
 };
 
-export type Answer = {
+export type Response = {
   readonly attempt: Attempt;
-  readonly outcome: Outcome;
+  readonly completion: Completion;
   readonly isDuplicate: boolean;
 };
 
@@ -46,10 +46,10 @@ export type Member = {
   readonly applied: number;
   readonly phase: Variant<"Follower" | "NeedsBarrier" | "AwaitsBarrier" | "Running">;
   readonly queue: readonly Attempt[];
-  readonly open: { readonly effects: readonly Effect[]; readonly held: readonly Answer[] };
+  readonly open: { readonly effects: readonly Effect[]; readonly held: readonly Response[] };
   readonly inFlight: readonly Batch[];
-  readonly awaited: readonly { readonly name: Name; readonly held: readonly Answer[] }[];
-  readonly released: readonly Answer[];
+  readonly awaited: readonly { readonly name: Name; readonly held: readonly Response[] }[];
+  readonly released: readonly Response[];
   readonly proposed: readonly Proposal[];
 };
 

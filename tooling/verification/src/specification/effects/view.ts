@@ -1,10 +1,10 @@
 // The facts about a member that are compared after every step, and their values in the
 // specification. real-member.ts reads the same facts from the code.
 
-import { describeName, type Member, type Outcome, type Proposal, type State } from "./trace.ts";
+import { describeName, type Member, type Completion, type Proposal, type State } from "./trace.ts";
 
-/** A command's answer, or the name of another `Outcome` of the specification. */
-export type OutcomeView = number | string;
+/** A command's result, or the name of another `Completion` of the specification. */
+export type CompletionView = number | string;
 
 export type ProposalView = {
   readonly name: string;
@@ -12,7 +12,7 @@ export type ProposalView = {
   readonly batch?: {
     readonly predecessor: string;
     /** By session and number, as in "p3". */
-    readonly outcomes: Record<string, OutcomeView>;
+    readonly completions: Record<string, CompletionView>;
     readonly acknowledged: Record<string, number>;
   };
 };
@@ -24,8 +24,8 @@ export type MemberView = {
   readonly lastBatch: string;
   /** The proposals of the last step. */
   readonly proposed: readonly ProposalView[];
-  /** The answers of the last step, each with the id of its attempt, in the order of the ids. */
-  readonly released: readonly (readonly [attempt: number, outcome: OutcomeView])[];
+  /** The responses of the last step, each with the id of its attempt, in the order of the ids. */
+  readonly released: readonly (readonly [attempt: number, completion: CompletionView])[];
 };
 
 export function expectedView({ cluster }: State): Record<string, MemberView> {
@@ -33,31 +33,33 @@ export function expectedView({ cluster }: State): Record<string, MemberView> {
 }
 
 function memberView({ committed, proposed, released }: Member): MemberView {
-  const answers = released.map(({ attempt, outcome }) => [attempt.id, viewOf(outcome)] as const);
+  const responses = released.map(
+    ({ attempt, completion }) => [attempt.id, viewOf(completion)] as const,
+  );
   return {
     values: Object.fromEntries(committed.values),
     revision: committed.revision,
     lastBatch: describeName(committed.lastBatch),
     proposed: proposed.map(proposalView),
-    released: answers.toSorted(([one], [other]) => one - other),
+    released: responses.toSorted(([one], [other]) => one - other),
   };
 }
 
 function proposalView({ name, content }: Proposal): ProposalView {
   if (content.tag === "Barrier") return { name: describeName(name) };
   const { predecessor, effects, acknowledged } = content.value;
-  const outcomes: Record<string, OutcomeView> = {};
-  for (const { attempt, outcome } of effects) {
-    outcomes[`${attempt.call.session}${attempt.call.number}`] = viewOf(outcome);
+  const completions: Record<string, CompletionView> = {};
+  for (const { attempt, completion } of effects) {
+    completions[`${attempt.call.session}${attempt.call.number}`] = viewOf(completion);
   }
   const batch = {
     predecessor: describeName(predecessor),
-    outcomes,
+    completions,
     acknowledged: Object.fromEntries(acknowledged),
   };
   return { name: describeName(name), batch };
 }
 
-function viewOf(outcome: Outcome): OutcomeView {
-  return outcome.tag === "Value" ? outcome.value : outcome.tag;
+function viewOf(completion: Completion): CompletionView {
+  return completion.tag === "Value" ? completion.value : completion.tag;
 }

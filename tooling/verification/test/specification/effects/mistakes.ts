@@ -3,9 +3,9 @@ import type { Mistake } from "../../../src/specification/planted.ts";
 
 const CALLS = "packages/node/src/calls";
 const ENGINE = "packages/state/src/engine";
-const ANSWER_AT_ONCE = `{
-  submission.onResult({ index: 1, term: 1, outcome, replayed: false });
-  return "answered";
+const RESPOND_AT_ONCE = `{
+  submission.onResult({ index: 1, term: 1, completion, replayed: false });
+  return "responded";
 }`;
 
 export const mistakesInCode: Readonly<Record<string, Mistake>> = {
@@ -20,7 +20,7 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
     wrong: `phase.proposer.close();
       this.#counter = this.#dependencies.committed.lastBatch.counter + 1;`,
   },
-  "a skipped batch is answered": {
+  "a skipped batch gets a response": {
     file: `${CALLS}/call-layer.ts`,
     correct: "if (!isAccepted) return undefined;",
     wrong: "if (!isAccepted) return this.#callers.resolve(batch.name, place);",
@@ -28,28 +28,28 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
   "a rejection is not held": {
     file: `${CALLS}/leader/pipeline.ts`,
     correct: "!dependsOnRelease);",
-    wrong: `!dependsOnRelease); this.mustSeal = true; if (outcome[0] === 1) ${ANSWER_AT_ONCE}`,
+    wrong: `!dependsOnRelease); this.mustSeal = true; if (completion[0] === 1) ${RESPOND_AT_ONCE}`,
   },
-  "pending answers are not looked up": {
+  "pending results are not looked up": {
     file: `${CALLS}/leader/deduplicator.ts`,
-    correct: "answer ??= use.answers.get(sequence);",
+    correct: "result ??= use.results.get(sequence);",
     wrong: "",
   },
   "the duplicate of a pending call is not held": {
     file: `${CALLS}/leader/pipeline.ts`,
-    correct: "return this.#hold(submission, outcome, answer);",
-    wrong: `if (answer.index === 0) ${ANSWER_AT_ONCE}
-      return this.#hold(submission, outcome, answer);`,
+    correct: "return this.#hold(submission, completion, result);",
+    wrong: `if (result.index === 0) ${RESPOND_AT_ONCE}
+      return this.#hold(submission, completion, result);`,
   },
   "a rejection is not recorded": {
     file: `${CALLS}/leader/pipeline.ts`,
-    correct: "this.#save(request, { requestHash, outcome, index",
-    wrong: "if (outcome[0] === 0) this.#save(request, { requestHash, outcome, index",
+    correct: "this.#save(request, { requestHash, completion, index",
+    wrong: "if (completion[0] === 0) this.#save(request, { requestHash, completion, index",
   },
   "an unknown command is not recorded": {
     file: `${CALLS}/leader/pipeline.ts`,
-    correct: "if (requestId !== undefined) this.deduplicator.saveById(requestId, answer);",
-    wrong: "if (isFinal) this.deduplicator.saveById(requestId, answer);",
+    correct: "if (requestId !== undefined) this.deduplicator.saveById(requestId, result);",
+    wrong: "if (isFinal) this.deduplicator.saveById(requestId, result);",
   },
   "an acknowledged number runs again": {
     file: `${CALLS}/leader/deduplicator.ts`,
@@ -111,22 +111,22 @@ export const mistakesInSpecification: Readonly<Record<string, MistakeInSpecifica
     violates: "serialState",
     scenario: "lateBatch",
   },
-  "a skipped batch is answered": {
+  "a skipped batch gets a response": {
     file: "leader.qnt",
-    correct: "answer => { ...answer, outcome: Dropped }",
-    wrong: "answer => answer",
-    violates: "serialAnswers",
+    correct: "response => { ...response, completion: Dropped }",
+    wrong: "response => response",
+    violates: "serialResults",
     scenario: "lostPredecessor",
   },
   "a rejection is not held": {
     file: "leader.qnt",
-    correct: "{ ...m, open: { ...m.open, held: m.open.held.append(answer) } }",
-    wrong: `{ ...m, open: { ...m.open, held: m.open.held.append(answer) },
-      released: if (answer.outcome == Rejected) [answer] else [] }`,
+    correct: "{ ...m, open: { ...m.open, held: m.open.held.append(response) } }",
+    wrong: `{ ...m, open: { ...m.open, held: m.open.held.append(response) },
+      released: if (response.completion == Rejected) [response] else [] }`,
     violates: "noEffectIsTrue",
     scenario: "lostRejection",
   },
-  "pending answers are not looked up": {
+  "pending results are not looked up": {
     file: "leader.qnt",
     correct: "val earlier = state.effectsOf(call)",
     wrong: "val earlier = m.committed.effectsOf(call)",
@@ -136,7 +136,7 @@ export const mistakesInSpecification: Readonly<Record<string, MistakeInSpecifica
   "a rejection is not recorded": {
     file: "replica.qnt",
     correct: "state.kept.union(Set(effect))",
-    wrong: "state.kept.union(Set(effect)).filter(e => e.outcome != Rejected)",
+    wrong: "state.kept.union(Set(effect)).filter(e => e.completion != Rejected)",
     violates: "noEffectIsTrue",
     scenario: "rejectedDuplicate",
   },

@@ -89,7 +89,7 @@ const mistakes = [
   },
   {
     property: "readsAreLinearizable",
-    name: "a request is answered before the leader's first commit",
+    name: "a request gets a response before the leader's first commit",
     story: "reads during a transfer",
     file: "reads.qnt",
     correct: "s.hasReadIndex() and s.isConfirmedByRequest(m)",

@@ -4,11 +4,11 @@
   mutants:
     - 'const committed = ⟦request.type === "call" → true⟧ ? layer.committedResult(request) : undefined;'
 - reason: >-
-    An answered result has no `message`, so the second condition holds for it too. The first narrows
-    the type.
+    A successful result has no `message`, so the second condition holds for it too. The first
+    narrows the type.
   mutants:
-    - 'if (⟦result.type === "answered" → false⟧ || result.message === undefined) {'
-    - 'if (result.type === ⟦"answered" → ""⟧ || result.message === undefined) {'
+    - 'if (⟦result.type === "ok" → false⟧ || result.message === undefined) {'
+    - 'if (result.type === ⟦"ok" → ""⟧ || result.message === undefined) {'
 - reason: >-
     A call without a session and without an error is waiting for an opening: `#requestOf` has
     started one, and `#onOpened` sends or rejects all such calls when it clears `#opening`.
@@ -20,7 +20,7 @@
   mutants:
     - 'if (this.#calls.size === 1) this.#opening?.reject(aborted(undefined, ⟦"none" → ""⟧));'
 - reason: >-
-    The opening, `answerOf` and the constructor of `CallerSession` fail only with a `QuorateError`,
+    The opening, `unwrap` and the constructor of `CallerSession` fail only with a `QuorateError`,
     which `failureOf` returns unchanged.
   mutants:
     - '(error: unknown) => this.#onOpened(failureOf(error, ⟦"QUORATE_INTERNAL" → ""⟧)),'

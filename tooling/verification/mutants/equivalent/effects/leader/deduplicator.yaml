@@ -5,8 +5,8 @@
 - reason: >-
     `lookUp` gets this far only if `#lookUpId` has just found the same session.
   mutants:
-    - "const answers = ⟦this.#findSession(requestId)?.answers → this.#findSession(requestId).answers⟧.entries() ?? [];"
-    - 'const answers = this.#findSession(requestId)?.answers.entries() ?? ⟦[] → ["Stryker was here"]⟧;'
+    - "const results = ⟦this.#findSession(requestId)?.results → this.#findSession(requestId).results⟧.entries() ?? [];"
+    - 'const results = this.#findSession(requestId)?.results.entries() ?? ⟦[] → ["Stryker was here"]⟧;'
 - reason: >-
     Beyond the end of `known`, the further step adds a difference only if `given` is longer. Then
     the lengths already differ.

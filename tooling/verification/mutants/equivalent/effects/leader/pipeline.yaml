@@ -9,7 +9,7 @@
     - 'if (⟦request.type !== "call" → false⟧) return false;'
     - 'if (request.type !== "call") return ⟦false → true⟧;'
 - reason: >-
-    `isByKey` is true only for an answer that was found under the key of this request, so it has
+    `isByKey` is true only for a result that was found under the key of this request, so it has
     one.
   mutants:
     - "if (isByKey && requestId !== undefined && ⟦key !== undefined → true⟧) {"

@@ -1,16 +1,16 @@
-// The sessions and the committed answers, by sequence number and by idempotency key. This is the
+// The sessions and the committed results, by sequence number and by idempotency key. This is the
 // servers' half of "each call takes effect once" (thesis 6.3): a duplicate call gets its first
-// answer from here.
+// result from here.
 //
-// The cache is replicated state. An answer leaves it only when its caller acknowledges it, its
-// session ends, or its key expires. leader/deduplicator.ts adds the answers of pending effect
+// The cache is replicated state. A result leaves it only when its caller acknowledges it, its
+// session ends, or its key expires. leader/deduplicator.ts adds the results of pending effect
 // batches.
 
 import { RecentMap } from "@quorate/contracts/internal";
 import type { OpenedSession, Place } from "@quorate/state/internal";
 import {
   type CacheChanges,
-  type CachedAnswer,
+  type CachedResult,
   type SessionUse,
   sizeOf,
 } from "../format/cache-changes.ts";
@@ -20,20 +20,20 @@ export type Session = {
   readonly opened: OpenedSession;
   /** The `elapsedMs` of the last batch with a request of the session. */
   usedAtMs: number;
-  /** The caller has received the answers to all lower sequence numbers. They are discarded. */
+  /** The caller has received the results of all lower sequence numbers. They are discarded. */
   acknowledgedBelow: number;
   /** By sequence number. */
-  readonly answers: RecentMap<CachedAnswer>;
+  readonly results: RecentMap<CachedResult>;
 };
 
-export type AnswersSize = {
+export type ResultsSize = {
   readonly sessions: number;
   readonly idempotencyKeys: number;
-  /** The memory of the cached answers, which `maxAnswerBytes` limits. */
-  readonly answerBytes: number;
+  /** The memory of the cached results, which `maxResultBytes` limits. */
+  readonly resultBytes: number;
 };
 
-export class AnswerCache {
+export class ResultCache {
   readonly keys: KeyCache = new KeyCache();
   /** The number of the session that was opened last. */
   lastSession = 0;
@@ -48,36 +48,36 @@ export class AnswerCache {
     return this.#sessionBytes + this.keys.sizeBytes;
   }
 
-  get size(): AnswersSize {
+  get size(): ResultsSize {
     return {
       sessions: this.#sessions.size,
       idempotencyKeys: this.keys.size,
-      answerBytes: this.sizeBytes,
+      resultBytes: this.sizeBytes,
     };
   }
 
-  /** Applies the changes of a batch, and records the batch's index and term in its answers. */
+  /** Applies the changes of a batch, and records the batch's index and term in its results. */
   commit(changes: CacheChanges, place: Place, elapsedMs: number): void {
     for (const opened of changes.opened) this.open(opened, elapsedMs);
     for (const [id, use] of changes.used) {
-      for (const answer of use.answers.values()) setPlace(answer, place);
+      for (const result of use.results.values()) setPlace(result, place);
       const session = this.#sessions.get(id);
       if (session !== undefined) this.#use(session, use, elapsedMs);
     }
-    // A call that was answered by its key had its effect in an earlier batch. Later duplicates must
+    // A call that was found by its key had its effect in an earlier batch. Later duplicates must
     // report the index of that batch.
     for (const { session, sequence, key } of changes.duplicates) {
-      const answer = changes.used.get(session)?.answers.get(sequence);
+      const result = changes.used.get(session)?.results.get(sequence);
       const first = this.keys.get(key);
-      if (answer !== undefined && first !== undefined) setPlace(answer, first);
+      if (result !== undefined && first !== undefined) setPlace(result, first);
     }
     for (const id of changes.ended) this.end(id);
     const windowMs = changes.keyWindowMs;
-    for (const [key, answer] of changes.keys) {
-      setPlace(answer, place);
+    for (const [key, result] of changes.keys) {
+      setPlace(result, place);
       this.keys.add({
         key,
-        answer,
+        result,
         windowMs,
         keptUntilMs: elapsedMs + windowMs,
         isReplaced: false,
@@ -91,30 +91,30 @@ export class AnswerCache {
       opened,
       usedAtMs,
       acknowledgedBelow: 1,
-      answers: new RecentMap<CachedAnswer>(),
+      results: new RecentMap<CachedResult>(),
     };
     this.#sessions.set(opened.session, session);
     this.lastSession = Math.max(this.lastSession, opened.session);
     return session;
   }
 
-  save(session: Session, sequence: number, answer: CachedAnswer): void {
+  save(session: Session, sequence: number, result: CachedResult): void {
     this.#discard(session, sequence);
-    session.answers.set(sequence, answer);
-    this.#sessionBytes += sizeOf(answer);
+    session.results.set(sequence, result);
+    this.#sessionBytes += sizeOf(result);
   }
 
   end(id: number): void {
-    const answers = this.#sessions.get(id)?.answers.values() ?? [];
-    for (const answer of answers) this.#sessionBytes -= sizeOf(answer);
+    const results = this.#sessions.get(id)?.results.values() ?? [];
+    for (const result of results) this.#sessionBytes -= sizeOf(result);
     this.#sessions.delete(id);
   }
 
   #use(session: Session, use: SessionUse, elapsedMs: number): void {
     session.usedAtMs = elapsedMs;
     this.#acknowledge(session, use.acknowledgedBelow);
-    for (const [sequence, answer] of use.answers) {
-      if (sequence >= session.acknowledgedBelow) this.save(session, sequence, answer);
+    for (const [sequence, result] of use.results) {
+      if (sequence >= session.acknowledgedBelow) this.save(session, sequence, result);
     }
   }
 
@@ -124,7 +124,7 @@ export class AnswerCache {
     session.acknowledgedBelow = below;
     // `below` comes from the caller and can be huge. A loop up to it could take hours.
     if (below - from > session.opened.maxInFlight) {
-      for (const [sequence] of session.answers.entries()) {
+      for (const [sequence] of session.results.entries()) {
         if (sequence < below) this.#discard(session, sequence);
       }
       return;
@@ -132,15 +132,15 @@ export class AnswerCache {
     for (let sequence = from; sequence < below; sequence += 1) this.#discard(session, sequence);
   }
 
-  #discard({ answers }: Session, sequence: number): void {
-    const answer = answers.get(sequence);
-    if (answer === undefined) return;
-    answers.delete(sequence);
-    this.#sessionBytes -= sizeOf(answer);
+  #discard({ results }: Session, sequence: number): void {
+    const result = results.get(sequence);
+    if (result === undefined) return;
+    results.delete(sequence);
+    this.#sessionBytes -= sizeOf(result);
   }
 }
 
-function setPlace(answer: CachedAnswer, { index, term }: Place): void {
-  answer.index = index;
-  answer.term = term;
+function setPlace(result: CachedResult, { index, term }: Place): void {
+  result.index = index;
+  result.term = term;
 }

@@ -3,7 +3,7 @@
 import { clusterIdHeader } from "@quorate/client/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
-import type { AnswerDetails, ServiceEnv } from "../context.ts";
+import type { ResponseDetails, ServiceEnv } from "../context.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
 
@@ -13,8 +13,8 @@ type ResponseParts = {
   readonly text: string;
 };
 
-type AnswerOptions = {
-  readonly details: AnswerDetails;
+type ResponseOptions = {
+  readonly details: ResponseDetails;
   readonly status?: ContentfulStatusCode;
   readonly headers?: HeaderValues;
 };
@@ -33,10 +33,10 @@ export const eventStreamHeaders: HeaderValues = {
   ...streamHeaders,
 };
 
-export function jsonAnswer(
+export function jsonResponse(
   c: Context,
   body: object,
-  { details, status = 200, headers: ownHeaders }: AnswerOptions,
+  { details, status = 200, headers: ownHeaders }: ResponseOptions,
 ): Response {
   const headers = headersOf(details);
   headers["content-type"] = "application/json";
@@ -44,8 +44,8 @@ export function jsonAnswer(
   return textResponse(c, { status, headers, text: JSON.stringify(body) });
 }
 
-/** Returns the headers that every answer of the state has. */
-export function headersOf(details: AnswerDetails): Record<string, string> {
+/** Returns the headers that every response of the state has. */
+export function headersOf(details: ResponseDetails): Record<string, string> {
   const { clusterId, position, consistency, ageMs } = details;
   const headers: Record<string, string> = {
     "raft-index": String(position.index),

@@ -1,6 +1,6 @@
-// The question with which a member asks a peer for intact copies of pages.
+// The request with which a member asks a peer for intact copies of pages.
 //
-//   question   type · page numbers (4 bytes each)
+//   request    type · page numbers (4 bytes each)
 //   response   the records of page-stream.ts, for those pages that the peer has intact
 
 import { concatBytes } from "@quorate/contracts/internal";
@@ -16,7 +16,7 @@ const NUMBER_BYTES = 4;
 const TIMEOUT_MS = 2000;
 
 /** Returns the most pages whose records fit one message. */
-export function pagesPerQuestion(node: DatabaseNode): number {
+export function pagesPerRequest(node: DatabaseNode): number {
   const fitting = Math.floor(node.raft.limits.maxCommandBytes / RECORD_BYTES);
   return Math.max(1, Math.min(MAX_PAGES, fitting));
 }
@@ -27,12 +27,12 @@ export async function askForPages(
   peer: string,
   pageNumbers: readonly number[],
 ): Promise<PageRecord[] | undefined> {
-  const question = Buffer.alloc(1 + NUMBER_BYTES * pageNumbers.length);
-  question.writeUInt8(callTypes.databasePages);
+  const request = Buffer.alloc(1 + NUMBER_BYTES * pageNumbers.length);
+  request.writeUInt8(callTypes.databasePages);
   for (const [at, pageNumber] of pageNumbers.entries()) {
-    question.writeUInt32LE(pageNumber, 1 + NUMBER_BYTES * at);
+    request.writeUInt32LE(pageNumber, 1 + NUMBER_BYTES * at);
   }
-  const asked = node.raft.peerCalls.call(peer, question, { timeoutMs: TIMEOUT_MS });
+  const asked = node.raft.peerCalls.call(peer, request, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return undefined;
   const length = Math.floor(response.length / RECORD_BYTES);
@@ -43,8 +43,8 @@ export async function askForPages(
 }
 
 /** Returns this member's response. A page that it finds corrupted begins its own repair. */
-export function answerWithPages(corruption: Corruption, question: Uint8Array): Uint8Array {
-  const numbers = Buffer.from(question.subarray(1, 1 + NUMBER_BYTES * MAX_PAGES));
+export function servePages(corruption: Corruption, request: Uint8Array): Uint8Array {
+  const numbers = Buffer.from(request.subarray(1, 1 + NUMBER_BYTES * MAX_PAGES));
   const records: Uint8Array[] = [];
   for (let at = 0; at + NUMBER_BYTES <= numbers.length; at += NUMBER_BYTES) {
     const pageNumber = numbers.readUInt32LE(at);

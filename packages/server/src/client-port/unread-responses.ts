@@ -1,15 +1,15 @@
-// Limits the answers that clients have not read yet, over all connections of a port. A client that
-// does not read loses its connection before the node runs out of memory.
+// Limits the responses that clients have not read yet, over all connections of a port. A client
+// that does not read loses its connection before the node runs out of memory.
 
 import type { ClientLimits } from "./limits.ts";
 
-/** A connection whose client reads more slowly than it is answered. */
+/** A connection whose client reads more slowly than the node responds. */
 export type SlowReader = { unreadBytes(): number; destroy(): void };
 
 type Progress = { readonly unreadBytes: number; readonly atMs: number };
 
 /** The slow readers of one port, in the order in which they fell behind. */
-export class UnreadAnswers {
+export class UnreadResponses {
   readonly #limits: ClientLimits;
   readonly #readers = new Map<SlowReader, Progress>();
 
@@ -18,7 +18,7 @@ export class UnreadAnswers {
   }
 
   /**
-   * Records that a connection has unread answers, and closes connections if a limit is exceeded.
+   * Records that a connection has unread responses, and closes connections if a limit is exceeded.
    */
   add(reader: SlowReader, nowMs: number): void {
     if (!this.#readers.has(reader)) {

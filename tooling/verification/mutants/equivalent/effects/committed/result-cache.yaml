@@ -3,8 +3,8 @@
   mutants:
     - "if (⟦below <= from → below < from⟧) return;"
 - reason: >-
-    The scan of all answers is correct for every distance, and discards the same answers as the
-    loop, because no answer below `from` is saved. The loop is only faster, and each of these
+    The scan of all results is correct for every distance, and discards the same results as the
+    loop, because no result below `from` is saved. The loop is only faster, and each of these
     conditions still chooses the scan for a huge distance.
   mutants:
     - "if (⟦below - from > session.opened.maxInFlight → true⟧) {"

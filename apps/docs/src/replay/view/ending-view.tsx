@@ -5,10 +5,10 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { PageProps } from "../playground.ts";
-import type { Outcome } from "../run/report.ts";
+import type { Ending } from "../run/report.ts";
 import { milliseconds } from "./milliseconds.ts";
 
-export function OutcomeView({ playground }: PageProps): JSX.Element {
+export function EndingView({ playground }: PageProps): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
   const phase = playground.phase.value;
   // The form that starts a run is at the end of the page. Move the view and the focus up to the
@@ -19,7 +19,7 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
   return (
     <div role="status" class="status" tabIndex={-1} ref={place}>
       {phase.type === "running" && (
-        <div class="outcome">
+        <div class="ending">
           <h2>Running</h2>
           <p>
             {milliseconds(phase.atMs)} of virtual time so far.{" "}
@@ -28,13 +28,13 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
         </div>
       )}
       {phase.type === "rejected" && (
-        <div class="outcome broken">
+        <div class="ending broken">
           <Verdict sign="!" title="This cannot be run" text={phase.message} />
         </div>
       )}
       {phase.type === "finished" && (
-        <div class={`outcome ${phase.run.outcome.type}`}>
-          {verdictOf(phase.run.outcome)}
+        <div class={`ending ${phase.run.ending.type}`}>
+          {verdictOf(phase.run.ending)}
           <p class="note">
             Seed {phase.run.settings.seed}. This page always runs the state machine{" "}
             <code>registers()</code>. To reproduce a failure of another state machine, run the test
@@ -47,15 +47,15 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
   );
 }
 
-function verdictOf(outcome: Outcome): JSX.Element {
-  if (outcome.type === "broken") {
-    const text = `After ${milliseconds(outcome.atMs)}: ${outcome.finding}`;
-    return <Verdict sign="✗" title={`${outcome.property} does not hold`} text={text} />;
+function verdictOf(ending: Ending): JSX.Element {
+  if (ending.type === "broken") {
+    const text = `After ${milliseconds(ending.atMs)}: ${ending.finding}`;
+    return <Verdict sign="✗" title={`${ending.property} does not hold`} text={text} />;
   }
-  const { committed, simulatedMs, recoveryMs, operations, traceHash } = outcome;
+  const { committed, simulatedMs, recoveryMs, operations, traceHash } = ending;
   const text = [
     `${committed} entries committed in ${milliseconds(simulatedMs)}; `,
-    `${operations.ok} of ${operations.invoked} operations answered, `,
+    `${operations.ok} of ${operations.invoked} operations completed, `,
     `${operations.unknown} with unknown outcome; `,
     `recovered ${milliseconds(recoveryMs)} after the last fault. Trace `,
     <code key="trace">{traceHash}</code>,

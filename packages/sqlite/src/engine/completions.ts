@@ -1,16 +1,16 @@
-// The outcome of a request as the call layer carries it: an answer, or an error as a rejection.
+// The completion of a request as the call layer carries it: a result, or an error as a rejection.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "@quorate/state";
-import { type CallOutcome, encodeOutcome, rejectedOutcome } from "@quorate/state/internal";
+import { type Completion, encodeCompletion, rejectedWith } from "@quorate/state/internal";
 
 type Fields = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
 
 /** SQLite quotes values of any size in its errors. The log and every member's memory get them. */
 const MAX_MESSAGE_LENGTH = 4096;
 
-export function answered(answer: Data | undefined): Uint8Array {
-  return encodeOutcome({ type: "answered", answer });
+export function ok(value: Data | undefined): Uint8Array {
+  return encodeCompletion({ type: "ok", value });
 }
 
 export function failed({ code, message, hint, outcome, details }: QuorateError): Uint8Array {
@@ -21,7 +21,7 @@ export function failed({ code, message, hint, outcome, details }: QuorateError):
     outcome,
     details: Object.fromEntries(scalars) as Fields["details"],
   };
-  return encodeOutcome(rejectedOutcome(code, shortened(message), fields));
+  return encodeCompletion(rejectedWith(code, shortened(message), fields));
 }
 
 function shortened(message: string): string {
@@ -29,11 +29,11 @@ function shortened(message: string): string {
   return `${message.slice(0, MAX_MESSAGE_LENGTH).toWellFormed()}…`;
 }
 
-/** Returns the answer, or throws the error that `failed` has encoded. */
-export function answerOf(outcome: CallOutcome): unknown {
-  if (outcome.type === "answered") return outcome.answer;
-  const { code, message = code } = outcome;
+/** Returns the result, or throws the error that `failed` has encoded. */
+export function unwrap(completion: Completion): unknown {
+  if (completion.type === "ok") return completion.value;
+  const { code, message = code } = completion;
   // A rejection by the call layer has other facts, and gets the hint of its code.
-  const fields: Partial<Fields> = Object(outcome.details);
+  const fields: Partial<Fields> = Object(completion.details);
   throw new QuorateError({ ...fields, code, message });
 }

@@ -1,5 +1,5 @@
 // Passes the decoded requests of `@quorate/client` to the node, and encodes the results. The client
-// port and the HTTP port both use it. Every request gets exactly one answer, except that a watch
+// port and the HTTP port both use it. Every request gets exactly one response, except that a watch
 // gets any number.
 
 import type { ClientRequest } from "@quorate/client/internal";
@@ -32,20 +32,20 @@ export type ServedNode = Pick<
   "id" | "cluster" | "addresses" | "runRequest" | "raft" | "machine"
 >;
 
-/** Requests with one answer. */
+/** Requests with one response. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
-type AnswerOptions = {
+type HandleOptions = {
   readonly audit?: Audit | undefined;
   /** Returns true once the client no longer waits. Its queued command is dropped then. */
   readonly hasLeft?: (() => boolean) | undefined;
 };
 
-/** The client's end of a watch, where answers and failures are bytes. */
+/** The client's end of a watch, where responses and failures are bytes. */
 export type Watcher = Pick<WatchCallbacks, "isReady"> &
-  Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
+  Record<"onResult" | "onEnd", (bytes: Uint8Array) => void>;
 
 /**
  * Returns the address at which clients reach a member: `HOST:PORT` and, over HTTP, a path.
@@ -53,7 +53,7 @@ export type Watcher = Pick<WatchCallbacks, "isReady"> &
  */
 export type AddressOf = (memberId: string) => string | undefined;
 
-/** The index and term of answers that do not come from the log. */
+/** The index and term of responses that do not come from the log. */
 const noPlace: Place = { index: 0, term: 0 };
 /** The longest time that a query may wait. */
 const MAX_WAIT_MS = 60_000;
@@ -94,8 +94,8 @@ function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
   return false;
 }
 
-/** Answers requests with one node. */
-export class NodeAnswers {
+/** Serves requests with one node. */
+export class RequestHandler {
   readonly watches: OpenWatches;
   readonly #node: ServedNode;
   readonly #addressOf: AddressOf;
@@ -115,7 +115,9 @@ export class NodeAnswers {
     return this.#node.machine.limits.keyWindowMs;
   }
 
-  /** Throws unless the node may answer a client of this cluster. Any client may read the status. */
+  /**
+   * Throws unless the node may respond to a client of this cluster. Any client may read the status.
+   */
   checkCluster({ type }: Pick<ClientRequest, "type">, expectedId: string | undefined): void {
     if (type !== "status") checkCluster(this.#node.raft, expectedId);
   }
@@ -124,9 +126,9 @@ export class NodeAnswers {
    * Resolves with the encoded result or failure, and never rejects. `asked` is a promise if the
    * request still waits for the option `authorize`.
    */
-  async answer(
+  async handle(
     asked: SingleRequest | Promise<SingleRequest>,
-    { audit, hasLeft }: AnswerOptions = {},
+    { audit, hasLeft }: HandleOptions = {},
   ): Promise<Uint8Array> {
     let stage: Stage = "denied";
     try {
@@ -139,7 +141,7 @@ export class NodeAnswers {
             ? { ...conditions, timeoutMs: MAX_WAIT_MS }
             : conditions;
         const queried = await this.#query(decodeCall(call), options);
-        const result = answered(queried, queried.answer);
+        const result = okResult(queried, queried.result);
         const wasLeaseMissing = queried.consistency !== conditions.consistency;
         return encodeResult(wasLeaseMissing ? { ...result, wasLeaseMissing } : result);
       }
@@ -156,19 +158,19 @@ export class NodeAnswers {
   }
 
   /** Starts a watch. The watcher is never called before this method returns. */
-  watch(request: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+  watch(request: WatchRequest, { isReady, onResult, onEnd }: Watcher): Watch {
     const { call, minIndex } = request;
     const { raft, id } = this.#node;
     const onError = (error: unknown): void => onEnd(this.#failure(error));
     const callbacks: WatchCallbacks = {
       isReady,
-      onAnswer: (answer, index) => {
+      onResult: (value, index) => {
         if (index < minIndex) {
           watch.end();
           onError(behindClient(id, { minIndex, lastApplied: index }));
           return;
         }
-        onAnswer(encodeResult(answered({ index, term: raft.currentStatus().term }, answer)));
+        onResult(encodeResult(okResult({ index, term: raft.currentStatus().term }, value)));
       },
       onError,
     };
@@ -197,14 +199,14 @@ export class NodeAnswers {
   async #resultOf(
     request: Exclude<SingleRequest, { type: "write" | "query" }>,
   ): Promise<CallResult> {
-    if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
+    if (request.type === "status") return okResult(noPlace, serverStatus(this.#node));
     const transferred = await this.#node.raft.transferLeadership(request.to);
-    return answered(noPlace, { ...transferred });
+    return okResult(noPlace, { ...transferred });
   }
 }
 
 export function tooLarge(
-  what: "request" | "answer",
+  what: "request" | "response",
   sizeBytes: number,
   limitBytes: number,
 ): QuorateError {
@@ -212,16 +214,16 @@ export function tooLarge(
     code: "QUORATE_TOO_LARGE",
     message: `the ${what} has ${sizeBytes} bytes, the limit is ${limitBytes}`,
     hint: "use smaller values, or several requests",
-    outcome: what === "answer" ? "unknown" : "none",
+    outcome: what === "response" ? "unknown" : "none",
   });
 }
 
-/** Returns the result of a request that does not enter the log. `answer` must be plain data. */
-function answered({ index, term }: Place, answer: unknown): CallResult {
-  return { type: "answered", index, term, replayed: false, answer: answer as Data | undefined };
+/** Returns the result of a request that does not enter the log. `value` must be plain data. */
+function okResult({ index, term }: Place, value: unknown): CallResult {
+  return { type: "ok", index, term, replayed: false, value: value as Data | undefined };
 }
 
-/** The error is retryable, because another node may answer, whatever stopped this node. */
+/** The error is retryable, because another node may respond, whatever stopped this node. */
 function stopped(id: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
@@ -232,7 +234,7 @@ function stopped(id: string, cause: unknown): QuorateError {
   });
 }
 
-/** A watch must not go back to a state that is older than an answer that its client has. */
+/** A watch must not go back to a state that is older than a response that its client has. */
 function behindClient(
   id: string,
   details: { minIndex: number; lastApplied: number },

@@ -1,0 +1,111 @@
+// The completion of a call, which is a result or a rejection, and its bytes. The log, the results
+// that are stored for retries, and the messages to callers all contain the same bytes.
+//
+//   ok         0 · value
+//   rejected   1 · code · details · message
+
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
+import type { Data } from "../data/plain-data.ts";
+import { Decoder } from "../data/decoder.ts";
+import { bytesOf, type Encoder } from "../data/encoder.ts";
+import { rejectionError } from "../definition/rejection.ts";
+
+/** The completion of a call that had no effect. */
+export type Rejected = {
+  readonly type: "rejected";
+  readonly code: string;
+  readonly details: Data | undefined;
+  /** Present if Quorate has rejected the call, and absent if the command has. */
+  readonly message?: string;
+};
+
+export type Completion = { readonly type: "ok"; readonly value: Data | undefined } | Rejected;
+
+const kinds = { ok: 0, rejected: 1 } as const;
+
+/** The bytes of the most frequent completion, encoded once. */
+const withoutValue = bytesOf((writer) => writer.values(kinds.ok, undefined));
+
+/** Returns a rejection by Quorate itself. Its caller gets `details` with the error. */
+export function rejectedWith(
+  code: string,
+  message: string,
+  details: { readonly [name: string]: Data } = {},
+): Rejected {
+  return { type: "rejected", code, details, message: message.toWellFormed() };
+}
+
+/**
+ * Returns true for a rejection that a leader with another release of the application might not
+ * give.
+ */
+export function dependsOnRelease(completion: Completion): boolean {
+  if (completion.type === "ok" || completion.message === undefined) return false;
+  return (
+    fullCodeOf(completion) === "QUORATE_NOT_DEFINED/command" ||
+    completion.code === "QUORATE_RELEASE_OUTDATED"
+  );
+}
+
+/** Returns the bytes of a completion. They may share a buffer with other results. */
+export function encodeCompletion(completion: Completion): Uint8Array {
+  if (completion.type === "ok" && completion.value === undefined) return withoutValue;
+  return bytesOf((writer) => writeCompletion(writer, completion));
+}
+
+export function decodeCompletion(bytes: Uint8Array): Completion {
+  return readCompletion(new Decoder(bytes));
+}
+
+/**
+ * Reads the result of a batch or a bundle, which holds the completions of its calls.
+ *
+ * Throws `QUORATE_RESPONSE_INVALID` if the result is malformed or has fewer than `minCount`
+ * completions. The calls may have taken effect, so that error has the outcome `unknown`.
+ */
+export function decodeCompletions(value: unknown, minCount: number): Completion[] {
+  try {
+    if (!(value instanceof Uint8Array)) {
+      throw new TypeError("the result does not consist of bytes");
+    }
+    const reader = new Decoder(value);
+    const completions: Completion[] = [];
+    while (!reader.isAtEnd || completions.length < minCount)
+      completions.push(readCompletion(reader));
+    return completions;
+  } catch (cause) {
+    const message = "the result of several calls cannot be read";
+    throw new QuorateError({
+      code: "QUORATE_RESPONSE_INVALID",
+      message,
+      outcome: "unknown",
+      cause,
+    });
+  }
+}
+
+export function writeCompletion(writer: Encoder, completion: Completion): void {
+  writer.byte(kinds[completion.type]);
+  if (completion.type === "ok") {
+    writer.value(completion.value);
+  } else {
+    writer.values(completion.code, completion.details, completion.message);
+  }
+}
+
+export function readCompletion(reader: Decoder): Completion {
+  const kind = reader.byte();
+  if (kind === kinds.ok) return { type: "ok", value: reader.value() };
+  if (kind !== kinds.rejected) reader.fail(`unknown kind of completion ${kind}`);
+  const rejected = { type: "rejected", code: reader.string(), details: reader.value() } as const;
+  const message = reader.value();
+  return typeof message === "string" ? { ...rejected, message } : rejected;
+}
+
+/** Returns the error that a caller gets for a rejection. */
+export function errorOf({ code, details, message }: Rejected): QuorateError {
+  if (message === undefined) return rejectionError(code, details);
+  const named =
+    typeof details === "object" ? Object.fromEntries(Object.entries(details ?? {})) : {};
+  return new QuorateError({ code, message, details: named });
+}
