@@ -15,8 +15,8 @@ export const identityMutants: readonly Mutant[] = [
       {
         package: "raft",
         file: "members/announcements/admission.ts",
-        find: "if (sender.announcement.clusterId !== clusterId && ",
-        replace: "if (!identity.hasData && sender.announcement.clusterId !== clusterId && ",
+        find: "sender.announcement.clusterId !== clusterId &&",
+        replace: "!identity.hasData && sender.announcement.clusterId !== clusterId &&",
       },
     ],
   },

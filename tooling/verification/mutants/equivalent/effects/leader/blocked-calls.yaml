@@ -14,4 +14,3 @@
   mutants:
     - 'return ⟦request?.type === "call" → true⟧ && !this.#engines[request.engine]?.isBlocked(request.body);'
     - 'return request?.type === "call" && !⟦this.#engines[request.engine]?.isBlocked → this.#engines[request.engine].isBlocked⟧(request.body);'
-    - 'const requestId = ⟦request.type === "call" → true⟧ ? request.requestId : undefined;'
