@@ -68,8 +68,7 @@ function checkResults<Result>(
 ): readonly Result[] {
   if (!Array.isArray(results) || results.length !== commands.length) {
     const returned = Array.isArray(results) ? `${results.length} results` : typeof results;
-    const hint =
-      "apply must return an array with one result for each command, " + "undefined included";
+    const hint = "apply must return an array with one result for each command, undefined included";
     throw applyFailed(commands, {
       problem: `returned ${returned} for ${commands.length} commands`,
       hint,
