@@ -71,7 +71,9 @@ test.each([false, true])(
 
 test("a classic state machine and the timers of a node see no context", async () => {
   await user.run("ada", async () => {
-    applyCommands({ apply: () => [note("apply")] }, [{ index: 1, term: 1, data: Uint8Array.of() }]);
+    void applyCommands({ apply: () => [note("apply")] }, [
+      { index: 1, term: 1, data: Uint8Array.of() },
+    ]);
     await new Promise((resolve) => systemClock.defer(() => resolve(note("turn"))));
     await new Promise((resolve) => systemClock.schedule(0, () => resolve(note("timer"))));
   });

@@ -136,8 +136,9 @@ export class WatchedStateMachine implements Machine {
   #report(commands: Commands, results: Results): Results {
     const { process, onApply } = this.#watcher;
     this.appliedIndex = commands.at(-1)?.index ?? this.appliedIndex;
-    if (process.isAlive)
+    if (process.isAlive) {
       commands.forEach((command, position) => onApply(command, results[position]));
+    }
     return results;
   }
 

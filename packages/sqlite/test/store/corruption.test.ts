@@ -55,10 +55,10 @@ describe("a written stream", () => {
     ["a corrupted header", (stream) => flip(stream, 12)],
     ["a missing end", (stream) => stream.subarray(0, secondRecord + 100)],
     ["a manifest in place of pages", () => manifest],
-  ])("with %s is rejected, and leaves nothing behind", async (_, corrupt) => {
+  ])("with %s is rejected, and leaves nothing behind", async (_, tamper) => {
     const { machine, store, state } = await filled(2);
     const step = received({ index: 7, pageCount: 3 });
-    await expect(commit(store, { ...step, stream: corrupt(step.stream) })).rejects.toMatchObject(
+    await expect(commit(store, { ...step, stream: tamper(step.stream) })).rejects.toMatchObject(
       corrupt,
     );
     expect(machine.fileNames).toEqual(filesOf(0));
@@ -128,9 +128,9 @@ describe("corruption on the disk", () => {
   test.each<[string, (bytes: Uint8Array) => Uint8Array]>([
     ["a changed bit", (bytes) => flip(bytes, RECORD_BYTES + 50)],
     ["a missing record", (bytes) => bytes.slice(0, RECORD_BYTES)],
-  ])("in the journal, %s, prevents the start and changes nothing", async (_, corrupt) => {
+  ])("in the journal, %s, prevents the start and changes nothing", async (_, tamper) => {
     const machine = await stoppedBeforeCopy();
-    machine.database.replace("journal-2", corrupt(machine.database.bytesOf("journal-2")));
+    machine.database.replace("journal-2", tamper(machine.database.bytesOf("journal-2")));
     const before = contentOf(machine);
     await expect(machine.start()).rejects.toMatchObject({
       ...corrupt,
@@ -143,10 +143,10 @@ describe("corruption on the disk", () => {
     test.each<[string, (bytes: Uint8Array) => Uint8Array | undefined]>([
       ["missing", () => undefined],
       ["too short", (bytes) => bytes.slice(0, -1)],
-    ])("if the file is %s", async (_, corrupt) => {
+    ])("if the file is %s", async (_, tamper) => {
       const { machine, store } = await filled(3);
       await store.close();
-      machine.database.replace(name, corrupt(machine.database.bytesOf(name)));
+      machine.database.replace(name, tamper(machine.database.bytesOf(name)));
       await expect(machine.start()).rejects.toMatchObject({
         ...corrupt,
         details: { file: `/database/${name}` },

@@ -217,8 +217,9 @@ export class AnnouncementExchange {
     // The first run that is stored must have replied too, or a copy could come before its original.
     const isVerified = hasReplied || findKnownStore(notebook.latest, received) !== undefined;
     if (isVerified) notebook.change(withKnownStore(notebook.latest, store));
-    if (announcement.stage === "member" || this.#dependencies.hasPeers)
+    if (announcement.stage === "member" || this.#dependencies.hasPeers) {
       this.#learnMembers(announcement, nowMs);
+    }
   }
 
   #learnAddress(peer: Peer, { nodeId, announcement }: ReceivedAnnouncement, nowMs: number): void {

@@ -31,8 +31,9 @@ export function rivalsOf(node: Contender): readonly Contact[] {
 function foreignNodeWith(id: NodeId, node: Contender): Contact | undefined {
   const { clusterId, contacts, listed, rivals, nowMs } = node;
   const replying = contacts.of(id).filter(({ repliedAtMs }) => isRecent(repliedAtMs, nowMs));
-  if (replying.some(({ announcement }) => !isOfOtherCluster(announcement, clusterId)))
+  if (replying.some(({ announcement }) => !isOfOtherCluster(announcement, clusterId))) {
     return undefined;
+  }
   // Silence does not end a rivalry. After a partition, both sides would serve again.
   const silent = listed.includes(id) ? rivals.find(({ nodeId }) => nodeId === id) : undefined;
   const hasLeft = contacts.of(id)[0]?.announcement.leaving !== undefined;
