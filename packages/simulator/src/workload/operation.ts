@@ -35,7 +35,7 @@ export type CommandOperation<Result> = Description & {
   readonly record?: (result: Result) => Recorded;
   /**
    * Set it if the state machine recognises duplicates. The client then retries the command, at any
-   * node, until it gets a response. All attempts must have the same {@link Retryable.result}.
+   * node, until it gets a response. All attempts must have the same {@link Retryable.resultText}.
    */
   readonly retryable?: Retryable<Result>;
 };
