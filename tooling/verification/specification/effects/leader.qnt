@@ -53,7 +53,7 @@ module leader {
 
   // Every response waits for the open batch. Even a rejection or a repeated response may rest on a
   // pending write that is lost.
-  pure def hold(m: Member, result: Response): Member =
+  pure def hold(m: Member, response: Response): Member =
     { ...m, open: { ...m.open, held: m.open.held.append(response) } }
 
   // Rule 1, run: a call runs on top of the pending writes, unless it has run before.
