@@ -7,7 +7,7 @@ import type { shop } from "./shop.ts";
 const client = connect<typeof shop>({ endpoints: process.argv.slice(2) });
 
 const hits = await client.call.counters.add({ name: "hits", by: 1 });
-// A stale read can go to any member. With `minIndex`, the result includes this client's own write.
+// A stale read can go to any node. With `minIndex`, the result includes this client's own write.
 const seen = await client.read.counters.get("hits", {
   consistency: "stale",
   minIndex: client.lastIndex,

@@ -1,9 +1,9 @@
-// One of three instances of an application in containers. Its directory may be empty at every
-// start, because the other instances send it their data.
+// One of three nodes that run in containers. Its directory may be empty at every
+// start, because the other nodes send it their data.
 //
 // Environment variables:
-// - ID: the id of this instance.
-// - MEMBERS: all instances as JSON, {"id": "host:port", …}.
+// - ID: the id of this node.
+// - MEMBERS: all nodes as JSON, {"id": "host:port", …}.
 // - DATA: the data directory.
 // - TLS: a directory of certificates. Required unless all addresses are loopback addresses.
 // - QUORATE_BOOTSTRAP_UNTIL: empty nodes bootstrap a cluster only in the 24 hours before this time.
@@ -32,7 +32,7 @@ const place = {
 };
 const node = await start({ cluster: "app", state: { counters, locks: locks.state }, ...place });
 
-// The file `ready` lets the deploy stop the next instance. Write it only when this instance votes
+// The file `ready` lets the deploy stop the next node. Write it only when this node votes
 // again, or the cluster would lose its majority.
 await node.ready();
 const starts = await node.call.counters.add({ name: "starts", by: 1 }, { timeoutMs: 60_000 });

@@ -1,5 +1,5 @@
 // Replicate your own state machine, here a counter on three nodes in one process. In production,
-// each server starts one node, with a durable storage and a transport over the network.
+// each machine starts one node, with a durable storage and a transport over the network.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { RaftNode } from "@quorate/raft";

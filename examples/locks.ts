@@ -1,4 +1,4 @@
-// Elect one worker and take a lock, without Redis. Here three members run in one process and in
+// Elect one worker and take a lock, without Redis. Here three nodes run in one process and in
 // memory. See container.ts for files and TCP.
 
 import { connect } from "@quorate/client";
@@ -15,8 +15,8 @@ const network = memoryNetwork();
 const startOne = async (id: string) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
   const node = await start({ state: shop, ...place });
-  // Only one member at a time runs the body of this loop. A real worker would continue until
-  // `signal` aborts. Leaving the loop passes the leadership to another member.
+  // Only one node at a time runs the body of this loop. A real worker would continue until
+  // `signal` aborts. Leaving the loop passes the leadership to another node.
   for await (const { token, signal } of locks(node).lead("nightly-report")) {
     if (signal.aborted) continue;
     console.log(`${id} reports under token ${token}`);

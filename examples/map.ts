@@ -12,7 +12,7 @@ const map = defineState({
   queries: { all: ({ values }) => Object.fromEntries(values.entries()) },
 });
 
-// Further arguments replace the addresses of the three members.
+// Further arguments replace the addresses of the three nodes.
 const [id = "a", ...addresses] = process.argv.slice(2);
 const [a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] = addresses;
 const node = await start({ state: { map }, id, members: { a, b, c }, data: `data/${id}` });

@@ -26,7 +26,7 @@ for (const [position, node] of nodes.entries()) {
   console.log(`node ${position + 1} made it ${hits}`);
 }
 
-// Stop the leader. The other members elect a new leader, and calls continue.
+// Stop the leader. The other nodes elect a new leader, and calls continue.
 const leader = nodes.find((node) => node.raft.currentStatus().role === "leader");
 await leader?.close();
 const [survivor] = nodes.filter((node) => node !== leader);

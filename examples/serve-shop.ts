@@ -1,4 +1,4 @@
-// Serve a replicated state to other programs: three members, each with a port for clients. Prints
+// Serve a replicated state to other programs: three nodes, each with a port for clients. Prints
 // the addresses for client.ts.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";

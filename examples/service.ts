@@ -1,5 +1,5 @@
 // Operate a replicated state as a service: HTTP with your own routes, a port for clients, status,
-// members and backups. Here three members run in one process and in memory. See replicated-state.ts
+// members and backups. Here three nodes run in one process and in memory. See replicated-state.ts
 // for files and TCP.
 
 import { connect } from "@quorate/client";
@@ -35,7 +35,7 @@ const startOne = async ([id, { http }]: [string, { http: string }]) => {
 };
 const services = await Promise.all(Object.entries(members).map(startOne));
 
-// A request can go to any member, because followers redirect it to the leader.
+// A request can go to any node, because followers redirect it to the leader.
 const post = async (path: string, body: object) => {
   const headers = { "content-type": "application/json" };
   const response = await fetch(`${members.a.http}${path}`, {

@@ -1,5 +1,5 @@
 // Send each e-mail at least once, under one key. A command cannot do IO, so it stores the e-mail
-// with its other writes. One instance sends it, and deletes it afterwards.
+// with its other writes. One node sends it, and deletes it afterwards.
 
 import { setTimeout as pause } from "node:timers/promises";
 import { defineState, locks, rejection, start, type StateNode, table } from "quorate";
@@ -28,7 +28,7 @@ const accounts = defineState({
 export const state = { accounts, locks: locks.state };
 type Node = StateNode<typeof state>;
 
-/** Sends e-mails while this instance has the lock, until the node stops. Every instance runs it. */
+/** Sends e-mails while this node has the lock, until it stops. Every node runs it. */
 export async function runOutbox(node: Node, send: Send): Promise<void> {
   // The lock avoids most duplicates. The key makes the remaining ones harmless.
   for await (const { signal } of locks(node).lead("outbox", { ttlMs: 3000 })) {
@@ -49,7 +49,7 @@ async function sendAll(node: Node, send: Send, lock: AbortSignal): Promise<void>
       try {
         // Without a time limit, one request that hangs would stop all e-mails.
         await send(mail, { key, signal: AbortSignal.any([lock, AbortSignal.timeout(30_000)]) });
-        // After a crash at this line, another instance sends the e-mail again, under the same key.
+        // After a crash at this line, another node sends the e-mail again, under the same key.
         await node.call.accounts.sent(key, { signal: lock });
       } catch (error) {
         if (lock.aborted) return;

@@ -46,7 +46,7 @@ export const shop = defineState({
   },
 });
 
-/** Fires due timers until the node stops. Every instance runs it. */
+/** Fires due timers until the node stops. Every node runs it. */
 export async function runTimers(node: StateNode<{ shop: typeof shop }>): Promise<void> {
   while (!node.signal.aborted) {
     try {

@@ -67,7 +67,7 @@ test.each(Object.entries(examples))(
 );
 
 test(
-  "client.ts calls the members that serve-shop.ts has started in another process",
+  "client.ts calls the nodes that serve-shop.ts has started in another process",
   async () => {
     const servers = spawn(process.execPath, ["--conditions=quorate-source", "serve-shop.ts"], {
       cwd: folder,

@@ -58,7 +58,7 @@ test("each of the three processes of map.ts sees the keys of all", async () => {
   expect(seen.map(([, , json = ""]) => JSON.parse(json))).toEqual([all, all, all]);
 });
 
-test("the first program of the README lets another instance work, under a higher token, when the working one is killed", async () => {
+test("the first program of the README lets another node work, under a higher token, when the working one is killed", async () => {
   const { directory, start, stop, line } = processes();
   const addresses = await freeAddresses(3);
   const [, shown = ""] =
@@ -76,7 +76,7 @@ test("the first program of the README lets another instance work, under a higher
   expect(Number(nextToken)).toBeGreaterThan(Number(token));
 });
 
-test("container.ts keeps its data when one instance after the other gets an empty disk", async () => {
+test("container.ts keeps its data when one node after the other gets an empty disk", async () => {
   const { directory, start, stop, line } = processes();
   const [a, b, c] = await freeAddresses(3);
   const deploy = (ID: string) =>

@@ -115,7 +115,7 @@ function flagForDnsServer({ address }: DnsServer): string {
   return `--import=data:text/javascript,import dns from "node:dns"; dns.setServers(["${address}"])`;
 }
 
-test("instances bootstrap a cluster, replace a lost disk, and grow from a restored backup", async () => {
+test("nodes bootstrap a cluster, replace a lost disk, and grow from a restored backup", async () => {
   const site = await Site.create();
   const instances = new Instances(site);
   instances.start("n1", "--data ~/n1");
@@ -159,7 +159,7 @@ test("instances bootstrap a cluster, replace a lost disk, and grow from a restor
   expect(await site.quorate("counter get hits")).toBe("3\n");
 });
 
-test("instances find each other through a broker, without peers", async () => {
+test("nodes find each other through a broker, without peers", async () => {
   await using broker = await NatsServer.start();
   const site = await Site.create();
   const instances = new Instances(site);
@@ -170,7 +170,7 @@ test("instances find each other through a broker, without peers", async () => {
   expect(await site.quorate("counter add hits 7")).toBe("7\n");
 });
 
-test("ephemeral instances keep their data while one of them is replaced", async () => {
+test("ephemeral nodes keep their data while one of them is replaced", async () => {
   const site = await Site.create();
   const instances = new Instances(site);
   for (const place of places) instances.start(place, "--ephemeral");
@@ -183,7 +183,7 @@ test("ephemeral instances keep their data while one of them is replaced", async 
   expect(instances.log).toContain("two holders");
 });
 
-test("instances behind a DNS name bootstrap a cluster, and are all replaced in turn", async () => {
+test("nodes behind a DNS name bootstrap a cluster, and are all replaced in turn", async () => {
   await using dns = await startDnsServer();
   const site = await Site.create();
   const instances = new Instances(site, dns);

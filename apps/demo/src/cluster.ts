@@ -1,4 +1,4 @@
-// A cluster of server processes on this machine. It writes their configuration files, starts, kills
+// A cluster of node processes on this machine. It writes their configuration files, starts, kills
 // and pauses them, and removes their temporary files at the end. The demo and the tests with real
 // processes both use it.
 
@@ -28,7 +28,7 @@ export type ClusterOptions = {
   readonly onFailure?: (message: string) => void;
 };
 
-/** The addresses and files of a member. They stay the same across restarts. */
+/** The addresses and files of a node. They stay the same across restarts. */
 export type ClusterMember = {
   readonly id: string;
   /** Base address of its HTTP interface. */
@@ -49,7 +49,7 @@ const clusterName = "demo";
  */
 const readyWithinMs = 180_000;
 
-/** Server processes on loopback ports. */
+/** Node processes on loopback ports. */
 export class Cluster {
   readonly members: readonly ClusterMember[];
   /** The NATS server, if the transport is `nats`. */
@@ -135,11 +135,11 @@ export class Cluster {
 
   member(id: string): ClusterMember {
     const member = this.members.find((each) => each.id === id);
-    if (member === undefined) throw new Error(`the cluster has no member ${id}`);
+    if (member === undefined) throw new Error(`the cluster has no node ${id}`);
     return member;
   }
 
-  /** Returns the latest process of a member, or undefined before its first start. */
+  /** Returns the latest process of a node, or undefined before its first start. */
   process(id: string): NodeProcess | undefined {
     return this.#processes.findLast((node) => node.id === id);
   }
@@ -157,19 +157,19 @@ export class Cluster {
     return this.isRunning(id) && !this.isPaused(id);
   }
 
-  /** Changes keys in a member's configuration file. The changes take effect at its next start. */
+  /** Changes keys in a node's configuration file. The changes take effect at its next start. */
   configure(id: string, changes: Readonly<Record<string, unknown>>): void {
     const { configFile } = this.member(id);
     const config: object = JSON.parse(readFileSync(configFile, "utf8"));
     writeFileSync(configFile, JSON.stringify({ ...config, ...changes }, undefined, 2));
   }
 
-  /** Starts all members and resolves when all are ready. */
+  /** Starts all nodes and resolves when all are ready. */
   async startAll(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.start(id)));
   }
 
-  /** Starts a member that is not running, and resolves when it is ready. */
+  /** Starts a node that is not running, and resolves when it is ready. */
   async start(id: string): Promise<NodeProcess> {
     const node = this.launch(id);
     const timeout = Promise.withResolvers<never>();
@@ -185,7 +185,7 @@ export class Cluster {
     return node;
   }
 
-  /** Starts a member, and returns without waiting until it is ready. */
+  /** Starts a node, and returns without waiting until it is ready. */
   launch(id: string): NodeProcess {
     const node = new NodeProcess(id, this.#options.command, this.member(id).configFile);
     this.#processes.push(node);
@@ -202,7 +202,7 @@ export class Cluster {
     );
   }
 
-  /** Sends a signal to a member's process, and resolves when the process has exited. */
+  /** Sends a signal to a node's process, and resolves when the process has exited. */
   async kill(id: string, signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     const node = this.process(id);
     if (node === undefined) return;
@@ -211,7 +211,7 @@ export class Cluster {
     await node.exited;
   }
 
-  /** Freezes a member's process with SIGSTOP. */
+  /** Freezes a node's process with SIGSTOP. */
   pause(id: string): void {
     this.process(id)?.pause();
   }

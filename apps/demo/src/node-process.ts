@@ -1,4 +1,4 @@
-// One server process. It starts from a configuration file, counts as ready when it logs `ready`,
+// One node process. It starts from a configuration file, counts as ready when it logs `ready`,
 // and is killed when this process ends.
 
 import { type ChildProcess, spawn } from "node:child_process";
@@ -8,7 +8,7 @@ import type { FaultCounts } from "@quorate/memory";
 import { killWithParent } from "@quorate/transport-nats/test-server";
 import type { NetworkOrder } from "./network.ts";
 
-/** The program and the arguments that start a server. `start --config FILE` is appended. */
+/** The program and the arguments that start a node. `start --config FILE` is appended. */
 export type ServerCommand = readonly [program: string, ...args: readonly string[]];
 
 type ExitStatus = { readonly code: number | null; readonly signal: NodeJS.Signals | null };
@@ -16,7 +16,7 @@ type ExitStatus = { readonly code: number | null; readonly signal: NodeJS.Signal
 /** Lines of output that are kept to explain a failure. */
 const keptLines = 30;
 
-/** A running or ended server process. */
+/** A running or ended node process. */
 export class NodeProcess {
   readonly id: string;
   /** Resolves when the node accepts requests. Rejects if the process exits first. */

@@ -50,7 +50,7 @@ export class Observer {
   }
 
   /**
-   * Waits until the members `ids` have all applied the same index, which is at least `index`.
+   * Waits until the nodes `ids` have all applied the same index, which is at least `index`.
    * Returns their statuses.
    */
   async settled(

@@ -11,7 +11,7 @@ const lowestPort = 15_000;
 const highestPort = 31_999;
 /**
  * The ports that were returned recently, oldest first. They are not returned again, because such a
- * port may be free only until its server has started.
+ * port may be free only until its node has started.
  */
 let recentPorts: readonly number[] = [];
 const maxRecentPorts = 2000;

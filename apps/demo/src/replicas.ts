@@ -13,7 +13,7 @@ const concurrency = 16;
 
 /**
  * Waits until the replicas have applied the same index, and compares them with the ledger. `ids`
- * selects the replicas. The default is all members.
+ * selects the replicas. The default is all nodes.
  */
 export async function proveReplicas(
   cluster: Cluster,

@@ -63,7 +63,7 @@ async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
 }
 
 /**
- * Waits until every node has a leader, and the current address of each member.
+ * Waits until every node has a leader, and the current address of each node.
  *
  * A node without a leader would respond to the first request with 503. After a change of `--port`,
  * a node would redirect to an old address until the new addresses are in the log.

@@ -20,13 +20,13 @@ export function serverCommand(): ServerCommand {
   return commandFor(join(service, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }
 
-/** Returns the command of a server whose network `Cluster.setNetwork` controls. */
+/** Returns the command of a node whose network `Cluster.setNetwork` controls. */
 export function demoNodeCommand(): ServerCommand {
   return ownCommand("node");
 }
 
-/** Returns the command of a member of the shop. */
-export function shopMemberCommand(): ServerCommand {
+/** Returns the command of a node of the shop. */
+export function shopNodeCommand(): ServerCommand {
   return ownCommand("sqlite/member");
 }
 

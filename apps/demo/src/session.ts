@@ -15,7 +15,7 @@ import { until } from "./wait.ts";
 import { Workload } from "./workload.ts";
 
 /**
- * The load is light, so that the servers can still send their heartbeats on time on a small
+ * The load is light, so that the nodes can still send their heartbeats on time on a small
  * machine.
  */
 const workers = 8;
@@ -72,7 +72,7 @@ export class Session {
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
       await session.observer.leader(0, signal);
-      // The cluster has bootstrapped only when every member has the first entry. A fault before
+      // The cluster has bootstrapped only when every node has the first entry. A fault before
       // that could keep it from bootstrapping.
       await session.observer.applied(1, cluster.ids, signal);
       for (const { id, url } of cluster.members) log.write(`${id}  ${url}`);

@@ -100,7 +100,7 @@ describe("options", () => {
   });
 });
 
-test("the report has exactly the published members", () => {
+test("the report has exactly the published nodes", () => {
   const verdict = {
     holds: true,
     acknowledged: 12,

@@ -15,7 +15,7 @@ const sent: readonly SentOrder[] = [
 /** Returns a file whose stock matches its orders. */
 function fileWith(...orders: ShopFile["orders"]): ShopFile {
   const stock = [{ item: "tea", delivered: 6, remaining: 6 - 2 * orders.length }];
-  return { memberId: "n2", sha256: "abc", integrity: "ok", stock, orders };
+  return { nodeId: "n2", sha256: "abc", integrity: "ok", stock, orders };
 }
 
 test.each([

@@ -25,7 +25,7 @@ export function unreadableResponse(endpoint: string, cause: unknown): QuorateErr
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
     message: `the response of ${endpoint} cannot be read`,
-    hint: "use a client and servers of compatible versions",
+    hint: "use a client and nodes of compatible versions",
     outcome: "unknown",
     cause,
   });

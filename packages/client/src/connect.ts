@@ -29,7 +29,7 @@ import type {
   ConnectOptions,
 } from "./options.ts";
 import { type CallKind, PendingCall } from "./pending-call.ts";
-import type { ServerStatus, Transferred } from "./protocol/status.ts";
+import type { StatusReport, Transferred } from "./protocol/status.ts";
 import { changesOfStatus, QueryWatch } from "./query-watch.ts";
 
 const STATUS_TIMEOUT_MS = 1000;
@@ -176,7 +176,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * Returns the status of the node at this address. Rejects with `QUORATE_UNREACHABLE` if it does
    * not respond within a second.
    */
-  async status(endpoint: string, options: ClientRequestOptions = {}): Promise<ServerStatus> {
+  async status(endpoint: string, options: ClientRequestOptions = {}): Promise<StatusReport> {
     checkArgument(argumentSchemas.bounds, "options", options);
     const address = endpointOf(endpoint);
     const endpoints = new Endpoints([address]);
@@ -189,7 +189,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     };
     const pending = this.#begin(kind, options, STATUS_TIMEOUT_MS);
     const result = await pending.send({ type: "status" }).catch(rethrowAtCaller);
-    return unwrap(result) as ServerStatus; // made by `@quorate/server`
+    return unwrap(result) as StatusReport; // made by `@quorate/server`
   }
 
   /**

@@ -10,7 +10,7 @@ export type {
   ConnectOptions,
   WatchStatus,
 } from "./options.ts";
-export type { ServerStatus, Transferred } from "./protocol/status.ts";
+export type { StatusReport, Transferred } from "./protocol/status.ts";
 export type { TlsOptions } from "./links/sockets.ts";
 export type { FetchFunction } from "./links/link.ts";
 export type { ByteChannel, ByteChannelEvents, Dial } from "./protocol/channel.ts";

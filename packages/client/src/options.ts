@@ -164,7 +164,7 @@ export const argumentSchemas: Readonly<
   // `followChanges` checks the other options.
   changes: optional(object({ onStatus: optional(callback) })),
   memberId: optional(
-    is("the id of a member", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
+    is("the id of a node", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
   ),
 };
 

@@ -28,7 +28,7 @@ export type StoreFiles<Location> = {
 /**
  * The setup of a suite for stores. `Location` identifies the stored data, for example by a path.
  *
- * The optional members inject faults. A case whose fault is missing is listed as not applicable.
+ * The optional properties inject faults. A case whose fault is missing is listed as not applicable.
  */
 export type StoreSetup<Location, Store> = {
   /** Shown in the titles of the tests. */
@@ -77,7 +77,7 @@ export type StoreSession<Store extends AnyStore> = {
   readonly location: unknown;
   store: Store;
   loaded: Loaded<Store>;
-  /** Closes the store, opens its location again and loads it, as a restarted server does. */
+  /** Closes the store, opens its location again and loads it, as a restarted node does. */
   reopen(): Promise<Loaded<Store>>;
 };
 

@@ -269,7 +269,7 @@ const stressMistakes: readonly { mistake: Mistake; law: string }[] = [
 const addressBookMistakes: readonly { mistake: Mistake; law: string }[] = [
   {
     mistake: "rejects servers that are not peers",
-    law: "delivers messages of a server that was never a peer",
+    law: "delivers messages of a node that was never a peer",
   },
   {
     mistake: "rejects servers that are not peers",
@@ -346,7 +346,7 @@ const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
   },
   {
     mistake: "delivers messages of unknown servers",
-    law: "ignores a message to an unknown server",
+    law: "ignores a message to an unknown node",
   },
   { mistake: "delivers to itself", law: "does not deliver a message to its sender" },
   {

@@ -28,7 +28,7 @@ type Certificate = {
 
 const defaultSources = { ca: "tls.ca", cert: "tls.cert", key: "tls.key" };
 
-/** The certificates and the key of one server or client. */
+/** The certificates and the key of one node or client. */
 export class CertificateArranger {
   readonly #authorities: readonly Certificate[] | undefined;
   readonly #chain: readonly Certificate[] | undefined;

@@ -9,7 +9,7 @@ import { QuorateError } from "@quorate/contracts";
 import { BytePool, checkArgument, crc32, schema } from "@quorate/contracts/adapter-kit";
 
 /**
- * The type of a frame. Members send `message` frames to each other. Clients send `requests`, and
+ * The type of a frame. Nodes send `message` frames to each other. Clients send `requests`, and
  * receive `responses`.
  */
 export type FrameType = (typeof frameTypes)[number];
@@ -129,7 +129,7 @@ function setUint32(bytes: Uint8Array, at: number, value: number): void {
 
 function notAFrame(problem: string, code = "QUORATE_DECODE_FAILED"): QuorateError {
   const hint =
-    "Check that only servers and clients of this cluster, in compatible versions, " +
+    "Check that only nodes and clients of this cluster, in compatible versions, " +
     "connect to this port.";
   return new QuorateError({
     code,

@@ -14,13 +14,13 @@ const maxDetailLength = 150;
 
 type HandshakeType = "hello" | "welcome" | "rejection";
 
-/** The last frame before a server closes a connection. It may also be sent after the handshake. */
+/** The last frame before a node closes a connection. It may also be sent after the handshake. */
 export type Rejection = {
   readonly code: string;
   readonly reason?: string | undefined;
   /** The cause, as a sentence. */
   readonly detail: string;
-  /** The server that rejects the connection. */
+  /** The node that rejects the connection. */
   readonly clusterName: string;
   readonly nodeId: string;
 };
@@ -36,7 +36,7 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message:
-      "The names of this cluster and its servers are too long: " +
+      "The names of this cluster and its nodes are too long: " +
       `a ${type} takes ${payload.length} of ${maxHandshakeBytes} bytes.`,
     hint: "Use shorter names: 64 characters are plenty.",
   });
@@ -68,7 +68,7 @@ export function readHandshake<Content>(
     code: "QUORATE_DECODE_FAILED",
     message: `Not a handshake of this protocol: ${field} of the ${type} is missing or wrong.`,
     hint:
-      "Check that servers connect to peer ports and clients to client ports, " +
+      "Check that nodes connect to peer ports and clients to client ports, " +
       "in compatible versions.",
     details: { field },
   });

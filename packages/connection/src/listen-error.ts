@@ -1,4 +1,4 @@
-// Describes why a server cannot listen on an address, with a remedy.
+// Describes why a node cannot listen on an address, with a remedy.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { formatHostPort, type HostPort } from "@quorate/contracts/adapter-kit";
@@ -14,7 +14,7 @@ export function listenError(cause: unknown, address: HostPort, option: string): 
     const message = `${at}: another process does.`;
     const hint =
       `Stop the other process, or choose another port in ${option}. ` +
-      "Is this server running twice?";
+      "Is this node running twice?";
     return new QuorateError({
       code: "QUORATE_ADDRESS_IN_USE",
       message,

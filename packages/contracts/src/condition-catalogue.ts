@@ -7,22 +7,22 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
   QUORATE_NOT_BOOTSTRAPPED: {
     title: "The node has no data and bootstraps no cluster",
     hint:
-      "Start the members that have the data. After a restore, run quorate members add. " +
+      "Start the nodes that have the data. After a restore, run quorate members add. " +
       "For a new cluster, give all initial voters the same members.",
   },
   QUORATE_RUNS_ALONE: {
-    title: "An instance with a secret runs alone",
+    title: "A node with a secret runs alone",
     hint:
-      "In a cluster, set peers, and move the data directories of all instances but one aside. " +
+      "In a cluster, set peers, and move the data directories of all nodes but one aside. " +
       "On a laptop, unset the secret.",
   },
   QUORATE_EPHEMERAL_MISMATCH: {
     title: "Ephemeral nodes and nodes with disks are mixed",
-    hint: "Set the option ephemeral on all instances or on none.",
+    hint: "Set the option ephemeral on all nodes or on none.",
   },
   QUORATE_MEMBERS_OUTDATED: {
     title: "A member lists too few of the voters",
-    hint: "Restart that member with all members in its list, or with a bootstrapUntil that has passed.",
+    hint: "Restart that node with all members in its list, or with a bootstrapUntil that has passed.",
   },
   QUORATE_MEMBER_REPLACED: {
     title: "A member has lost or replaced its disk",
@@ -50,15 +50,15 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
   },
   QUORATE_STATE_DIVERGED: {
     title: "The checksum of the state differs from that of the leader",
-    hint: "Start all voters. The member that differs from a majority then stops, and names the remedy.",
+    hint: "Start all voters. The node that differs from a majority then stops, and names the remedy.",
   },
   QUORATE_PAGE_CORRUPT: {
     title: "A page of the database is corrupted, and is being repaired",
-    hint: "Check the disk of this member.",
+    hint: "Check the disk of this node.",
   },
   QUORATE_PAGE_REPAIRED: {
     title: "Corrupted pages of the database were repaired",
-    hint: "Check the disk of this member, and replace it if the corruption returns.",
+    hint: "Check the disk of this node, and replace it if the corruption returns.",
   },
   QUORATE_CLOSE_HOOK_FAILED: {
     title: "A hook of beforeClose failed",
@@ -73,8 +73,8 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
         hint: "Check whether the volume is throttled or shared, or move the data to a faster disk.",
       },
       link: {
-        title: "A round trip to a member takes longer than the election timeout",
-        hint: "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
+        title: "A round trip to a node takes longer than the election timeout",
+        hint: "Check the network and the load of that node. If the delay is normal, raise the timeouts.",
       },
       eventLoop: {
         title: "The event loop of a node is blocked, or stalls repeatedly",

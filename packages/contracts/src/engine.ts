@@ -1,6 +1,6 @@
 // The port between the call layer of a node and the data that calls change, such as tables.
 //
-// Only the leader runs calls. The log carries their effects as bytes, and every other member
+// Only the leader runs calls. The log carries their effects as bytes, and every other node
 // applies those bytes without running user code.
 
 import type { Clock } from "./clock.ts";
@@ -14,7 +14,7 @@ import type { StateMachine } from "./state-machine.ts";
 export type EngineContext = {
   /** For a call, the first unused revision. For a query, the last committed revision. */
   readonly revision: number;
-  /** The wall clock of this member, in ms since 1970. It can go backwards. */
+  /** The wall clock of this node, in ms since 1970. It can go backwards. */
   readonly now: number;
   /**
    * The total time for which the cluster has had a leader, in whole ms. It never runs faster than
@@ -128,14 +128,14 @@ export type Engine<Query = never, Result = unknown> = {
   read(query: Query, context: EngineContext): Result;
   /**
    * Returns the committed state at the time of this call. The chunks are produced on demand, while
-   * the state continues to change. Members with equal states return equal chunks.
+   * the state continues to change. Nodes with equal states return equal chunks.
    */
   snapshot(): Iterable<Uint8Array>;
   /**
    * Replaces the state with a snapshot. The chunks have the boundaries that `snapshot` gave them.
    */
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
-  /** 16 hexadecimal digits that are equal on members with equal committed states. */
+  /** 16 hexadecimal digits that are equal on nodes with equal committed states. */
   readonly hash: string;
 
   // An engine whose data is in memory needs none of the following methods.

@@ -63,7 +63,7 @@ const descriptions = {
     reasons: {
       notEncodable: rejection(
         "A message cannot be encoded",
-        "Choose short names for clusters and servers, and send only messages that the core created.",
+        "Choose short names for clusters and nodes, and send only messages that the core created.",
       ),
     },
   },
@@ -87,7 +87,7 @@ const descriptions = {
   QUORATE_TOO_LARGE: {
     ...rejection(
       "The data is too large",
-      "Split the data, or raise the limit in the message on every server.",
+      "Split the data, or raise the limit in the message on every node.",
     ),
     reasons: {
       batch: rejection(
@@ -132,7 +132,7 @@ const descriptions = {
   QUORATE_DECODE_FAILED: {
     ...permanent(
       "The data cannot be decoded",
-      "Check that all servers and clients use compatible versions and the same codec, " +
+      "Check that all nodes and clients use compatible versions and the same codec, " +
         "and that no other program connects to their ports.",
     ),
     reasons: {
@@ -151,7 +151,7 @@ const descriptions = {
       ),
       log: permanent(
         "A later version of Quorate has written the log or the snapshot",
-        "Start this server with that version of Quorate; it continues where it stopped.",
+        "Start this node with that version of Quorate; it continues where it stopped.",
       ),
     },
   },
@@ -217,7 +217,7 @@ const descriptions = {
       ),
       payloadLimit: permanent(
         "The message broker accepts only small messages",
-        "Raise the broker's limit for the size of a message, or lower maxMessageBytes on all servers.",
+        "Raise the broker's limit for the size of a message, or lower maxMessageBytes on all nodes.",
       ),
       notStarted: permanent(
         "The program of the message broker cannot be started",
@@ -240,21 +240,21 @@ const descriptions = {
     reasons: {
       database: permanent(
         "The cluster has a SQLite database, but this node was started without it",
-        "Start this member with openDatabase of @quorate/sqlite, and keep its data directory. " +
+        "Start this node with openDatabase of @quorate/sqlite, and keep its data directory. " +
           "Pass tables and locks in the option state.",
       ),
     },
   },
   QUORATE_DATA_LOCKED: rejectionForNow(
     "The data directory is in use",
-    "Stop the other process, or give each server a directory of its own.",
+    "Stop the other process, or give each node a directory of its own.",
   ),
   QUORATE_STORAGE_REJECTED: {
     ...rejection("The store rejects a call", "Correct the call. Nothing was changed."),
     reasons: {
       alreadyInitialised: rejection(
-        "The store already belongs to a server",
-        "Use the store only for that server. Give each other server its own store.",
+        "The store already belongs to a node",
+        "Use the store only for that node. Give each other node its own store.",
       ),
       notLoaded: rejection(
         "The store is not loaded",
@@ -273,15 +273,15 @@ const descriptions = {
   ),
   QUORATE_LOG_CORRUPT: permanent(
     "The log is corrupted",
-    "Durable data was lost, so this server must not vote or acknowledge with the remaining data. " +
-      "Move the directory aside, and start the server again. " +
-      "If a majority of the servers is intact, they readmit this server and send it the log.",
+    "Durable data was lost, so this node must not vote or acknowledge with the remaining data. " +
+      "Move the directory aside, and start the node again. " +
+      "If a majority of the nodes is intact, they readmit this node and send it the log.",
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
     "The snapshot is corrupted",
     "Do not restore from this snapshot. If it was being received, the leader sends it again. " +
-      "If the server needs it to start, move its data directory aside: " +
-      "the other servers send it their data.",
+      "If the node needs it to start, move its data directory aside: " +
+      "the other nodes send it their data.",
   ),
   QUORATE_SNAPSHOT_STALE: rejection(
     "A later snapshot exists",
@@ -338,7 +338,7 @@ const descriptions = {
     reasons: {
       listsTooFew: rejection(
         "A member lists too few of the voters",
-        "Restart that member with all members in its list, or with a bootstrapUntil that has passed.",
+        "Restart that node with all members in its list, or with a bootstrapUntil that has passed.",
       ),
       changeInProgress: rejectionForNow(
         "Another change of the members is in progress",
@@ -394,8 +394,8 @@ const descriptions = {
   },
   QUORATE_APPLY_FAILED: permanent(
     "The state machine failed",
-    "Every server stops at this command, even after a restart. Deploy a state machine " +
-      "to all servers that returns a result for the command, for example an error value.",
+    "Every node stops at this command, even after a restart. Deploy a state machine " +
+      "to all nodes that returns a result for the command, for example an error value.",
   ),
   QUORATE_INTERNAL: {
     ...permanent("Internal error", "Read the log of the node that ran the call for the cause."),
@@ -413,11 +413,11 @@ const descriptions = {
   ),
   QUORATE_STORE_OUTDATED: permanent(
     "The data directory is an older copy",
-    "Move the directory aside, and start the node: the other servers send it their data.",
+    "Move the directory aside, and start the node: the other nodes send it their data.",
   ),
   QUORATE_WRITES_LOST: permanent(
     "The leader lacks committed entries",
-    "A member probably ran on an older copy of its disk. Keep this data directory: it has the " +
+    "A node probably ran on an older copy of its disk. Keep this data directory: it has the " +
       "lost writes. To rejoin without them, move it aside and start again.",
   ),
   QUORATE_SIMULATION_FAILED: permanent(
@@ -447,7 +447,7 @@ const descriptions = {
       ),
       query: rejection(
         "There is no such query",
-        "Use a query of the state's definition. Start the latest release on all servers.",
+        "Use a query of the state's definition. Start the latest release on all nodes.",
       ),
     },
   },
@@ -456,12 +456,12 @@ const descriptions = {
     "The call had no effect. If this repeats, look for an endless loop or a large allocation.",
   ),
   QUORATE_RELEASE_OUTDATED: rejectionForNow(
-    "The release of this member lacks a breaking migration that the cluster has begun",
-    "Call another member, and deploy the release with that migration to this member.",
+    "The release of this node lacks a breaking migration that the cluster has begun",
+    "Call another node, and deploy the release with that migration to this node.",
   ),
   QUORATE_MIGRATION_BLOCKED: rejection(
     "A migration cannot begin",
-    "Give every member all steps and tables under their first names, and migrate again.",
+    "Give every node all steps and tables under their first names, and migrate again.",
   ),
   QUORATE_CURSOR_EXPIRED: rejection(
     "The change feed no longer has the changes after this cursor",
@@ -497,8 +497,8 @@ const descriptions = {
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",
   ),
   QUORATE_STATE_CORRUPT: permanent(
-    "A record or a database page of this member does not match its checksum",
-    "Check the memory and the disk of the machine, and start the member again.",
+    "A record or a database page of this node does not match its checksum",
+    "Check the memory and the disk of the machine, and start the node again.",
   ),
   QUORATE_LOCK_LOST: permanent(
     "The lock is no longer held",
@@ -510,7 +510,7 @@ const descriptions = {
   ),
   QUORATE_CLOCK_AHEAD: rejection(
     "The due time of a job is in the future",
-    "Synchronise the clocks of this machine and of the members.",
+    "Synchronise the clocks of this machine and of the nodes.",
   ),
   QUORATE_JOB_BLOCKED: rejection(
     "A wrong clock has started a run of the job that is due in the future",

@@ -51,7 +51,7 @@ export type * from "./state-machine.ts";
 export type {
   Discovery,
   DropReason,
-  FoundServer,
+  FoundNode,
   Lane,
   PeerDirectory,
   PeerFailure,

@@ -1,4 +1,4 @@
-// The port for the persistent state of a server: its identity, term, vote and log.
+// The port for the persistent state of a node: its identity, term, vote and log.
 //
 // Raft's safety depends on one guarantee: the data of a resolved `write` survives a crash and a
 // loss of power.
@@ -6,14 +6,14 @@
 import type { Entry, EntryId, HardState, LogSummary } from "@quorate/core";
 
 /**
- * The server to which a store belongs. A node writes the identity once and checks it at every
- * start, because a server must never use the votes and entries of another server.
+ * The node to which a store belongs. A node writes the identity once and checks it at every
+ * start, because a node must never use the votes and entries of another node.
  */
 export type StoreIdentity = {
   readonly clusterName: string;
   readonly nodeId: string;
   /**
-   * A random id, chosen when the store is created. A server that lost its disk restarts with a new
+   * A random id, chosen when the store is created. A node that lost its disk restarts with a new
    * incarnation.
    */
   readonly incarnation: string;
@@ -82,7 +82,7 @@ export type LogStorageSupports = {
 };
 
 /**
- * Stores the identity, term, vote and log of one server.
+ * Stores the identity, term, vote and log of one node.
  *
  * Calls take effect in the order in which they are made, even if several are in flight.
  *

@@ -1,4 +1,4 @@
-// The messages between servers: those of Raft, calls that a follower forwards to its leader, and
+// The messages between nodes: those of Raft, calls that a follower forwards to its leader, and
 // announcements. The core receives only the messages of Raft. The node handles calls and
 // announcements itself.
 
@@ -6,7 +6,7 @@ import type { Message as RaftMessage } from "@quorate/core";
 
 export type Header = Pick<RaftMessage, "from" | "to" | "term">;
 
-/** A call that the sender forwards to the server that it takes for the leader. */
+/** A call that the sender forwards to the node that it takes for the leader. */
 export type CallRequest = Header & {
   readonly type: "callRequest";
   /** Chosen by the sender. The response carries the same id. */
@@ -44,7 +44,7 @@ export type Stamped = {
 
 export type UnstampedMessage = RaftMessage | CallRequest | CallResponse | Announcement;
 
-/** Any message that a server can receive from another server. */
+/** Any message that a node can receive from another node. */
 export type Message = UnstampedMessage & Stamped;
 
 /** The discriminator of `Message`. */

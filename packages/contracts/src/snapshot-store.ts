@@ -84,12 +84,12 @@ export type SnapshotReader = {
 };
 
 /**
- * Stores the snapshots of one server.
+ * Stores the snapshots of one node.
  *
  * - The previous snapshot is deleted only after the new snapshot is durable.
  * - After a crash, the latest snapshot is either the previous or the new snapshot, and it is
  *   complete.
- * - Several snapshots may be written and read at the same time. For example, a server may take its
+ * - Several snapshots may be written and read at the same time. For example, a node may take its
  *   own snapshot while it receives another from the leader.
  * - After a write has failed, every call rejects with `QUORATE_STORAGE_FAILED` until the store is
  *   opened again.

@@ -17,11 +17,11 @@ export type CommittedCommand = {
 export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
 
 /**
- * A deterministic state machine. Every server applies the same commands in the same order, and must
+ * A deterministic state machine. Every node applies the same commands in the same order, and must
  * arrive at the same state. No method is called while `apply` or `restore` is in progress.
  *
  * Return expected errors, such as "no such key", as results. If `apply` throws, the node stops, and
- * so does every other server that applies the command. Throw a `QuorateError` to give that failure
+ * so does every other node that applies the command. Throw a `QuorateError` to give that failure
  * its own code and remedy.
  */
 export type StateMachine<Query, QueryResult, Result> = {
@@ -34,15 +34,15 @@ export type StateMachine<Query, QueryResult, Result> = {
   /** Serves a query from the current state, without changing the state. */
   query(query: Query): QueryResult;
   /**
-   * Returns the complete current state. Servers that have applied the same commands must return
+   * Returns the complete current state. Nodes that have applied the same commands must return
    * equal bytes.
    *
-   * Returning one array is simplest, but blocks the server until the array is complete. For a large
-   * state, return chunks, for example from a generator. The server then calls `apply` and `query`
+   * Returning one array is simplest, but blocks the node until the array is complete. For a large
+   * state, return chunks, for example from a generator. The node then calls `apply` and `query`
    * between two chunks. The chunks must still describe the state at the time of this call, so use
    * persistent or copy-on-write data structures.
    *
-   * A server reads one snapshot at a time, even while an asynchronous `apply` is in progress. If it
+   * A node reads one snapshot at a time, even while an asynchronous `apply` is in progress. If it
    * stops early, it calls `return` on the iterator, at the latest before `restore`.
    */
   snapshot(): SnapshotContent;

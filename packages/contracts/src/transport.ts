@@ -1,4 +1,4 @@
-// The port that carries messages between servers. Raft tolerates lost, duplicated and reordered
+// The port that carries messages between nodes. Raft tolerates lost, duplicated and reordered
 // messages, so a transport needs no acknowledgements and no retries.
 
 import type { ConditionEvent } from "./conditions.ts";
@@ -49,14 +49,14 @@ export type PeerFailure = {
   readonly reason?: string | undefined;
   readonly detail: string;
   /**
-   * True if the settings of the two servers do not permit a connection: their secrets,
+   * True if the settings of the two nodes do not permit a connection: their secrets,
    * certificates, cluster names or versions. The peer may be running, so the node's condition
    * advises to correct the settings, and not to recover the cluster.
    */
   readonly isRejection?: boolean;
 };
 
-/** A certificate that a server presents. */
+/** A certificate that a node presents. */
 export type LoadedCertificate = {
   /** SHA-256, as `openssl x509 -fingerprint -sha256` prints it. */
   readonly fingerprint: string;
@@ -64,7 +64,7 @@ export type LoadedCertificate = {
   readonly validUntilMs: number;
   /** The subject of the authority that signed the certificate. */
   readonly issuer: string;
-  /** The subjects of the authorities that the server trusts on the same connections. */
+  /** The subjects of the authorities that the node trusts on the same connections. */
   readonly authorities: readonly string[];
 };
 
@@ -119,7 +119,7 @@ export type TransportEvent =
    */
   | {
       readonly type: "peerRejected";
-      /** The node id that the remote server sent. */
+      /** The node id that the remote node sent. */
       readonly peer: string;
       /** The origin of the connection, for example an address. */
       readonly from: string;
@@ -128,7 +128,7 @@ export type TransportEvent =
       readonly detail: string;
     }
   /**
-   * The certificate that this server presents from now on. Its remaining validity is a useful
+   * The certificate that this node presents from now on. Its remaining validity is a useful
    * metric.
    */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
@@ -167,7 +167,7 @@ export type TransportReceiver = {
   readonly hasNamedMembers?: boolean | undefined;
   /**
    * Delivers a message. `incarnation` identifies the sender's store, so that the receiver can
-   * detect a server that has lost its disk.
+   * detect a node that has lost its disk.
    */
   onMessage(message: Message, incarnation: string): void;
   onEvent(event: TransportEvent): void;
@@ -180,31 +180,31 @@ export type TransportReceiver = {
  */
 export type PeerDirectory = ReadonlyMap<string, string | undefined>;
 
-/** The result of `Discovery.identify`. The found server may be the calling server itself. */
-export type FoundServer = {
+/** The result of `Discovery.identify`. The found node may be the calling node itself. */
+export type FoundNode = {
   readonly nodeId: string;
-  /** The address (`host:port`) at which the found server can reach the calling server. */
+  /** The address (`host:port`) at which the found node can reach the calling node. */
   readonly ownAddress: string;
   /**
-   * True if the found server has the caller's node id and incarnation, but is not the caller. One
+   * True if the found node has the caller's node id and incarnation, but is not the caller. One
    * of the two then runs on a copy of the other's store. Comparing addresses is not enough,
-   * because one server can have several.
+   * because one node can have several.
    */
   readonly isCopy: boolean;
 };
 
 /**
- * Finds servers whose node ids are not known in advance.
+ * Finds nodes whose ids are not known in advance.
  *
  * The methods work between `start` and `close` of the transport. They settle within a few seconds,
  * and reject only with a `QuorateError`.
  *
  * With `usesBroker`, an address has the form `process@host`, where `process` is random for each
- * started transport. Every name resolves to the servers of this cluster that respond through the
- * broker, the caller included. Like DNS, a broker may omit servers without an error.
+ * started transport. Every name resolves to the nodes of this cluster that respond through the
+ * broker, the caller included. Like DNS, a broker may omit nodes without an error.
  */
 export type Discovery = {
-  /** True if the servers are found through a broker, so that nodes need no `peers`. */
+  /** True if the nodes are found through a broker, so that they need no `peers`. */
   readonly usesBroker?: boolean | undefined;
   /**
    * Returns the current addresses (`host:port`) of a name. The name is `host:port` or the name of
@@ -214,20 +214,20 @@ export type Discovery = {
    */
   resolve(name: string): Promise<readonly string[]>;
   /**
-   * Returns the server that listens at an address.
+   * Returns the node that listens at an address.
    *
    * Rejects with `QUORATE_PEER_UNREACHABLE` if nothing responds, and with another code if the
-   * response does not come from a server of this cluster.
+   * response does not come from a node of this cluster.
    */
-  identify(address: string): Promise<FoundServer>;
+  identify(address: string): Promise<FoundNode>;
 };
 
 /**
- * Carries messages between the servers of one cluster.
+ * Carries messages between the nodes of one cluster.
  *
  * - Messages may be lost, reordered and, after a reconnect, duplicated. They are never altered.
  * - Messages that are sent to one peer in one turn of the event loop should leave in one write.
- * - Messages from every server with the same cluster name are delivered, even if the sender is not
+ * - Messages from every node with the same cluster name are delivered, even if the sender is not
  *   a peer. The resources for such senders are bounded, and are never taken from peers.
  * - If two processes use the same node id, the messages of both are delivered. The transport cannot
  *   tell which process is the member, so preferring either could lock the member out.
@@ -256,8 +256,8 @@ export type Transport = {
   /**
    * Replaces the address book. Until the first call, the transport's options define the peers.
    *
-   * Messages to servers outside the address book are dropped. Receiving is not affected, so
-   * connections from a removed server stay open. An entry for this server itself is ignored.
+   * Messages to nodes outside the address book are dropped. Receiving is not affected, so
+   * connections from a removed node stay open. An entry for this node itself is ignored.
    *
    * A message that is sent directly after its peer was added or has moved is delivered if the peer
    * is reachable. Earlier failed attempts to connect do not delay the message.
@@ -271,7 +271,7 @@ export type Transport = {
    * during the call. If the bounded queue is full, the message is dropped and counted in the event
    * `messagesDropped`.
    *
-   * Does nothing before `start`, after `close`, or if the message is addressed to this server.
+   * Does nothing before `start`, after `close`, or if the message is addressed to this node.
    */
   send(message: Message): void;
   /** Stops delivering messages and releases all resources. Idempotent. */

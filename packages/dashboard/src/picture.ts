@@ -17,7 +17,7 @@ export type Picture = {
   /** The leader, if it has told the viewer about the other members. */
   readonly reporter?: string | undefined;
   readonly members: readonly Member[];
-  /** The directions between members that have a fault. */
+  /** The directions between nodes that have a fault. */
   readonly links: readonly Link[];
   /**
    * How many more voters may fail. Negative if there is no majority. Undefined if the viewer is a

@@ -25,7 +25,7 @@ type CallerOf<State> = {
   readonly watch: Watches<State>;
   /** Aborts when the node or client has stopped. */
   readonly signal: AbortSignal;
-  /** The id of a member. It is the default name of the owner. */
+  /** The id of a node. It is the default name of the owner. */
   readonly id?: string;
   /** Adds a hook that `close()` awaits. A node passes a signal that aborts at its time limit. */
   readonly beforeClose?: (hook: (signal?: AbortSignal) => Promise<void>) => unknown;

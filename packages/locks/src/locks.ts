@@ -1,4 +1,4 @@
-// The API of locks, leadership and jobs. It is the same on a member of the cluster and on a client.
+// The API of locks, leadership and jobs. It is the same on a node of the cluster and on a client.
 // The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
@@ -6,7 +6,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { nodeOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
 import { jobLogOf } from "./jobs/log.ts";
-import { jobMembers, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
+import { jobFields, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
 import { guardPeriods, type PeriodOptions } from "./jobs/periods.ts";
 import { Runner } from "./jobs/runner.ts";
 import { Activity, activityOf, DRAIN_MS } from "./leases/activity.ts";
@@ -17,7 +17,7 @@ import type { JobInfo, JobPage, LockInfo, LockPage } from "./state/queries.ts";
 
 /** The options of `locks`. */
 export type LocksOptions = {
-  /** The name of this process that operators see. Default: the id of the member, or "client". */
+  /** The name of this process that operators see. Default: the id of the node, or "client". */
   readonly owner?: string;
   /**
    * The share of `ttlMs` by which the signal of a lock aborts early, from 0 to 0.5. This margin
@@ -50,7 +50,7 @@ export type AcquireOptions = LockOptions & {
 
 /** The options of `every`. */
 export type EveryOptions = Omit<PeriodOptions, "name"> & {
-  /** Ends the schedule on this instance. A run in progress continues. */
+  /** Ends the schedule on this node. A run in progress continues. */
   readonly signal?: AbortSignal;
 };
 
@@ -82,10 +82,10 @@ const TRY_RETRY_MS = 1000;
  */
 const MAX_SLEEP_MS = 10_000;
 const { exactObject, is, optional } = schema;
-const lockMembers = { ttlMs: optional(inputs.ttlMs), signal: optional(schema.signal) };
+const lockFields = { ttlMs: optional(inputs.ttlMs), signal: optional(schema.signal) };
 const schemas = {
   caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
-    // The cast is safe for any value, because each step tolerates a missing member.
+    // The cast is safe for any value, because each step tolerates a missing field.
     return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined;
   }),
   locks: exactObject<LocksOptions>({
@@ -95,11 +95,11 @@ const schemas = {
     ),
     clock: optional(schema.port("Clock", "now", "wallTime", "schedule")),
   }),
-  lock: exactObject<LockOptions>(lockMembers),
-  acquire: exactObject<AcquireOptions>({ ...lockMembers, waitMs: optional(schema.duration) }),
+  lock: exactObject<LockOptions>(lockFields),
+  acquire: exactObject<AcquireOptions>({ ...lockFields, waitMs: optional(schema.duration) }),
   every: exactObject<EveryOptions>({
     everyMs: inputs.everyMs,
-    ...jobMembers,
+    ...jobFields,
     signal: optional(schema.signal),
   }),
   list: exactObject<inputs.ListOptions>(inputs.listOptions),
@@ -229,7 +229,7 @@ export class Locks {
   }
 
   /**
-   * Runs `work` on one instance in each period of `everyMs`, beginning with the current period.
+   * Runs `work` on one node in each period of `everyMs`, beginning with the current period.
    * Periods are counted from 1970 in UTC. The schedule ends when `signal` aborts, or when the node,
    * the client or this object is closed. Throws `QUORATE_ARGUMENT_INVALID`.
    *
@@ -256,8 +256,8 @@ export class Locks {
   }
 
   /**
-   * Runs `work`, unless an instance has started this due time of the job or a later due time.
-   * Resolves with true if the work ran on this instance. Once `close()` was called, it resolves
+   * Runs `work`, unless a node has started this due time of the job or a later due time.
+   * Resolves with true if the work ran on this node. Once `close()` was called, it resolves
    * with false.
    *
    * Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, or with `QUORATE_JOB_BLOCKED`. If

@@ -115,7 +115,7 @@ test("a daily method with its own timer runs on the day that has 23 hours", asyn
   expect(work).toHaveBeenCalledTimes(3);
 });
 
-test("a NestJS instance that starts in the repeated hour names the first due time", async () => {
+test("a NestJS node that starts in the repeated hour names the first due time", async () => {
   const decorators = [NestCron("30 1 * * *", { timeZone: "Europe/London" }), OncePer()];
   const begin = (locks: Locks) => startNest(locks, decorators, () => {});
   const { calls } = await observe(begin, Date.parse("2027-10-31T01:10Z"), HOUR_MS);

@@ -48,7 +48,7 @@ describe.each([
     expect((await settle(c.locks.listJobs())).jobs).toMatchObject([{ state: "idle" }]);
   });
 
-  test("aborts a job that takes too long, and another instance retries it at once", async () => {
+  test("aborts a job that takes too long, and another node retries it at once", async () => {
     const { c, [id]: member } = await startCluster();
     const options = { dueAt: 1, ttlMs, maxAttempts: 2 };
     const events: string[] = [];
@@ -65,7 +65,7 @@ describe.each([
     expect(events).toEqual(["aborted", "retried"]);
   });
 
-  test("does not wait for a run on another instance, and ends a loop of leaderships", async () => {
+  test("does not wait for a run on another node, and ends a loop of leaderships", async () => {
     const { c, [id]: member } = await startCluster();
     const options = { dueAt: 1, ttlMs, maxAttempts: 2 };
     void c.locks.runOnce("job", options, () => new Promise(() => {}));
@@ -96,7 +96,7 @@ test("without a majority, closing waits a second for its releases", async () => 
   expect(Date.now() - closedAt).toBeLessThan(1050);
 });
 
-test("if all instances close together, the one with a job ends within its limit", async () => {
+test("if all nodes close together, the one with a job ends within its limit", async () => {
   const { b, all } = await startCluster();
   const run = b.locks.runOnce("job", { dueAt: 1, ttlMs: 60_000 }, recordWork(2100).work);
   await pass(100);
@@ -123,7 +123,7 @@ test("a job that ends during closing is not retried after a short outage", async
   expect(retry).not.toHaveBeenCalled();
 });
 
-test("a closing instance runs the job that it was granted, even if it learns that late", async () => {
+test("a closing node runs the job that it was granted, even if it learns that late", async () => {
   const { b, c, network } = await startCluster();
   const work = vi.fn<() => void>();
   network.cut({ from: "a", to: "b" });

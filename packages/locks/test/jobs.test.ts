@@ -8,7 +8,7 @@ import { name, recordWork } from "./support/schedulers.ts";
 
 const YEAR_MS = 365 * 86_400_000;
 
-test.each([300, 1900])("an instance that joins %i ms ahead loses no due time", async (aheadMs) => {
+test.each([300, 1900])("a node that joins %i ms ahead loses no due time", async (aheadMs) => {
   const { a, b } = await startCluster();
   const { record, work } = recordWork();
   a.locks.every(name, { everyMs: 500 }, work);
@@ -50,7 +50,7 @@ test("a run starts at most maxAttempts times, and is then reported", async () =>
   ]);
 });
 
-test("a run that no instance has watched is retried after the next run", async () => {
+test("a run that no node has watched is retried after the next run", async () => {
   const { a, b } = await startCluster();
   const options = { ttlMs: 1000, maxAttempts: 2, noOverlap: true };
   const { record, work } = recordWork(500);
@@ -195,7 +195,7 @@ test("a run with a future due time that finishes after the reset hides no later 
   expect(onIncomplete.mock.calls.flat()).toMatchObject([{ reason: "missed" }]);
 });
 
-test("one instance whose clock is ahead neither blocks a job nor causes a report", async () => {
+test("one node whose clock is ahead neither blocks a job nor causes a report", async () => {
   const { b } = await startCluster();
   const run = (options: RunOptions) => settle(b.locks.runOnce(name, options, () => {}));
   await run({ dueAt: start });

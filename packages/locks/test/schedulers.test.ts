@@ -73,7 +73,7 @@ describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
     return cluster;
   }
 
-  test("three instances run each due time once, and runs may overlap", async () => {
+  test("three nodes run each due time once, and runs may overlap", async () => {
     const { record, work } = recordWork(2500);
     const { a } = await startAll(work);
     await pass(9000);
@@ -81,7 +81,7 @@ describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
     expect(await settle(a.locks.inspectJob(name))).toMatchObject({ incomplete: [] });
   });
 
-  test.each([1, 3])("%i instances that prevent overlap skip, without a report", async (count) => {
+  test.each([1, 3])("%i nodes that prevent overlap skip, without a report", async (count) => {
     const { record, work } = recordWork(5000);
     const { a } = await startAll(work, { exclusive: true }, count);
     await pass(15_000);
@@ -89,7 +89,7 @@ describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
     expect(await settle(a.locks.inspectJob(name))).toMatchObject({ incomplete: [] });
   });
 
-  test("another instance retries an interrupted run, if the job has maxAttempts", async () => {
+  test("another node retries an interrupted run, if the job has maxAttempts", async () => {
     const { a, b, c } = await startCluster();
     const wishes = { job: { ttlMs: 1000, maxAttempts: 2, onError: () => {} } };
     const work = vi.fn<Work>();
@@ -136,7 +136,7 @@ describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
 });
 
 describe("node-cron", () => {
-  test("maxExecutions counts the runs of all instances, and then ends each task", async () => {
+  test("maxExecutions counts the runs of all nodes, and then ends each task", async () => {
     const { all } = await startCluster();
     const { record, work } = recordWork(2500);
     const options = { pattern, maxExecutions: 3, noOverlap: true };
@@ -216,7 +216,7 @@ describe("node-cron", () => {
 });
 
 describe("croner", () => {
-  test("maxRuns counts the runs of all instances, not the skipped calls", async () => {
+  test("maxRuns counts the runs of all nodes, not the skipped calls", async () => {
     const { all } = await startCluster();
     const { record, work } = recordWork(2500);
     const options = { pattern, maxRuns: 3, protect: true };
@@ -228,7 +228,7 @@ describe("croner", () => {
     expect(jobs.map((job) => job.isStopped())).toEqual([true, true, true]);
   });
 
-  test("interval holds between instances that have started at different times", async () => {
+  test("interval holds between nodes that have started at different times", async () => {
     const { all } = await startCluster();
     const { record, work } = recordWork();
     for (const { locks } of all) {
@@ -286,7 +286,7 @@ describe("croner", () => {
 });
 
 describe("NestJS", () => {
-  test("@Interval runs once in each interval, whenever the instances have started", async () => {
+  test("@Interval runs once in each interval, whenever the nodes have started", async () => {
     const { a, all } = await startCluster();
     const { record, work } = recordWork();
     for (const { locks } of all) {

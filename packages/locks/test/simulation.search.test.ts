@@ -89,11 +89,11 @@ test.each(seeds(byDepth({ normal: 2, deep: 30 })))(
 );
 
 test.each(seeds(byDepth({ normal: 1, deep: 10 })))(
-  "a lock passes on while any one instance is down (seed %i)",
+  "a lock passes on while any one node is down (seed %i)",
   async (seed) => expect(await simulateOutages(seed)).toEqual([]),
 );
 
-test("the simulation finds claims that outlive their instance", async () => {
+test("the simulation finds claims that outlive their node", async () => {
   const state = withCommands({
     acquire: (tables, input, context) => {
       for (const [key, claim] of Array.from(tables.lockClaims.entries())) {
@@ -147,7 +147,7 @@ test("the simulation finds a blocked job that is not reported", async () => {
   await expect(search()).rejects.toMatchObject({ property: "job continues" });
 });
 
-test("runs never overlap and are retried, while instances fail and close", async () => {
+test("runs never overlap and are retried, while nodes fail and close", async () => {
   const results = [];
   for (const seed of seeds(byDepth({ normal: 2, deep: 4 }))) {
     results.push(await simulateJobRules(seed));

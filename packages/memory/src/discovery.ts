@@ -1,16 +1,16 @@
-// Discovery in memory: a DNS table that tests can change, and the servers that listen at addresses.
+// Discovery in memory: a DNS table that tests can change, and the nodes that listen at addresses.
 
 import { type Discovery, QuorateError, type TransportIdentity } from "@quorate/contracts";
 
 /**
  * The addresses (`host:port`) of a name.
  *
- * A function receives the address of the server that looks up the name, so it can give stale or
- * partial results to some servers. If the function throws, the lookup fails.
+ * A function receives the address of the node that looks up the name, so it can give stale or
+ * partial results to some nodes. If the function throws, the lookup fails.
  */
 export type MemoryDnsRecord = readonly string[] | ((askedBy: string) => readonly string[]);
 
-/** The parts of the network that the discovery of one server uses. */
+/** The parts of the network that the discovery of one node uses. */
 type View = {
   readonly ownAddress: string;
   readonly dns: ReadonlyMap<string, MemoryDnsRecord>;
@@ -19,7 +19,7 @@ type View = {
   /** Undefined before `start` and after `close`. */
   ownIdentity(): TransportIdentity | undefined;
   isListening(address: string): boolean;
-  /** Undefined if no server listens at the address, or a link to or from it is cut. */
+  /** Undefined if no node listens at the address, or a link to or from it is cut. */
   reach(address: string): TransportIdentity | undefined;
 };
 
@@ -58,7 +58,7 @@ export function memoryDiscovery(view: View): Discovery {
       if (found.clusterName === clusterName) return { nodeId: found.nodeId, ownAddress, isCopy };
       throw new QuorateError({
         code: "QUORATE_CLUSTER_MISMATCH",
-        message: `the server at ${address} is in cluster ${found.clusterName}, not ${clusterName}`,
+        message: `the node at ${address} is in cluster ${found.clusterName}, not ${clusterName}`,
       });
     },
   };
@@ -66,6 +66,6 @@ export function memoryDiscovery(view: View): Discovery {
 
 /** Creates the error of `identify` for an address that cannot be reached. */
 export function noResponse(address: string): QuorateError {
-  const message = `no server responds at ${address}`;
+  const message = `no node responds at ${address}`;
   return new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
 }

@@ -29,7 +29,7 @@ export type LinkFaults = {
   readonly reorder?: number;
 };
 
-/** One direction between two node ids. An omitted end matches every server. */
+/** One direction between two node ids. An omitted end matches every node. */
 export type FaultyLink = { readonly from?: string; readonly to?: string };
 
 export type FaultyNetworkOptions = {
@@ -75,7 +75,7 @@ export type FaultyNetwork = {
   /** Drops every message in this direction, including delayed ones. */
   cut(link: FaultyLink): void;
   /**
-   * Cuts the links between the groups, and replaces any earlier partition. A server that is in no
+   * Cuts the links between the groups, and replaces any earlier partition. A node that is in no
    * group keeps all its links.
    */
   partition(...groups: readonly (readonly string[])[]): void;
@@ -239,7 +239,7 @@ class FaultyTransport implements Transport {
     return this.#inner.close();
   }
 
-  /** Wraps a discovery so that servers behind a cut or a partition are unreachable. */
+  /** Wraps a discovery so that nodes behind a cut or a partition are unreachable. */
   #withCuts(discovery: Discovery): Discovery {
     const { isCut } = this.#network;
     return {

@@ -1,6 +1,6 @@
 // A log storage and a snapshot store in memory. They are also short examples of correct adapters.
 //
-// All data is lost with the process, so a server that uses them must not restart under the same id.
+// All data is lost with the process, so a node that uses them must not restart under the same id.
 // To simulate a restart, a test passes the same `MemoryDisk` to new stores.
 
 import {

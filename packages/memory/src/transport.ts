@@ -1,4 +1,4 @@
-// A transport between the servers of one process. It delivers messages by reference, over links
+// A transport between the nodes of one process. It delivers messages by reference, over links
 // that tests can cut.
 
 import {
@@ -20,16 +20,16 @@ export type MemoryNetworkOptions = {
    */
   readonly defer?: (deliver: () => void) => void;
   /**
-   * The maximum number of messages in flight to one server from its peers. Further messages are
+   * The maximum number of messages in flight to one node from its peers. Further messages are
    * dropped. All other senders share a second limit of this size. Default 10,000, at least 1.
    */
   readonly maxInFlight?: number;
 };
 
-/** One direction of a connection between two servers. Each end is a node id or an address. */
+/** One direction of a connection between two nodes. Each end is a node id or an address. */
 export type MemoryLink = { readonly from: string; readonly to: string };
 
-/** The servers of one process that can reach each other. */
+/** The nodes of one process that can reach each other. */
 export type MemoryNetwork = {
   /**
    * Creates the transport of a node. It joins the network at `start`, and replaces any earlier
@@ -37,13 +37,13 @@ export type MemoryNetwork = {
    */
   transport(nodeId: string): Transport;
   /**
-   * A transport with `discovery` for a server with any node id. It listens at `address`
-   * (`host:port`) from `start` on, and replaces an earlier server at that address.
+   * A transport with `discovery` for a node with any id. It listens at `address`
+   * (`host:port`) from `start` on, and replaces an earlier node at that address.
    */
   listen(address: string): Transport & { readonly discovery: Discovery };
   /**
    * The results of `discovery.resolve` for each name, such as `app.internal:7100`. Tests may change
-   * them at any time. IP addresses, and addresses at which a server listens, resolve to themselves.
+   * them at any time. IP addresses, and addresses at which a node listens, resolve to themselves.
    */
   readonly dns: Map<string, MemoryDnsRecord>;
   /** Drops all messages in this direction, including messages in flight. */
@@ -63,9 +63,9 @@ type NetworkState = Required<MemoryNetworkOptions> & {
 /** A started transport. */
 type Member = {
   readonly receiver: TransportReceiver;
-  /** Undefined if the server is reached by its node id alone. */
+  /** Undefined if the node is reached by its node id alone. */
   readonly address: string | undefined;
-  /** The argument of the latest `setPeers`. Before the first call, every server is a peer. */
+  /** The argument of the latest `setPeers`. Before the first call, every node is a peer. */
   peers: PeerDirectory | undefined;
   /** For each peer, the link for which `peerConnected` was last reported. */
   links: Map<string, { readonly target: Member; readonly address: string | undefined }>;
@@ -81,7 +81,7 @@ const networkOptions = schema.exactObject<MemoryNetworkOptions>({
 /**
  * Creates a network without members.
  *
- * Messages are neither copied nor measured, so their size is unlimited. Between two servers they
+ * Messages are neither copied nor measured, so their size is unlimited. Between two nodes they
  * arrive in order, provided that `defer` keeps the order of its callbacks.
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
@@ -213,7 +213,7 @@ function keyOf({ address, receiver }: Member): string {
   return address ?? receiver.identity.nodeId;
 }
 
-/** Returns the server with this node id. Among several, the sender's address for it decides. */
+/** Returns the node with this id. Among several, the sender's address for it decides. */
 function targetOf(sender: Member, to: string, { members }: NetworkState): Member | undefined {
   const hasId = (member: Member | undefined) => member?.receiver.identity.nodeId === to;
   const dialled = members.get(sender.peers?.get(to) ?? to) ?? members.get(to);

@@ -187,7 +187,7 @@ describe("discovery in memory", () => {
   test.each([
     { from: "n1", to: "n2" },
     { from: "b:1", to: "a:1" },
-  ])("a server does not respond while the link from $from to $to is cut", async (link) => {
+  ])("a node does not respond while the link from $from to $to is cut", async (link) => {
     const network = memoryNetwork();
     const { discovery } = await started("n1", network.listen("a:1"));
     await started("n2", network.listen("b:1"));
@@ -201,7 +201,7 @@ describe("discovery in memory", () => {
     });
   });
 
-  test("a server behind the partition of a faulty network does not respond", async () => {
+  test("a node behind the partition of a faulty network does not respond", async () => {
     const network = memoryNetwork();
     const faults = faultyNetwork({ clock: systemClock });
     const { discovery } = await started("n1", faults.wrap(network.listen("a:1")));
@@ -210,7 +210,7 @@ describe("discovery in memory", () => {
     await expect(discovery?.identify("b:1")).rejects.toMatchObject(unreachable);
   });
 
-  test("a new server replaces the earlier one at its address", async () => {
+  test("a new node replaces the earlier one at its address", async () => {
     const network = memoryNetwork();
     const { discovery } = await started("n1", network.listen("a:1"));
     await started("n2", network.listen("b:1"));

@@ -17,7 +17,7 @@ export type EphemeralNodeOptions<S extends State> = Without<StartNodeOptions<S>,
   /**
    * Keeps the log and the state in memory, and always allows bootstrapping a cluster.
    *
-   * **A lock can have two holders, and a job can run twice**, because instances that cannot find
+   * **A lock can have two holders, and a job can run twice**, because nodes that cannot find
    * each other bootstrap two clusters.
    *
    * After 20 s without a leader, the node stops with `QUORATE_CLUSTER_CHANGED`. End the process

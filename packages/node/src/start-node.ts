@@ -1,4 +1,4 @@
-// `startNode` assembles the layers of a member. It creates the replicated state, starts a Raft node
+// `startNode` assembles the layers of a node. It creates the replicated state, starts a Raft node
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { type Logger, type LogStorage, QuorateError, systemClock } from "@quorate/contracts";
@@ -45,7 +45,7 @@ import { startThread } from "./worker/thread.ts";
 type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
 
 /**
- * Starts a member of a cluster with a replicated state.
+ * Starts a node of a cluster with a replicated state.
  *
  * The node then owns `storage` and `transport`: `close()` closes them, and so does a failed start.
  * Rejects like `RaftNode.start`. With the option `worker`, it may also reject with
@@ -67,7 +67,7 @@ export async function startNode<S extends State>(
   checkOptionNames("startNode", options, optionNames());
   // A node that is started during a request must not keep the context of that request.
   return inEmptyContext(() =>
-    startMember(isEphemeral<S>(options) ? withMemoryStores(options) : withSeparateStores(options)),
+    assembleNode(isEphemeral<S>(options) ? withMemoryStores(options) : withSeparateStores(options)),
   );
 }
 
@@ -88,7 +88,7 @@ function checkRuntime(): void {
   throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message });
 }
 
-async function startMember<S extends State>(given: AnyOptions<S>): Promise<StateNode<S>> {
+async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<StateNode<S>> {
   checkOptions(given);
   const options = withLogging(given);
   const { cluster = DEFAULT_CLUSTER, state } = options;
@@ -103,7 +103,7 @@ async function startMember<S extends State>(given: AnyOptions<S>): Promise<State
     onEvent(condition);
   };
   const machine = newMachine(options, onCondition);
-  // Other members may call this member before its `StateNode` exists. Their calls wait.
+  // Other nodes may call this node before its `StateNode` exists. Their calls wait.
   const started = Promise.withResolvers<StateNode<S>>();
   const ending = new AbortController();
   const onRaftEvent = (event: NodeEvent): void => {

@@ -1,5 +1,5 @@
-// The object that `startNode` returns: typed calls, reads and watches that work on every member,
-// whichever member leads. It checks the arguments and passes the work to the layers below: calls to
+// The object that `startNode` returns: typed calls, reads and watches that work on every node,
+// whichever node leads. It checks the arguments and passes the work to the layers below: calls to
 // calls/, reads to raft/, watches and closing to state/.
 
 import {
@@ -52,19 +52,19 @@ import {
   traceparentsOf,
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
-import type { MemberCallOptions } from "./calls/callers/member-calls.ts";
+import type { OwnCallOptions } from "./calls/callers/own-calls.ts";
 import { DATABASE } from "./calls/format/effect-batch.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { retry } from "./retry.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";
 import { migrate } from "./migrations/migrate.ts";
-import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
+import { stepAsideIfOutdated } from "./migrations/outdated-node.ts";
 import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports, type LeaderView } from "./state/leader-report.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
 import { DivergenceCheck } from "./state/divergence.ts";
-import type { Member } from "./state/member.ts";
+import type { NodeParts } from "./state/node-parts.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import type { StateRaft } from "./state/state-raft.ts";
 import { queryWatcher } from "./state/watch.ts";
@@ -90,7 +90,7 @@ const watchOptions = schema.exactObject(boundFields);
 /** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
 const readOptions = schema.object({ timeoutMs: boundFields.timeoutMs });
 
-/** A running member of a cluster with a replicated state. `startNode` creates it. */
+/** A running node of a cluster with a replicated state. `startNode` creates it. */
 export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * The commands of the state. A call resolves with the command's result when it is committed. It
@@ -108,7 +108,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly batch: Batch<S, StateCallOptions>;
   /**
    * The queries of the state. A read sees every call that ended before the read began. With
-   * `consistency: "stale"`, it responds at once from this member's state.
+   * `consistency: "stale"`, it responds at once from this node's state.
    */
   readonly read: Reads<S, QueryOptions>;
   /**
@@ -116,7 +116,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * that differs. The first result includes every acknowledged write.
    *
    * A watch ends when the node is closed. It throws `QUORATE_STALE_TOO_OLD` when the leader no
-   * longer confirms that this member is up to date.
+   * longer confirms that this node is up to date.
    */
   readonly watch: Watches<S>;
   /**
@@ -135,7 +135,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** The Raft node underneath, for the status, events and membership changes. */
   readonly raft: StateRaft;
   /**
-   * This member's copy of the state, for its hash, its size, and watches with indexes.
+   * This node's copy of the state, for its hash, its size, and watches with indexes.
    *
    * @internal
    */
@@ -156,14 +156,14 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly peerHandlers: CallHandlers;
   readonly #reports: LeaderReports;
   readonly #leaderChanges = new LeaderChanges();
-  readonly #parts: Member;
+  readonly #parts: NodeParts;
   readonly #calls: NodeCalls;
   readonly #bundler: CallBundler;
   readonly #closing: Closing;
   #wasReady = false;
 
   /** @internal */
-  constructor(state: S, parts: Member) {
+  constructor(state: S, parts: NodeParts) {
     this.#parts = parts;
     this.#closing = new Closing(parts);
     this.#reports = new LeaderReports(parts);
@@ -243,10 +243,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Resolves when the cluster accepts calls from this member, and the member has its final role.
+   * Resolves when the cluster accepts calls from this node, and the node has its final role.
    *
-   * After a start on an empty disk, that is when the member has caught up and its vote counts
-   * again. In a rolling update, wait for it before the next member stops. With the option `voters`,
+   * After a start on an empty disk, that is when the node has caught up and its vote counts
+   * again. In a rolling update, wait for it before the next node stops. With the option `voters`,
    * a learner is ready only while all voters respond and no voter is leaving.
    *
    * Waits without limit, unless `timeoutMs` is given. After that time it rejects with
@@ -255,7 +255,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * it has evidently changed the stored name of a table.
    *
    * With `timeoutMs`, a follower is also ready while it can read and the leader's application is
-   * blocked. So one slow statement does not fail the probes of all members.
+   * blocked. So one slow statement does not fail the probes of all nodes.
    *
    * If the node is closed, it rejects with `QUORATE_CLOSED`, but only after `close()` has resolved.
    * So a handler of SIGTERM can exit first.
@@ -266,18 +266,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Runs the migrations of this member's release in their order, in slices between other calls.
-   * Each step takes effect once, even if several members call this, or if it is called again.
+   * Runs the migrations of this node's release in their order, in slices between other calls.
+   * Each step takes effect once, even if several nodes call this, or if it is called again.
    *
    * Waits for a leader that has the steps: without limit, or `timeoutMs` for each slice. Rejects
-   * with `QUORATE_MIGRATION_BLOCKED` unless all members report that they have a `breaking` step,
+   * with `QUORATE_MIGRATION_BLOCKED` unless all nodes report that they have a `breaking` step,
    * and otherwise like `call`. The slices before an error stay in effect, so its `outcome` is
    * then `"unknown"`. Call it again to continue.
    */
   async migrate(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
     const migrator = {
-      member: this.#parts,
+      parts: this.#parts,
       leaderChanges: this.#leaderChanges,
       call: (call: Call, bounds: CallOptions) => this.#call(call, bounds),
       read: (call: Call, bounds: CallOptions) => this.#read(call, bounds),
@@ -317,7 +317,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   callDatabase(
     request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs" | "traceparents">,
-    options: StateCallOptions & MemberCallOptions,
+    options: StateCallOptions & OwnCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;
     return this.#calls.call({ type: "call", engine: DATABASE, ...request, key }, options);
@@ -333,7 +333,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Resolves when this member's state is as recent as a read with these options requires.
+   * Resolves when this node's state is as recent as a read with these options requires.
    *
    * @internal
    */
@@ -344,7 +344,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * Runs an encoded request, such as the result of `encodeCall` of `@quorate/state`. The request is
    * neither forwarded nor retried. This method is for servers that redirect their callers to the
-   * leader. Other programs use `call`, which works on every member.
+   * leader. Other programs use `call`, which works on every node.
    *
    * Resolves when the result is committed; `unwrap` decodes it. The bytes must not change until
    * then. Rejects like `RaftNode.propose`, or with `QUORATE_INPUT_INVALID/malformedBytes`.
@@ -362,7 +362,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /**
    * Takes a snapshot now, which shortens the log. Resolves with the latest snapshot, which may be a
-   * newer snapshot from the leader. Resolves with undefined if this member has no snapshot store.
+   * newer snapshot from the leader. Resolves with undefined if this node has no snapshot store.
    */
   async takeSnapshot(): Promise<StoredSnapshot | undefined> {
     await this.raft.takeSnapshot();
@@ -428,7 +428,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * Hands over the leadership and, with the option `voters`, the vote. Calls still work afterwards.
    * This is the first step of `close()`, and cannot be undone. Resolves when it is done, when no
-   * other member can take over, or when the time is over.
+   * other node can take over, or when the time is over.
    */
   async handOver(options: CloseOptions = {}): Promise<void> {
     checkArgument(optionsOf.close, "options", options);
@@ -437,7 +437,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /**
    * Awaits the hooks of `beforeClose`, the hand-over and, with the option `voters`, the removal of
-   * this member. Then it stops the node and rejects all pending calls. Idempotent.
+   * this node. Then it stops the node and rejects all pending calls. Idempotent.
    *
    * `close({ timeoutMs: 0 })` stops at once, even if an earlier `close` still waits.
    */

@@ -21,7 +21,7 @@ afterEach(async () => {
   for (const node of cluster.nodes.values()) await node.close();
 });
 
-test("every member takes calls and serves queries, whichever one leads", async () => {
+test("every node takes calls and serves queries, whichever one leads", async () => {
   const { nodes } = await started();
   const results = [];
   for (const node of nodes.values()) {
@@ -48,7 +48,7 @@ test("only the leader accepts an encoded request, and returns its position", asy
   });
 });
 
-test("the rejection of a command reaches its caller on another member with its facts", async () => {
+test("the rejection of a command reaches its caller on another node with its facts", async () => {
   const { leader } = await started();
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
   const error = await cluster.settle(
@@ -60,7 +60,7 @@ test("the rejection of a command reaches its caller on another member with its f
   });
 });
 
-test("calls take effect once when their responses get lost and another member leads", async () => {
+test("calls take effect once when their responses get lost and another node leads", async () => {
   const { leader } = await started();
   const others = members.filter((id) => id !== leader);
   cluster.losesResponses = true;
@@ -78,7 +78,7 @@ test("calls take effect once when their responses get lost and another member le
   expect(results.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, at) => at + 1));
 });
 
-test("a batch of a follower takes effect once when its response gets lost and another member leads", async () => {
+test("a batch of a follower takes effect once when its response gets lost and another node leads", async () => {
   const { leader } = await started();
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
   cluster.losesResponses = true;
@@ -119,14 +119,14 @@ test("a closed node ends its calls and does not become ready", async () => {
   expect(await cluster.settle(failureOf(node.ready()))).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
-test("a call with an idempotency key is recognised when another member retries it", async () => {
+test("a call with an idempotency key is recognised when another node retries it", async () => {
   await started();
   const call = (id: string) =>
     cluster.settle(cluster.node(id).call.counters.add(hit, { idempotencyKey: "payment-1" }));
   expect([await call("a"), await call("b"), await call("c")]).toEqual([1, 1, 1]);
 });
 
-test("a watch on any member yields the present result, and the latest result after each change", async () => {
+test("a watch on any node yields the present result, and the latest result after each change", async () => {
   await started();
   const watch = cluster.node("a").watch.counters.get("hits");
   const next = () => cluster.settle(watch.next());
@@ -166,7 +166,7 @@ test("a member joins a running cluster, and takes the addresses of the others fr
   expect(cluster.node("a").addresses.of("d")).toEqual(given.d);
 });
 
-test("a member opens a snapshot that contains every committed write", async () => {
+test("a node opens a snapshot that contains every committed write", async () => {
   const store = memorySnapshotStore();
   cluster = new Cluster();
   const node = await cluster.start("a", counters, { members: { a: "a" }, snapshots: { store } });
@@ -192,7 +192,7 @@ async function waitingForSession() {
   return { node, ready };
 }
 
-test("a member that has long waited for a leader is ready soon after lost responses", async () => {
+test("a node that has long waited for a leader is ready soon after lost responses", async () => {
   const { ready } = await waitingForSession();
   cluster.losesResponses = false;
   const isReady = ready.then(() => true);

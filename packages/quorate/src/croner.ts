@@ -1,3 +1,3 @@
-// The guard that lets one instance run each due time of a job of Croner.
+// The guard that lets one node run each due time of a job of Croner.
 
 export * from "@quorate/locks/croner";

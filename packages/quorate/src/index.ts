@@ -1,4 +1,4 @@
-// Everything that an instance of an application needs. Browsers import `quorate/client` instead.
+// Everything that an application needs to run a node. Browsers import `quorate/client` instead.
 
 export { healthOf, metricsOf, registerMetrics } from "@quorate/raft/health";
 export type { Logger } from "@quorate/contracts";

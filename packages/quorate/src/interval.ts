@@ -1,3 +1,3 @@
-// The guard that lets one instance run each period of a job with its own timer.
+// The guard that lets one node run each period of a job with its own timer.
 
 export * from "@quorate/locks/interval";

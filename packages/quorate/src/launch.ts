@@ -62,7 +62,7 @@ async function networkOptionsOf(placement: Placement, options: OwnOptions): Prom
 
 /** The deploy has probably forgotten `QUORATE_PEERS`, and each node would then run every job. */
 function meantForCluster(): Condition {
-  const detail = "this instance has a secret but no peers, so it shares no state and no locks";
+  const detail = "this node has a secret but no peers, so it shares no state and no locks";
   return { code: "QUORATE_RUNS_ALONE", detail };
 }
 

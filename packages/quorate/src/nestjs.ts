@@ -1,3 +1,3 @@
-// The guard that lets one instance run each due time of a method of `@nestjs/schedule`.
+// The guard that lets one node run each due time of a method of `@nestjs/schedule`.
 
 export * from "@quorate/locks/nestjs";

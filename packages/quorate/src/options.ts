@@ -14,7 +14,7 @@ export type AdminOptions = Partial<HttpPort> & Omit<ServeOptions, "http">;
 
 /** The options that `start` reads. It passes all other options to `startNode` unchanged. */
 export type OwnOptions = {
-  /** A label that must be equal on all instances. Default `"quorate"`. */
+  /** A label that must be equal on all nodes. Default `"quorate"`. */
   readonly cluster?: string | undefined;
   /**
    * The directory of this node. Default: `QUORATE_DATA`, or `./data`.
@@ -24,15 +24,15 @@ export type OwnOptions = {
    */
   readonly data?: string | undefined;
   /**
-   * The addresses of all instances: a DNS name with a port, an SRV name, or a list. A list is an
+   * The addresses of all nodes: a DNS name with a port, an SRV name, or a list. A list is an
    * array, or one string with commas. Without `peers` and `members`, the node runs alone and opens
    * no port. Default: `QUORATE_PEERS`.
    */
   readonly peers?: string | readonly string[] | undefined;
-  /** The number of instances that vote. The others follow as learners. Default with `peers`: 3. */
+  /** The number of nodes that vote. The others follow as learners. Default with `peers`: 3. */
   readonly voters?: number | undefined;
   /**
-   * 32 random bytes as base64 or hex. The secret encrypts the traffic, and every instance that has
+   * 32 random bytes as base64 or hex. The secret encrypts the traffic, and every node that has
    * it can become a member. Required beyond loopback addresses. To rotate it, pass two secrets: in
    * an array, or in one string with a comma or a line break between them.
    * Default: `QUORATE_SECRET`.
@@ -44,12 +44,12 @@ export type OwnOptions = {
    */
   readonly listen?: string | number | undefined;
   /**
-   * The `host:port` at which the others reach this instance. Set it if the network translates the
+   * The `host:port` at which the others reach this node. Set it if the network translates the
    * address.
    */
   readonly address?: string | undefined;
   /**
-   * Empty instances may bootstrap a cluster in the 24 hours before this time, such as
+   * Empty nodes may bootstrap a cluster in the 24 hours before this time, such as
    * `"2027-01-15T12:00Z"`. Required beyond loopback, unless the node is `ephemeral`.
    * Default: `QUORATE_BOOTSTRAP_UNTIL`.
    */
@@ -58,7 +58,7 @@ export type OwnOptions = {
    * Keeps everything in memory. After 20 s without a leader, the node stops with
    * `QUORATE_CLUSTER_CHANGED`, and its platform must restart the process.
    *
-   * **A lock can have two holders, and a job can run twice**, because instances that cannot find
+   * **A lock can have two holders, and a job can run twice**, because nodes that cannot find
    * each other bootstrap two clusters.
    */
   readonly ephemeral?: boolean | undefined;
@@ -88,7 +88,7 @@ export type OwnOptions = {
    * `peers`, `listen` and `address` have no effect.
    */
   readonly transport?: Transport | ((address: string) => Transport) | AdapterModule | undefined;
-  /** Replaces msgpack. All instances need the same codec. */
+  /** Replaces msgpack. All nodes need the same codec. */
   readonly codec?: Codec | AdapterModule | undefined;
 };
 

@@ -37,7 +37,7 @@ test("Raft with a storage and a transport loads nothing of tables, server or SQL
   expect(new Set(loaded)).toEqual(new Set([...names, "core", "contracts", "connection"]));
 });
 
-test("the entry point for browsers loads no module of Node and no member", () => {
+test("the entry point for browsers loads no module of Node and no node", () => {
   const modules = modulesOf("quorate/client");
   expect(modules).toContainEqual(expect.stringContaining("/quorate/src/state.ts"));
   expect(modules.filter((url) => /^node:|\/packages\/node\//.test(url))).toEqual([]);

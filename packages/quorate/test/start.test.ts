@@ -111,7 +111,7 @@ test.each<[string, () => Options]>([
     () => ({ data: newFolder(), secret: `${secret},${randomBytes(32).toString("hex")}` }),
   ],
   ["without disks", () => ({ ephemeral: true, secret })],
-])("three instances find each other %s", async (_name, more) => {
+])("three nodes find each other %s", async (_name, more) => {
   const peers = await threeAddresses();
   const members = peers.map((listen) => ({ peers: peers.join(), listen, ...more() }));
   expect(await countAtEach(members)).toEqual([1, 2, 3]);

@@ -41,7 +41,7 @@ test("the README begins with a program of at most ten lines", () => {
   expect(program.split("\n").length).toBeLessThanOrEqual(10);
 });
 
-test("three instances run each report once, and continue when one is killed", async () => {
+test("three nodes run each report once, and continue when one is killed", async () => {
   const { lines, launch } = newProject(program);
   const instances = (await threeInstances()).map(launch);
   await expect.poll(() => lines.filter((line) => line.endsWith("is ready"))).toHaveLength(3);
@@ -70,7 +70,7 @@ test("the program runs alone, and its data grows into a cluster that outlives it
   expect(dueTimesIn(lines)).toEqual([...new Set(dueTimesIn(lines))]);
 });
 
-test("SIGTERM ends an instance that is not ready with 0, and without a stack", async () => {
+test("SIGTERM ends a node that is not ready with 0, and without a stack", async () => {
   const announcing = program.replace("await node.ready()", 'console.log("waits");\n$&');
   const { lines, launch } = newProject(announcing);
   const [first] = await threeInstances();
@@ -80,7 +80,7 @@ test("SIGTERM ends an instance that is not ready with 0, and without a stack", a
   expect(lines.join("\n")).not.toMatch(/QUORATE_CLOSED|^\s+at /m);
 });
 
-test("an instance with peers and without its secret stops, and prints the remedy", async () => {
+test("a node with peers and without its secret stops, and prints the remedy", async () => {
   const { folder, lines, launch } = newProject(program);
   expect(await launch({ QUORATE_PEERS: "app.internal:7100" }).exitCode).toBe(1);
   expect(lines.join("\n")).toMatch(/secret is missing[^]*openssl rand -base64 32/);

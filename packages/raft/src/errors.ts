@@ -41,7 +41,7 @@ export function notLeader(
 
 /** Returns the error for a call that arrives while the leader transfers its leadership. */
 export function transferring({ id, transferringTo }: RaftStatus): QuorateError {
-  const message = `${id} is handing its leadership to ${transferringTo ?? "another server"}`;
+  const message = `${id} is handing its leadership to ${transferringTo ?? "another node"}`;
   const hint = "retry with backoff: the next leader takes over within an election timeout";
   return new QuorateError({
     code: "QUORATE_NO_LEADER",
@@ -81,7 +81,7 @@ export function storageFull(nodeId: NodeId): QuorateError {
     message: `the disk of ${nodeId} has hardly any space left, so it takes no new commands`,
     hint:
       "free space on that disk, and the node continues by itself. Until then it serves reads, " +
-      "and hands its leadership to a server that may have more space",
+      "and hands its leadership to a node that may have more space",
   });
 }
 
@@ -132,7 +132,7 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
       `but ${leaderId} knows of later entries that it had made durable`,
     hint:
       "its storage lost acknowledged entries: check the disk, move the data directory aside, " +
-      "and start again. The other servers bring it up to date",
+      "and start again. The other nodes bring it up to date",
     details: { lastIndex },
   });
 }
@@ -151,7 +151,7 @@ export function storeOutdated(details: OlderCopy): QuorateError {
     `the store of ${nodeId} is an older copy of itself: ` +
     `${peer} has stored a later state of it`;
   const loss =
-    `. ${nodeId} has exchanged votes or entries with other members: if it did so as a copy, ` +
+    `. ${nodeId} has exchanged votes or entries with other nodes: if it did so as a copy, ` +
     "acknowledged writes may be lost";
   const message = writesMayBeLost ? fact + loss : fact;
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
@@ -161,9 +161,9 @@ export function storeOutdated(details: OlderCopy): QuorateError {
 export function copyOfMember(originalAt: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DUPLICATE_ID",
-    message: `this data directory is a copy of the member that was found running at ${originalAt}`,
+    message: `this data directory is a copy of the node that was found running at ${originalAt}`,
     hint:
-      "leave that member as it is. Move this directory aside, and start again: a new member " +
+      "leave that node as it is. Move this directory aside, and start again: a new node " +
       "receives all data from the others. With named members, give it an id of its own",
     details: { originalAt },
   });

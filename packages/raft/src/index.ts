@@ -20,7 +20,7 @@ export {
 export type { Leaving } from "./members/announcements/announcement.ts";
 export type { MembersOptions, PeersOptions } from "./members/peers/peer-options.ts";
 
-// Tools for the stores of stopped servers
+// Tools for the stores of stopped nodes
 export {
   clusterDataFromSnapshot,
   copyStores,

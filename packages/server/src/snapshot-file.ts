@@ -100,7 +100,7 @@ async function readHeader(
 function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
   let saved: SavedSnapshot | null;
   try {
-    saved = JSON.parse(new TextDecoder().decode(bytes)); // the members are checked below
+    saved = JSON.parse(new TextDecoder().decode(bytes)); // the fields are checked below
   } catch {
     throw corrupt(file, "its first line is not JSON");
   }

@@ -15,7 +15,7 @@ const failureOf = (promise: Promise<unknown>): Promise<unknown> =>
 const wires: readonly Wire[] = ["tcp", "http"];
 
 describe.each(wires)("over %s", (wire) => {
-  test("a client calls and reads, whichever member it asks first", async () => {
+  test("a client calls and reads, whichever node it asks first", async () => {
     cluster = await Cluster.start();
     const counts = [];
     for (const id of ["a", "b", "c"]) {
@@ -74,7 +74,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(41);
   });
 
-  test("calls go on at another member soon after the leader was suspended, and take effect once", async () => {
+  test("calls go on at another node soon after the leader was suspended, and take effect once", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     await cluster.settle(client.call.counters.add(hit));
@@ -98,7 +98,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(counts).toEqual([1, 1]);
   });
 
-  test("a stale read at any member includes the client's own calls with minIndex", async () => {
+  test("a stale read at any node includes the client's own calls with minIndex", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     await cluster.settle(client.call.counters.add(hit));
@@ -128,7 +128,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(next).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
   });
 
-  test("leadership moves to the member that is named, and the status shows it", async () => {
+  test("leadership moves to the node that is named, and the status shows it", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     const [next = "none"] = cluster.followers;
@@ -187,7 +187,7 @@ describe.each(wires)("over %s", (wire) => {
   });
 });
 
-test("200 ms after a member was suspended, the next one is asked", async () => {
+test("200 ms after a node was suspended, the next one is asked", async () => {
   cluster = await Cluster.start();
   const { leader, followers } = cluster;
   const client = cluster.connect("tcp", [leader, ...followers]);
@@ -203,7 +203,7 @@ test("200 ms after a member was suspended, the next one is asked", async () => {
   expect(await cluster.settle(call)).toBe(2);
 });
 
-test("a large call waits longer before it is sent to another member too", async () => {
+test("a large call waits longer before it is sent to another node too", async () => {
   cluster = await Cluster.start();
   const { leader, followers } = cluster;
   const client = cluster.connect("tcp", [leader, ...followers]);
@@ -257,7 +257,7 @@ test("a leader that has too much to do is asked again after a pause, and others 
   expect(new Set(cluster.connections.map(({ member }) => member)).size).toBe(1);
 });
 
-test("a transfer to a member that does not take over ends with that, and is not retried", async () => {
+test("a transfer to a node that does not take over ends with that, and is not retried", async () => {
   cluster = await Cluster.start();
   const client = cluster.connect("tcp");
   const [next = ""] = cluster.followers;

@@ -109,7 +109,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     expect(cluster.clock.now()).toBeLessThan(20_000);
   });
 
-  test("an empty member neither ends a client nor serves its reads and watches", async () => {
+  test("an empty node neither ends a client nor serves its reads and watches", async () => {
     const cluster = await start();
     const [follower = ""] = cluster.followers;
     const client = cluster.connect(wire, [follower, cluster.leader]);
@@ -122,7 +122,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     });
   });
 
-  test("a client takes the id from a member that was empty at its first read", async () => {
+  test("a client takes the id from a node that was empty at its first read", async () => {
     const cluster = await start();
     const [follower = ""] = cluster.followers;
     await cluster.restartAlone(follower);
@@ -134,7 +134,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     expect(client.clusterId).toBe(cluster.member(cluster.leader).node.raft.clusterId);
   });
 
-  test("a member with the disk of an earlier cluster does not end a client", async () => {
+  test("a node with the disk of an earlier cluster does not end a client", async () => {
     const cluster = await start();
     const backups = new Map(["a", "b", "c"].map((id) => [id, cluster.backUp(id)]));
     await cluster.replace();

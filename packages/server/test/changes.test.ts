@@ -7,7 +7,7 @@ let cluster: Cluster;
 afterEach(() => cluster.close());
 
 describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
-  test("a feed continues at another member without a gap or a repetition", async () => {
+  test("a feed continues at another node without a gap or a repetition", async () => {
     cluster = await Cluster.start();
     const first = cluster.leader;
     const writer = cluster.connect(wire);

@@ -87,7 +87,7 @@ test("without ports, `handle` responds", async () => {
   expect((await handle(new Request("http://a.test/livez"))).status).toBe(200);
 });
 
-test("a follower that cannot redirect, because the members have no HTTP addresses, names the remedy", async () => {
+test("a follower that cannot redirect, because the nodes have no HTTP addresses, names the remedy", async () => {
   const cluster = await Cluster.start();
   onTestFinished(() => cluster.close());
   const [follower = ""] = cluster.followers;

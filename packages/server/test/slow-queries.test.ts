@@ -18,7 +18,7 @@ describe.each(["tcp", "http"] as const)("over %s", (wire) => {
   }
 
   test.each(["linearizable", "stale"] as const)(
-    "a %s query that has silenced a member is interrupted once, and not sent again",
+    "a %s query that has silenced a node is interrupted once, and not sent again",
     async (consistency) => {
       const { client, timeLimit } = await start();
       await cluster.settle(client.read.counters.get("hits"));
@@ -29,7 +29,7 @@ describe.each(["tcp", "http"] as const)("over %s", (wire) => {
     },
   );
 
-  test("a slow query still gets the result of its first member", async () => {
+  test("a slow query still gets the result of its first node", async () => {
     const { client, timeLimit } = await start();
     const { raft } = cluster.member(cluster.leader).node;
     const slow = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
@@ -41,7 +41,7 @@ describe.each(["tcp", "http"] as const)("over %s", (wire) => {
     expect(timeLimit).toHaveBeenCalledTimes(1);
   });
 
-  test("a watch that has silenced a member is interrupted, and ends", async () => {
+  test("a watch that has silenced a node is interrupted, and ends", async () => {
     const { client } = await start();
     cluster.suspend(cluster.leader);
     const first = client.watch.counters.get("hits")[Symbol.asyncIterator]().next();

@@ -119,7 +119,7 @@ test("100 watches without a network retry together", async () => {
   expect(await cluster.settle(firsts)).toHaveLength(100);
 });
 
-test("watches that begin one after the other all leave a member that is cut off", async () => {
+test("watches that begin one after the other all leave a node that is cut off", async () => {
   cluster = await Cluster.start();
   const [lost = "", other = ""] = cluster.followers;
   cluster.suspend(lost);
@@ -145,7 +145,7 @@ test("a watch whose input or query is rejected ends alone", async () => {
   ]);
 });
 
-describe.each([[["a"]], [["a", "b", "c"]]])("at the members %j", (ids) => {
+describe.each([[["a"]], [["a", "b", "c"]]])("at the nodes %j", (ids) => {
   test("a watch beyond the limit of its token begins when another one ends", async () => {
     const tokens = [{ name: "page", role: "read", hash: hashToken("secret") }] as const;
     cluster = await Cluster.start({}, {}, { access: { tokens, limits: { maxWatches: 3 } } });

@@ -17,7 +17,7 @@ const rejectionOf = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 describe.each(wires)("over %s", (wire) => {
-  test("a watch shows the present result and every later one, also when its member ends", async () => {
+  test("a watch shows the present result and every later one, also when its node ends", async () => {
     cluster = await Cluster.start();
     const [first = "", second = ""] = cluster.followers;
     const client = cluster.connect(wire, [first, second, cluster.leader]);
@@ -34,7 +34,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(await later).toBe(2);
   });
 
-  test("a watch moves on from a member that was suspended, and from one without contact to a leader", async () => {
+  test("a watch moves on from a node that was suspended, and from one without contact to a leader", async () => {
     cluster = await Cluster.start();
     const [first = "", second = ""] = cluster.followers;
     const client = cluster.connect(wire, [first, second, cluster.leader]);
@@ -46,7 +46,7 @@ describe.each(wires)("over %s", (wire) => {
     expect((await cluster.settle(later)).value).toBe(1);
   });
 
-  test("a watch that begins at a suspended member has its first result from another one", async () => {
+  test("a watch that begins at a suspended node has its first result from another one", async () => {
     cluster = await Cluster.start();
     const [first = "", second = ""] = cluster.followers;
     const client = cluster.connect(wire, [first, second]);
@@ -100,7 +100,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(query).not.toHaveBeenCalledWith(expect.objectContaining({ path: "counters.get" }));
   });
 
-  test("the first result includes a write of another client that the first member lacks", async () => {
+  test("the first result includes a write of another client that the first node lacks", async () => {
     cluster = await Cluster.start();
     const [lagging = "", other = ""] = cluster.followers;
     cluster.isolate(lagging);
@@ -109,7 +109,7 @@ describe.each(wires)("over %s", (wire) => {
     expect((await cluster.settle(values.next())).value).toBe(1);
   });
 
-  test("a watch leaves a member that is cut off, and does not go back to its old state", async () => {
+  test("a watch leaves a node that is cut off, and does not go back to its old state", async () => {
     cluster = await Cluster.start();
     const [lagging = "", other = ""] = cluster.followers;
     const { leader } = cluster;
@@ -211,7 +211,7 @@ test("the first event at a follower includes a write that it has missed", async 
   expect(events).toEqual({ values: [1], hasEnded: false });
 });
 
-test("a stream of events outlasts an idle time, and ends when its member is cut off", async () => {
+test("a stream of events outlasts an idle time, and ends when its node is cut off", async () => {
   cluster = await Cluster.start();
   const [follower = ""] = cluster.followers;
   const events = eventsAt(follower, hits);

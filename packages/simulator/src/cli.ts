@@ -35,7 +35,7 @@ Simulates clusters of registers under faults and checks every property.
   --goals N          fail unless every fault and rare situation occurred N times, and list them
   --script SCENARIO  run the scenario that a failure printed: a file, or a playground link
   --builds FILE      a module that exports \`builds\`; nodes are upgraded and rolled back
-  --deploys          simulate deploys of instances with peers and voters, instead of registers
+  --deploys          simulate deploys of nodes with peers and voters, instead of registers
   -o, --output json  print the summary as one line of JSON
   -h, --help         print this text
 

@@ -4,8 +4,8 @@
 export type { ApplicationFaultChoice, ApplicationFaults } from "./application/faults.ts";
 export type {
   ApplicationOptions,
-  Instance,
-  InstanceOf,
+  NodeContext,
+  NodeContextOf,
   ReleasesOptions,
   Settling,
 } from "./application/options.ts";

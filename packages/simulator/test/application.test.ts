@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { defineState, table } from "@quorate/state";
 import { expect, expectTypeOf, test } from "vitest";
-import { type Instance, simulateApplication } from "../src/index.ts";
+import { type NodeContext, simulateApplication } from "../src/index.ts";
 
 const DAY_MS = 86_400_000;
 const tables = { notes: table<string>("notes") };
@@ -80,7 +80,7 @@ test("a recovered cluster continues the time and the revisions of the lost one",
   expect(reached.clustersRestored).toBeGreaterThan(1);
 });
 
-test("members move forwards and back between releases, and end with the chosen one", async () => {
+test("nodes move forwards and back between releases, and end with the chosen one", async () => {
   const latest = new Map<string, number>();
   const { reached } = await simulateApplication({
     seed: 1,
@@ -99,7 +99,7 @@ test("members move forwards and back between releases, and end with the chosen o
 
 test("wall clocks jump forwards and back by years, and are right again in the end", async () => {
   const errorsMs: number[] = [];
-  const errorMsOf = async ({ node, trueMs }: Instance<typeof calm.state>) =>
+  const errorMsOf = async ({ node, trueMs }: NodeContext<typeof calm.state>) =>
     (await node.read.app.now(undefined, { consistency: "stale" })) - 1.7e12 - trueMs();
   await simulateApplication({
     ...calm,
@@ -156,7 +156,7 @@ test.each([
   });
 });
 
-test("the members are compared even if a program calls without a pause", async () => {
+test("the nodes are compared even if a program calls without a pause", async () => {
   const { committed } = await simulateApplication({
     ...calm,
     durationMs: 500,

@@ -35,7 +35,7 @@ describe("a store that does not belong to its node", () => {
     expect([faults.foreignStore, reached.foreignStoresRejected]).toEqual([1, 1]);
   });
 
-  test("of another member is rejected at the start", async () => {
+  test("of another node is rejected at the start", async () => {
     const { reached } = await run([{ fault: "clonedStore", node: "n2", of: "n1", atMs: 1_000 }]);
     expect(reached.clonesRejected).toBeGreaterThan(0);
   });

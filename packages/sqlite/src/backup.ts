@@ -48,7 +48,7 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
 }
 
-/** A backup that filled the member's own disk would stop its writes. */
+/** A backup that filled the node's own disk would stop its writes. */
 function checkSpace(directory: string, engine: DatabaseEngine): void {
   const own = engine.directory;
   const isOwnDisk = statSync(directory).dev === statSync(own).dev;

@@ -71,7 +71,7 @@ const batchStatements = schema.listOf(
 );
 
 /**
- * A SQLite database that every member of a cluster holds. All methods work on every member.
+ * A SQLite database that every node of a cluster holds. All methods work on every node.
  *
  * A call rejects with a `QuorateError`. An error of SQLite keeps its name as the code, such as
  * `SQLITE_CONSTRAINT_UNIQUE`. The `outcome` of an error says whether a write may have taken effect.
@@ -83,12 +83,12 @@ export class Database<S extends State = State>
    * Runs a statement, and resolves with its rows. Each `${value}` is a parameter.
    *
    * A write resolves when a majority has it on disk. It takes effect once, even if the leader fails
-   * meanwhile. A read runs on this member's file, and sees every write that ended before it began.
+   * meanwhile. A read runs on this node's file, and sees every write that ended before it began.
    */
   readonly sql: Queries["sql"];
   /** Like `sql`, for a statement that is a string. It also resolves with the number of changes. */
   readonly execute: Queries<StateCallOptions>["execute"];
-  /** Reads without the network. It may miss recent writes, but not those of this member. */
+  /** Reads without the network. It may miss recent writes, but not those of this node. */
   readonly stale: Queries<CallOptions>;
   /** The node underneath, for its tables and its status. */
   readonly node: StateNode<S>;
@@ -206,7 +206,7 @@ export class Database<S extends State = State>
 
   /**
    * Runs the steps that this database has not run yet, each as one transaction. A step is a script
-   * of one or more statements. Every member may call this at every start: each step runs once.
+   * of one or more statements. Every node may call this at every start: each step runs once.
    *
    * Foreign keys are checked at the end of each step. `PRAGMA user_version` counts the steps. Waits
    * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REJECTED` if a step that

@@ -1,14 +1,14 @@
 // Your SQLite, in your process, on three machines. Begin with `openDatabase`.
 //
 //   open-database.ts, database.ts   the interface for applications
-//   start/         starts a member, and creates or imports the database
+//   start/         starts a node, and creates or imports the database
 //   calls/         the caller's side: where a statement runs, and open transactions
 //   libsql/, hrana/   the entry points for existing tools: in this process, and over HTTP
 //   sessions/      BEGIN, COMMIT and scripts, as those tools send them
 //   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
 //   sql/           one connection of SQLite, and the statements that it rejects
 //   replication/   from changed pages to the log, and back
-//   repair/        finds corrupted pages, and fetches them from other members
+//   repair/        finds corrupted pages, and fetches them from other nodes
 //   space/         rejects work that does not fit the disks, and reports a full disk
 //   inspection/    runs the SQL of the cluster page in a process of its own
 //   wal/           the files that the engine shares with SQLite

@@ -25,8 +25,8 @@ import { startDatabase } from "./start/start-database.ts";
 import { createTemporaryDirectory, removeTemporaryDirectory } from "./start/temporary-directory.ts";
 
 /**
- * The log that is kept for members that were away. A node would keep as much as the size of its
- * state. But a start reads the whole log, so its time would grow with the size of the database.
+ * The log that is kept for nodes that were away. By default, a node keeps as much as the size of
+ * its state. But a start reads the whole log, so its time would grow with the size of the database.
  */
 const RETAINED_BYTES = 64 * 2 ** 20;
 const RETAINED_ENTRIES = 50_000;

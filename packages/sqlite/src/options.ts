@@ -11,20 +11,20 @@ import type { PageLimits } from "./replication/replicated-pages.ts";
 
 type OwnOptions<S extends State> = {
   /**
-   * A SQLite file with which a new cluster begins. One member needs the file, which is only read.
+   * A SQLite file with which a new cluster begins. One node needs the file, which is only read.
    * The option has no effect once the cluster has a database.
    */
   readonly from?: string | undefined;
   /**
    * Registers functions and extensions, and sets pragmas such as `cache_size`. It is called for
-   * every new connection of every member. It must be synchronous, must not write, and must not
+   * every new connection of every node. It must be synchronous, must not write, and must not
    * keep the connection.
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
   /** The time after which a call is rejected, in milliseconds. Default 30 000. */
   readonly timeoutMs?: number | undefined;
   /**
-   * The most milliseconds for which a write of this member may block the leader, unless its call
+   * The most milliseconds for which a write of this node may block the leader, unless its call
    * has a finite `timeoutMs` of its own. The write is then discarded. Default 300 000.
    */
   readonly statementHangMs?: number | undefined;

@@ -178,7 +178,7 @@ describe("a write beside the transaction of an ORM", () => {
     await expectEverywhere(cluster, "select * from t", []);
   });
 
-  it("ends without an effect at its timeout, its abort and the close of its member", async () => {
+  it("ends without an effect at its timeout, its abort and the close of its node", async () => {
     const { cluster, db } = await start();
     await libsql(db).transaction();
     const aborting = new AbortController();

@@ -12,7 +12,7 @@ import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 const steps = ["create table orders (id integer primary key, item text)"];
 
-describe("a member that runs alone", () => {
+describe("a node that runs alone", () => {
   it("keeps its rows across a restart", async () => {
     const data = temporaryDirectory();
     const first = await openDatabase({ data });

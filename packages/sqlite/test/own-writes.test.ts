@@ -3,7 +3,7 @@
 import { expect, it, vi } from "vitest";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 
-it("a member that is elected while a response is on its way reads that write", async () => {
+it("a node that is elected while a response is on its way reads that write", async () => {
   const cluster = await VirtualCluster.start(["create table orders (item)"]);
   const { leader, follower } = cluster;
   const { node } = follower;
@@ -34,7 +34,7 @@ it("a member that is elected while a response is on its way reads that write", a
   expect(await cluster.settle(read)).toEqual([{ item: "tea" }]);
 });
 
-it("a stale read waits for its member's write until the timeout of the database", async () => {
+it("a stale read waits for its node's write until the timeout of the database", async () => {
   const cluster = await VirtualCluster.start(["create table orders (item)"], { timeoutMs: 20_000 });
   const { follower } = cluster;
   cluster.isLost = ({ to, type }) => to === follower.node.id && type === "appendRequest";

@@ -60,7 +60,7 @@ describe("the runtime", () => {
 });
 
 describe("the file system", () => {
-  it("keeps no file of the check, and the files of a running member are not touched", async () => {
+  it("keeps no file of the check, and the files of a running node are not touched", async () => {
     const directory = temporaryDirectory();
     fs.writeFileSync(join(directory, "open-wal"), "frames");
 

@@ -4,7 +4,7 @@ import { expect, it, vi } from "vitest";
 import { reportProgress } from "../src/start/progress.ts";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 
-it("reports applying the log only if the member is far behind", async () => {
+it("reports applying the log only if the node is far behind", async () => {
   const cluster = await VirtualCluster.start(["create table t (a)"]);
   const { node, engine } = cluster.follower;
   const warn = vi.spyOn(node, "warn");

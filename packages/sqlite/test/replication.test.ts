@@ -8,7 +8,7 @@ const schema = ["create table orders (id integer primary key, item text, data bl
 const small = { checkpointFrames: 40, largeFrames: 20, partPages: 8 };
 
 describe("a write", () => {
-  it.each(["leader", "follower"] as const)("at the %s reaches every member", async (role) => {
+  it.each(["leader", "follower"] as const)("at the %s reaches every node", async (role) => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster[role];
 
@@ -68,7 +68,7 @@ describe("checkpoints", () => {
     await expectEqualFiles(cluster);
   });
 
-  it("let all members restart from their files and the rest of their logs", async () => {
+  it("let all nodes restart from their files and the rest of their logs", async () => {
     const cluster = await VirtualCluster.start(schema, { limits: small });
     const { leader } = cluster;
     await cluster.settle(
@@ -82,7 +82,7 @@ describe("checkpoints", () => {
     await expectEqualFiles(cluster);
   });
 
-  it("let a member with an empty disk copy the file from the leader", async () => {
+  it("let a node with an empty disk copy the file from the leader", async () => {
     const node = { snapshots: { retainEntries: 0 } };
     const cluster = await VirtualCluster.start(schema, { limits: small, node });
     const { leader } = cluster;

@@ -34,7 +34,7 @@ it("a transaction whose first step ran on two leaders continues only the run tha
   expect(continuing).toThrow(expect.objectContaining({ code: "QUORATE_TRANSACTION_LOST" }));
 });
 
-it("a member that restarts from a snapshot within a large transaction completes it", async () => {
+it("a node that restarts from a snapshot within a large transaction completes it", async () => {
   const limits = { largeFrames: 8, partPages: 4 };
   const cluster = await VirtualCluster.start(["create table files (data)"], { limits });
   const { leader, follower } = cluster;

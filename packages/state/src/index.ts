@@ -4,10 +4,10 @@
 //   callers/      turns `call.counters.add(input)` into a request
 //   protocol/     the bytes of requests and results
 //   data/         plain data and its bytes, used by all other folders
-//   engine/       runs commands on the leader, and commits their writes on every member
+//   engine/       runs commands on the leader, and commits their writes on every node
 //   store/        the committed records, outside of the JavaScript heap
 //   watches/      runs a query again when its result may have changed
-//   changes/      the change feed, from a member to a reader
+//   changes/      the change feed, from a node to a reader
 
 export type {
   Batch,

@@ -58,7 +58,7 @@ export {
   resultOf,
 } from "./protocol/result.ts";
 
-// The member's side: the engine, watches and the change feed.
+// The node's side: the engine, watches and the change feed.
 export { ChangePages } from "./changes/change-pages.ts";
 export { changesPath } from "./changes/page.ts";
 export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";

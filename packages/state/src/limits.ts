@@ -1,4 +1,4 @@
-// The limits of a replicated state. The leader checks them when it runs a call, so members may have
+// The limits of a replicated state. The leader checks them when it runs a call, so nodes may have
 // different limits.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";

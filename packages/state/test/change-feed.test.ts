@@ -47,7 +47,7 @@ test("a cursor expires with a write of its own table only, even after a snapshot
   expect(after(member, 1).items).toMatchObject([{ revision: 2 ** 40 + 3 }]);
 });
 
-test("a member passes values on as they are stored, because decoded ones can be far larger", () => {
+test("a node passes values on as they are stored, because decoded ones can be far larger", () => {
   const member = new Member({ notes });
   member.call("notes.edit", { set: ["a"], value: [{}, {}] });
   const writes = [{ key: "a", value: Uint8Array.of(0x92, 0x80, 0x80) }];
@@ -56,7 +56,7 @@ test("a member passes values on as they are stored, because decoded ones can be 
   expect(member.engine.copyPart(request).writes).toEqual(writes);
 });
 
-test("a member that is behind a cursor does not move the cursor back", () => {
+test("a node that is behind a cursor does not move the cursor back", () => {
   expect(after(new Member({ notes }), 9)).toEqual({ items: [], revision: 9, hasMore: false });
 });
 

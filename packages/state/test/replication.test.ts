@@ -4,7 +4,7 @@ import { coded } from "./coded.ts";
 import { Member } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 
-test("a member keeps the tables that its release does not know, also in snapshots", async () => {
+test("a node keeps the tables that its release does not know, also in snapshots", async () => {
   const leader = new Member({ notes });
   const old = new Member({});
   leader.run("notes.edit", { set: ["a"] });
@@ -20,7 +20,7 @@ test("a batch without writes has no effects", () => {
   expect(member.engine.seal()).toHaveLength(0);
 });
 
-test("a member that has missed a write raises one alarm, and continues", () => {
+test("a node that has missed a write raises one alarm, and continues", () => {
   const onAlarm = vi.fn<() => void>();
   const leader = new Member({ notes });
   const follower = new Member({ notes }, { onAlarm });
@@ -50,7 +50,7 @@ test("a listener gets committed writes and replacements until it unsubscribes", 
   expect(events).toEqual(["notes a", "notes b", "commit", "replaced"]);
 });
 
-test("snapshots stay equal on members with another feedBytes, or that were restored", async () => {
+test("snapshots stay equal on nodes with another feedBytes, or that were restored", async () => {
   const leader = new Member({ notes }, { limits: { feedBytes: 100_000 } });
   const follower = new Member({ notes }, { limits: { feedBytes: 1 } });
   for (let round = 0; round < 60; round += 1) {

@@ -9,11 +9,11 @@ import { QuorateError } from "@quorate/contracts";
 /** The folder of the database's files in a data directory. */
 export const DATABASE_FOLDER = "sqlite";
 const MARK_TEXT =
-  "These files belong to a member of a cluster. Start it with openDatabase of @quorate/sqlite.\n" +
+  "These files belong to a node of a cluster. Start it with openDatabase of @quorate/sqlite.\n" +
   "They lack the latest writes. Do not open, copy or delete them: use db.backup instead.\n";
 
 /**
- * Never rejects, because a member must also start on a full disk. Without the mark, a node without
+ * Never rejects, because a node must also start on a full disk. Without the mark, a node without
  * a database stops later, when it reads the snapshot or the log.
  */
 export async function markDatabaseIn(data: string): Promise<void> {

@@ -1,4 +1,4 @@
-// `files(directory)` opens the log and the snapshots of one server in one directory.
+// `files(directory)` opens the log and the snapshots of one node in one directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { fileLogStorage } from "./log/file-log-storage.ts";
@@ -11,7 +11,7 @@ export type Files = {
 };
 
 /**
- * Returns the log storage and the snapshot store of one server. They share a directory, which is
+ * Returns the log storage and the snapshot store of one node. They share a directory, which is
  * created if it does not exist.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.

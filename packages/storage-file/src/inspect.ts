@@ -1,4 +1,4 @@
-// Reads the log and the snapshots of a stopped server and reports their contents and corruption,
+// Reads the log and the snapshots of a stopped node and reports their contents and corruption,
 // for `quorate log verify` and `quorate log show`. It runs the checks of `load`, but changes
 // nothing.
 
@@ -112,7 +112,7 @@ export type SnapshotReport = {
 /** The snapshots of a directory. */
 export type SnapshotsReport = {
   readonly directory: string;
-  /** Ascending by index; a server starts from the last one. */
+  /** Ascending by index; a node starts from the last one. */
   readonly snapshots: readonly SnapshotReport[];
   /** Files of unfinished snapshots. The next start deletes them. */
   readonly unfinished: readonly string[];
@@ -135,9 +135,9 @@ const meanings: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads and verifies the whole log of a stopped server. Corruption is reported in the result.
+ * Reads and verifies the whole log of a stopped node. Corruption is reported in the result.
  *
- * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, and
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
 export function inspectFileLog(
@@ -148,9 +148,9 @@ export function inspectFileLog(
 }
 
 /**
- * Reads and verifies all snapshots of a stopped server. Corruption is reported in the result.
+ * Reads and verifies all snapshots of a stopped node. Corruption is reported in the result.
  *
- * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, and
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running node uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
 export function inspectFileSnapshots(
@@ -177,7 +177,7 @@ async function inspectSnapshots(place: Place, names: readonly string[]): Promise
 
 /**
  * Runs `look` on the files of a directory. Throws `QUORATE_DATA_LOCKED` if the directory is locked
- * before or after the run, because the writes of a running server would look like corruption.
+ * before or after the run, because the writes of a running node would look like corruption.
  */
 async function whileUnlocked<Result>(
   { fileSystem, directory }: Place,

@@ -4,7 +4,7 @@
 import { resolve } from "node:path";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 
-/** An event that an operator should see, usually in the server's diagnostic log. */
+/** An event that an operator should see, usually in the node's diagnostic log. */
 export type FileLogEvent =
   | {
       /**
@@ -42,7 +42,7 @@ export type FileLogEvent =
 
 /** The directory of the log, and its limits. All options except `directory` have a default. */
 export type FileLogStorageOptions = {
-  /** Directory of the log, created if it does not exist. Each server needs its own. */
+  /** Directory of the log, created if it does not exist. Each node needs its own. */
   readonly directory: string;
   /**
    * Size of a segment file, allocated at once. 8 KiB to 1 GiB, default 8 MiB. A larger write gets a

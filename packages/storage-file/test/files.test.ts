@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { files } from "../src/index.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-test("a directory keeps the log and the snapshots of a server", async () => {
+test("a directory keeps the log and the snapshots of a node", async () => {
   const { storage, snapshots } = files(temporaryDirectory());
   await storage.load();
   await snapshots.store.load();

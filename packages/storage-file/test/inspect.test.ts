@@ -185,7 +185,7 @@ describe("a directory that is in use", () => {
     );
   });
 
-  test("is rejected if a server opens it during the inspection", async () => {
+  test("is rejected if a node opens it during the inspection", async () => {
     disk.onOperation = () => {
       disk.holder = "process 42";
     };

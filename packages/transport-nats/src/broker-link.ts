@@ -20,7 +20,7 @@ import { OwnedSockets } from "./owned-sockets.ts";
  */
 type LinkOwner = {
   readonly settings: Settings;
-  /** The subject that this server listens on. */
+  /** The subject that this node listens on. */
   readonly inbox: string;
   /** Further subjects to listen on. */
   readonly broadcasts: readonly string[];
@@ -66,7 +66,7 @@ export class BrokerLink {
 
   /**
    * Resolves after the first attempt to connect, or after `startMs`. Rejects if the broker rejects
-   * this server.
+   * this node.
    */
   async start(): Promise<void> {
     const { connectTo, timeouts, limits } = this.#owner.settings;
@@ -276,7 +276,7 @@ export class BrokerLink {
     if (brokerBytes >= neededBytes) return undefined;
     const detail =
       `${this.broker} carries messages of at most ${brokerBytes} bytes (max_payload), ` +
-      `this server sends up to ${neededBytes}`;
+      `this node sends up to ${neededBytes}`;
     return { failure: { code: "QUORATE_BROKER_FAILED", reason: "payloadLimit", detail } };
   }
 
@@ -297,7 +297,7 @@ export class BrokerLink {
     return this.#connection?.info?.connect_urls ?? [];
   }
 
-  /** The IP address from which this server connects, as the broker reports it. */
+  /** The IP address from which this node connects, as the broker reports it. */
   get ownHost(): string | undefined {
     return this.#connection?.info?.client_ip;
   }

@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import {
   type Discovery,
-  type FoundServer,
+  type FoundNode,
   QuorateError,
   type TransportIdentity,
 } from "@quorate/contracts";
@@ -60,7 +60,7 @@ export class BrokerDiscovery implements Discovery {
     return this.#resolving;
   }
 
-  async identify(address: string): Promise<FoundServer> {
+  async identify(address: string): Promise<FoundNode> {
     const own = this.#ownAnnouncement(this.#connected());
     const found = address === own.address ? own : await this.#probe(address);
     if (found === undefined) {

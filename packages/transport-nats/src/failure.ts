@@ -42,7 +42,7 @@ export function startError(
   const hint =
     reason === "payloadLimit"
       ? `Set max_payload to at least ${neededBytes} in the broker's configuration, ` +
-        "or lower limits.maxMessageBytes to the broker's max_payload on every server."
+        "or lower limits.maxMessageBytes to the broker's max_payload on every node."
       : "Check user, password and permissions in the broker's configuration; " +
         "the README lists what is needed.";
   return new QuorateError({ code, reason, message: `${detail}.`, hint, cause });

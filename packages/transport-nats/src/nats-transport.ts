@@ -38,7 +38,7 @@ import { Subjects } from "./subjects.ts";
 
 /** A transport over NATS. `await using` closes it. */
 export type NatsTransport = Transport & {
-  /** True if the broker responds, accepts this server, and supports the size of its messages. */
+  /** True if the broker responds, accepts this node, and supports the size of its messages. */
   readonly isConnected: boolean;
   /** Returns the bytes for a peer that are queued, or unconfirmed on the control lane. */
   queuedBytes(peer: string): number;
@@ -85,7 +85,7 @@ class RunningTransport implements NatsTransport {
   readonly #garbageReports = new ReportThrottle(systemClock);
   /** The subject for each peer. It is undefined if the peer's name cannot be part of a subject. */
   readonly #outboxes: Map<string, string | undefined> = new Map();
-  /** The servers to which messages are sent. Before the first `setPeers`, all servers. */
+  /** The nodes to which messages are sent. Before the first `setPeers`, all nodes. */
   #peers: ReadonlySet<string> | undefined;
   #parts: Parts | undefined;
   #closing: Promise<void> | undefined;

@@ -151,7 +151,7 @@ export function readOptions(options: NatsTransportOptions): Settings {
   if ("secret" in Object(options)) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "nats has no option secret: members do not connect to each other.",
+      message: "nats has no option secret: nodes do not connect to each other.",
       hint: "Use the accounts and the TLS of the broker, or tcp({ secret }).",
     });
   }

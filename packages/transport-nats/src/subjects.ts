@@ -10,7 +10,7 @@ const prefixPattern = /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*$/;
 /** No name has this token, because `subjectToken` writes two hexadecimal digits after "=". */
 const DISCOVERY = "=nodes";
 
-/** The subjects of one server. */
+/** The subjects of one node. */
 export class Subjects {
   readonly #root: string;
   readonly #self: string;
@@ -33,7 +33,7 @@ export class Subjects {
       throw invalid(`The cluster's name "${details.clusterName}" is empty or not text.`);
     }
     if (self === undefined) {
-      throw invalid(`The server's name "${details.nodeId}" is empty or not text.`);
+      throw invalid(`The node's name "${details.nodeId}" is empty or not text.`);
     }
     this.#root = `${details.prefix}.${cluster}`;
     this.#self = self;
@@ -42,7 +42,7 @@ export class Subjects {
     }
   }
 
-  /** The subject of all messages to this server, from any sender. */
+  /** The subject of all messages to this node, from any sender. */
   get inbox(): string {
     return `${this.#root}.${this.#self}.*`;
   }
@@ -60,12 +60,12 @@ export class Subjects {
     return `${this.#root}.>`;
   }
 
-  /** The subject on which all servers receive the requests of discovery. */
+  /** The subject on which all nodes receive the requests of discovery. */
   get discoveryRequests(): string {
     return `${this.#root}.${DISCOVERY}.all`;
   }
 
-  /** Returns the subject for responses to a server. It is part of that server's inbox. */
+  /** Returns the subject for responses to a node. It is part of that node's inbox. */
   discoveryResponses(peer: string): string | undefined {
     return this.#inboxOf(peer, DISCOVERY);
   }

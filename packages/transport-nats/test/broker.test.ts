@@ -146,7 +146,7 @@ test("start rejects with both sizes and the remedy if the broker's max_payload i
     details: { reason: "payloadLimit" },
     message:
       `${stage.broker.url} carries messages of at most 65536 bytes (max_payload), ` +
-      "this server sends up to 1048576.",
+      "this node sends up to 1048576.",
     hint: expect.stringContaining("Set max_payload to at least 1048576"),
   });
   expect(n1.transport.isConnected).toBe(false);

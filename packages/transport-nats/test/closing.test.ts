@@ -119,7 +119,7 @@ test("start rejects if the max_payload of a shared connection is below a control
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "payloadLimit" },
     message: expect.stringContaining(
-      "at most 8192 bytes (max_payload), this server sends up to 16384",
+      "at most 8192 bytes (max_payload), this node sends up to 16384",
     ),
   });
   expect(connection.isClosed()).toBe(false);

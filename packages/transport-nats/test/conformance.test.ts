@@ -3,7 +3,7 @@
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import {
   plainCodec,
-  type TestServer,
+  type TestNode,
   transportConformance,
   type TransportNetwork,
 } from "@quorate/conformance";
@@ -16,7 +16,7 @@ beforeEach(skipWithoutNatsServer);
 
 let broker: NatsServer | undefined;
 
-async function sendNoise({ nodeId }: TestServer, bytes: Uint8Array): Promise<void> {
+async function sendNoise({ nodeId }: TestNode, bytes: Uint8Array): Promise<void> {
   const stranger = await connect({ servers: broker?.url ?? "" });
   stranger.publish(`raft.c-1.${nodeId}.n1`, bytes);
   await stranger.drain();

@@ -45,7 +45,7 @@ test.each([
     "QUORATE_DECODE_FAILED/senderForged",
   ],
   [
-    "a message from the server itself",
+    "a message from the node itself",
     "raft.c-1.n2.n2",
     beat("n2", "n2", 1),
     "c-1",

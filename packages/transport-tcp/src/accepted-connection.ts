@@ -25,7 +25,7 @@ type Admission = {
 
 const aliveFrame = encodeFrame("alive");
 
-/** Receives from one server on one lane. */
+/** Receives from one node on one lane. */
 export class AcceptedConnection {
   readonly #context: Context;
   readonly #listener: Admission;
@@ -104,7 +104,7 @@ export class AcceptedConnection {
     const { nodeId } = hello;
     const onUntrusted = ({ code, reason, detail }: Failure) =>
       this.#rejectHello(hello, { code, reason, detail: `${nodeId}: ${detail}` });
-    // Check the certificate first: an unauthenticated server must not learn anything about the
+    // Check the certificate first: an unauthenticated node must not learn anything about the
     // peers.
     const untrusted = certificates?.rejectionOf(this.#socket, nodeId);
     if (untrusted !== undefined) return onUntrusted(untrusted);
@@ -137,7 +137,7 @@ export class AcceptedConnection {
 
   /**
    * Returns the problem if a message does not match the hello of this connection, or is not
-   * addressed to this server.
+   * addressed to this node.
    */
   #findForgery({ message, clusterName, incarnation }: Envelope): string | undefined {
     const { identity } = this.#context;
@@ -181,7 +181,7 @@ export class AcceptedConnection {
   }
 
   #rejectHello(hello: Hello, reason: Failure): void {
-    // The text contains names from an unauthenticated server.
+    // The text contains names from an unauthenticated node.
     const failure = { ...reason, detail: printable(reason.detail) };
     this.#reject(failure);
     this.#listener.reportRejection(hello, this.#remote, failure);

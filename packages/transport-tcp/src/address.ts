@@ -1,4 +1,4 @@
-// The addresses of servers, and which of them may be used without encryption.
+// The addresses of nodes, and which of them may be used without encryption.
 
 import type { LookupFunction } from "node:net";
 import { QuorateError } from "@quorate/contracts";
@@ -6,7 +6,7 @@ import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import { codes } from "./handshake.ts";
 
 /**
- * The host and port at which a server listens or is dialled. In `listen`, port 0 selects a free
+ * The host and port at which a node listens or is dialled. In `listen`, port 0 selects a free
  * port, which `TcpTransport.address` then contains.
  */
 export type TcpAddress = { readonly host: string; readonly port: number };

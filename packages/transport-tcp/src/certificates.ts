@@ -1,4 +1,4 @@
-// Mutual TLS 1.3 with a certificate for each server. Open connections are checked again whenever
+// Mutual TLS 1.3 with a certificate for each node. Open connections are checked again whenever
 // the certificate files are read.
 
 import type { Socket } from "node:net";
@@ -26,7 +26,7 @@ type Owner = {
   readonly emit: (event: TransportEvent) => void;
 };
 
-/** Accepts servers whose certificate names them and is signed by a trusted authority. */
+/** Accepts nodes whose certificate names them and is signed by a trusted authority. */
 export class Certificates {
   readonly files: CertificateFiles;
   /**
@@ -65,7 +65,7 @@ export class Certificates {
   createServer(): Server {
     this.#server = createServer({
       requestCert: true,
-      // The certificate is checked after the TLS handshake, so that a rejected server receives the
+      // The certificate is checked after the TLS handshake, so that a rejected node receives the
       // reason.
       rejectUnauthorized: false,
       handshakeTimeout: this.#owner.settings.timeouts.handshakeMs,
@@ -119,8 +119,8 @@ export class Certificates {
 }
 
 /**
- * Throws `QUORATE_TLS_FAILED/certificateMismatch` if this server's certificate names another
- * server.
+ * Throws `QUORATE_TLS_FAILED/certificateMismatch` if this node's certificate names another
+ * node.
  */
 function checkOwnName(identities: readonly string[], expected: string): void {
   if (identities.includes(expected)) return;
@@ -128,12 +128,11 @@ function checkOwnName(identities: readonly string[], expected: string): void {
     code: codes.tls,
     reason: "certificateMismatch",
     message:
-      `The certificate of tls.cert names ${listed(identities)}, ` +
-      `but this server is ${expected}.`,
-    hint: "Give each server its own certificate, of its own cluster.",
+      `The certificate of tls.cert names ${listed(identities)}, ` + `but this node is ${expected}.`,
+    hint: "Give each node its own certificate, of its own cluster.",
   });
 }
 
 function listed(names: readonly string[]): string {
-  return names.length === 0 ? "no server" : names.slice(0, 4).map(printable).join(", ");
+  return names.length === 0 ? "no node" : names.slice(0, 4).map(printable).join(", ");
 }

@@ -20,7 +20,7 @@ import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./han
 
 export type Route = { readonly peer: string; readonly lane: Lane };
 
-/** Without `peer`, the connection accepts any server of the cluster, and carries no messages. */
+/** Without `peer`, the connection accepts any node of the cluster, and carries no messages. */
 type Destination = {
   readonly peer: string | undefined;
   readonly lane: Lane;
@@ -38,7 +38,7 @@ type DialEvents = {
 
 /** Descriptions of system errors, by their codes. Each follows the peer's name and address. */
 const socketProblems: readonly (readonly [RegExp, string])[] = [
-  [/^ECONNREFUSED$/, " refused the connection: no server listens there"],
+  [/^ECONNREFUSED$/, " refused the connection: no process listens there"],
   [/^ETIMEDOUT$/, " timed out"],
   [/^(ENOTFOUND|EAI_AGAIN|EAI_NODATA)$/, ": the name was not found"],
   [/^(EHOSTUNREACH|ENETUNREACH)$/, ": the network has no way there"],
@@ -48,7 +48,7 @@ const pingFrame = encodeFrame("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
 /**
- * A connection that this server opened. It sends messages, and receives only `alive` and
+ * A connection that this node opened. It sends messages, and receives only `alive` and
  * `rejection` after the handshake.
  */
 export class DialledConnection {
@@ -64,7 +64,7 @@ export class DialledConnection {
   readonly #liveness: Liveness;
   #state: "connecting" | "greeting" | "open" | "ended" = "connecting";
   #openedMs: number | undefined;
-  /** Set while a connection to a server with another secret is closing. */
+  /** Set while a connection to a node with another secret is closing. */
   #untrusted: Failure | undefined;
   #hasWritten = false;
   #isFull = false;
@@ -82,8 +82,8 @@ export class DialledConnection {
     this.#route = route;
     this.#events = events;
     const address = formatHostPort(route.address);
-    this.#name = `${route.peer ?? "the server"} at ${address}`;
-    this.#attempt = `dialled ${address} expecting ${route.peer ?? "a server"}`;
+    this.#name = `${route.peer ?? "the node"} at ${address}`;
+    this.#attempt = `dialled ${address} expecting ${route.peer ?? "a node"}`;
     this.#reader = new FrameReader(
       { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes },
       (type, payload) => {
@@ -132,7 +132,7 @@ export class DialledConnection {
     this.#stop();
   }
 
-  /** Sends `hello`, but only to a server whose certificate belongs to the peer. */
+  /** Sends `hello`, but only to a node whose certificate belongs to the peer. */
   #sendHello(): void {
     if (this.#state !== "connecting") return;
     const { identity, settings, certificates } = this.#context;
@@ -221,7 +221,7 @@ export class DialledConnection {
     if (welcome.version !== protocolVersion) {
       const detail =
         `${this.#name} chose protocol ${welcome.version}, ` +
-        `but this server offered ${protocolVersion}`;
+        `but this node offered ${protocolVersion}`;
       return { code: codes.versionMismatch, detail };
     }
     if (welcome.clusterName !== this.#context.identity.clusterName) {
@@ -235,7 +235,7 @@ export class DialledConnection {
   #describeRejection({ code, clusterName, nodeId, reason, detail: cause }: Rejection): Failure {
     if (code === codes.clusterMismatch) return this.#otherCluster(clusterName);
     if (code === codes.nodeMismatch) return this.#otherNode(nodeId);
-    const detail = `${this.#name} rejects this server: ${cause}`;
+    const detail = `${this.#name} rejects this node: ${cause}`;
     if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
     return { code, reason, detail };
   }
@@ -248,7 +248,7 @@ export class DialledConnection {
   }
 
   #otherNode(nodeId: string): Failure {
-    const self = nodeId === this.#context.identity.nodeId ? ", this server itself," : "";
+    const self = nodeId === this.#context.identity.nodeId ? ", this node itself," : "";
     return {
       code: codes.nodeMismatch,
       reason: "peer",
@@ -274,8 +274,8 @@ export class DialledConnection {
   }
 
   /**
-   * A server with TLS closes a connection in plain text, and cannot send the reason. A proxy whose
-   * server is down does the same, so the code remains `QUORATE_PEER_UNREACHABLE`.
+   * A node with TLS closes a connection in plain text, and cannot send the reason. A proxy whose
+   * node is down does the same, so the code remains `QUORATE_PEER_UNREACHABLE`.
    */
   #onClosed(isPlainText: boolean): void {
     if (isPlainText && this.#state === "greeting") {

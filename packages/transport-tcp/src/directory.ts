@@ -22,7 +22,7 @@ export class Directory {
   }
 
   /**
-   * The peers that are always kept connected. Other servers are dialled when a message is sent to
+   * The peers that are always kept connected. Other nodes are dialled when a message is sent to
    * them.
    */
   get listedPeers(): readonly string[] {
@@ -42,7 +42,7 @@ export class Directory {
     }
   }
 
-  /** Returns whether `nodeId` is a peer. Before the first `setPeers`, every server is. */
+  /** Returns whether `nodeId` is a peer. Before the first `setPeers`, every node is. */
   isAllowed(nodeId: string): boolean {
     return this.#peers?.has(nodeId) ?? true;
   }

@@ -1,8 +1,8 @@
-// Finds servers whose node ids are not known. It resolves DNS names, and asks the server at an
+// Finds nodes whose ids are not known. It resolves DNS names, and asks the node at an
 // address for its id.
 
 import { isIP } from "node:net";
-import { type Discovery, type FoundServer, QuorateError } from "@quorate/contracts";
+import { type Discovery, type FoundNode, QuorateError } from "@quorate/contracts";
 import { formatHostPort, parseHostPort, printable } from "@quorate/contracts/adapter-kit";
 import { type TcpAddress } from "./address.ts";
 import type { Context } from "./context.ts";
@@ -31,7 +31,7 @@ export class TcpDiscovery implements Discovery {
     return this.#running.context.names.resolve(name);
   }
 
-  async identify(text: string): Promise<FoundServer> {
+  async identify(text: string): Promise<FoundNode> {
     if (this.#running === undefined) throw notRunning();
     const { context, bound } = this.#running;
     const address = parseHostPort(text);
@@ -39,7 +39,7 @@ export class TcpDiscovery implements Discovery {
       const message = `"${printable(text)}" is not an address`;
       throw new QuorateError({ code: codes.unreachable, message });
     }
-    const { promise, resolve, reject } = Promise.withResolvers<FoundServer>();
+    const { promise, resolve, reject } = Promise.withResolvers<FoundNode>();
     const route = { peer: undefined, lane: "control", address } as const;
     const connection = new DialledConnection(context, route, {
       onOpen({ nodeId, incarnation, instance }, localHost) {
@@ -63,7 +63,7 @@ export class TcpDiscovery implements Discovery {
 }
 
 /**
- * A server on all interfaces is reached at the local address of its connection. A server on one
+ * A node on all interfaces is reached at the local address of its connection. A node on one
  * interface is reached only there, even if its connections leave through another one.
  */
 function ownAddressOf(bound: TcpAddress, localHost: string | undefined): string {

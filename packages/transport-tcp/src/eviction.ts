@@ -1,7 +1,7 @@
 // Chooses the incoming connection to close when `maxConnections` is reached.
 //
 // A new connection is anonymous until its hello arrives. It may come from a peer, so it needs room.
-// Servers that are not peers may connect too, but must not displace the peers.
+// Nodes that are not peers may connect too, but must not displace the peers.
 
 import { lanes } from "@quorate/contracts/adapter-kit";
 import type { Directory } from "./directory.ts";
@@ -24,7 +24,7 @@ export function chooseEviction<Connection extends { readonly hello: Hello | unde
   directory: Directory,
 ): Connection | undefined {
   const anonymous = connections.filter(({ hello }) => hello === undefined);
-  // Without this limit, idle anonymous connections could displace every joining server before it
+  // Without this limit, idle anonymous connections could displace every joining node before it
   // sends a message.
   const anonymousShare = Math.max(lanes.length, connections.length / 2);
   if (anonymous.length >= anonymousShare) return anonymous[0];

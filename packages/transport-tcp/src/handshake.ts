@@ -1,4 +1,4 @@
-// The hello and the welcome between servers, and the reasons for which a connection is refused or
+// The hello and the welcome between nodes, and the reasons for which a connection is refused or
 // closed.
 
 import { readHandshake } from "@quorate/connection/internal";
@@ -19,7 +19,7 @@ export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;
 export type Hello = TransportIdentity & {
   /**
    * The node id that the dialler expects at this address. Without it, the dialler only asks for the
-   * server's id, and the connection ends after the welcome.
+   * node's id, and the connection ends after the welcome.
    */
   readonly expects?: string | undefined;
   readonly lane: Lane;
@@ -28,7 +28,7 @@ export type Hello = TransportIdentity & {
   readonly codec: { readonly name: string; readonly version: number };
   /**
    * This field and `keepAliveMs` are the dialler's settings. They apply to this connection, so
-   * servers may have different settings.
+   * nodes may have different settings.
    */
   readonly maxMessageBytes?: number;
   readonly keepAliveMs?: number;
@@ -60,11 +60,11 @@ export const codes = {
 } as const;
 
 /**
- * A wrong node id is no rejection: the peer may be down, and another server may have its address.
+ * A wrong node id is no rejection: the peer may be down, and another node may have its address.
  */
 const rejectionCodes: readonly string[] = [codes.clusterMismatch, codes.versionMismatch, codes.tls];
 
-/** Sets `isRejection` if the settings of the two servers cause the failure. */
+/** Sets `isRejection` if the settings of the two nodes cause the failure. */
 export function markRejection(failure: Failure): Failure {
   return rejectionCodes.includes(failure.code) ? { ...failure, isRejection: true } : failure;
 }

@@ -1,4 +1,4 @@
-// Sends Raft messages in checksummed frames over TCP or TLS. Each server opens a one-way connection
+// Sends Raft messages in checksummed frames over TCP or TLS. Each node opens a one-way connection
 // to every peer, for each lane.
 
 export type { TcpAddress } from "./address.ts";

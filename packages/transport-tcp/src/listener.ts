@@ -15,7 +15,7 @@ import { codes, type Failure, type Hello } from "./handshake.ts";
 /** An incoming socket. With TLS, `connection` is set only after the TLS handshake. */
 type Incoming = { readonly socket: Socket; connection?: AcceptedConnection };
 
-/** Bounds the log of rejections, because unauthenticated servers choose the names in it. */
+/** Bounds the log of rejections, because unauthenticated nodes choose the names in it. */
 const maxLoggedRejections = 128;
 
 export class Listener {
@@ -106,9 +106,9 @@ export class Listener {
         detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
       };
     }
-    // During discovery, a hello has no `expects`, and a server may reach itself.
+    // During discovery, a hello has no `expects`, and a node may reach itself.
     if (hello.expects !== undefined && peer === nodeId) {
-      return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
+      return { code: codes.duplicateId, detail: `another node has the name ${nodeId} too` };
     }
     const { name, version } = settings.codec;
     if (hello.codec.name !== name || hello.codec.version > version) {
@@ -154,7 +154,7 @@ export class Listener {
     socket.resume();
     socket.write(rejectionFrame({ ...failure, clusterName: "", nodeId: "" }));
     socket.destroySoon();
-    const peer = `a server at ${host}`;
+    const peer = `a node at ${host}`;
     if (!this.#rejections.isNew(peer, failure)) return;
     this.#context.emit({ type: "peerRejected", peer, from, ...failure });
   }

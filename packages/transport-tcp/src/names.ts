@@ -167,7 +167,7 @@ async function queryAddresses(name: string, lookup: Lookup): Promise<readonly st
 
 /**
  * Runs one query. Rejects for every failure except an absent name, because a partial response would
- * hide servers from a bootstrapping cluster.
+ * hide nodes from a bootstrapping cluster.
  */
 async function query<Found>(lookup: Lookup, ask: () => Promise<Found[]>): Promise<Found[]> {
   if (lookup.isCancelled) throw Object.assign(new Error("cancelled"), { code: "ECANCELLED" });

@@ -16,8 +16,8 @@ import { LARGEST_MESSAGE_BYTES } from "./handshake.ts";
 import { Secret, type TcpSecret } from "./secret.ts";
 
 /**
- * The addresses of the other servers: a record, or a function that is called before every attempt
- * to connect. An address for the server itself is ignored. After `setPeers`, this option is used
+ * The addresses of the other nodes: a record, or a function that is called before every attempt
+ * to connect. An address for the node itself is ignored. After `setPeers`, this option is used
  * only for peers that have no address there.
  */
 export type TcpPeers =
@@ -26,7 +26,7 @@ export type TcpPeers =
 
 /** Limits of messages, queues and connections. Messages that exceed a limit are dropped. */
 export type TcpLimits = {
-  /** Largest encoded message that this server sends, in bytes: 64 KiB to 64 MiB. Default 8 MiB. */
+  /** Largest encoded message that this node sends, in bytes: 64 KiB to 64 MiB. Default 8 MiB. */
   readonly maxMessageBytes?: number;
   /** The queue per peer on the control lane. At least 64 KiB. Default 1 MiB. */
   readonly controlQueueBytes?: number;
@@ -86,12 +86,12 @@ export type TcpTransportOptions = {
   readonly peers: TcpPeers;
   readonly codec: Codec;
   /**
-   * 32 random bytes as base64 or hex (`openssl rand -base64 32`), the same on all servers. They
+   * 32 random bytes as base64 or hex (`openssl rand -base64 32`), the same on all nodes. They
    * encrypt all connections, and every holder can become a member. Of a list, or of a string with
-   * commas or lines, a server presents the first secret and accepts all. `undefined` is an error.
+   * commas or lines, a node presents the first secret and accepts all. `undefined` is an error.
    */
   readonly secret?: TcpSecret;
-  /** A certificate for each server, instead of `secret`. The transport then has no `discovery`. */
+  /** A certificate for each node, instead of `secret`. The transport then has no `discovery`. */
   readonly tls?: TcpTls;
   /**
    * Allows plain TCP in any network. Anyone in it can read and change the messages. Default false.

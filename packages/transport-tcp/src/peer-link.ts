@@ -7,7 +7,7 @@ import type { Failure } from "./handshake.ts";
 import { LaneLink } from "./lane-link.ts";
 import { maxBytesOn } from "./options.ts";
 
-/** A server that is not a listed peer is redialled for this long after the last message to it. */
+/** A node that is not a listed peer is redialled for this long after the last message to it. */
 const interestMs = 60_000;
 
 /** Sends to one peer, and reports changes of its state, each once. */

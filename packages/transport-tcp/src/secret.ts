@@ -1,4 +1,4 @@
-// TLS 1.3 from one shared secret. Every server derives the same self-signed certificate from the
+// TLS 1.3 from one shared secret. Every node derives the same self-signed certificate from the
 // secret, presents it, and accepts no other. The TLS handshake proves possession of its key.
 
 import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
@@ -13,7 +13,7 @@ import { codes, type Failure } from "./handshake.ts";
 /** The value of the option `secret`. `undefined` is in the type because `process.env` has it. */
 export type TcpSecret = string | undefined | readonly (string | undefined)[];
 
-/** Accepts the servers that have one of the secrets. Private fields keep the key out of logs. */
+/** Accepts the nodes that have one of the secrets. Private fields keep the key out of logs. */
 export class Secret {
   readonly #trusted: readonly Buffer[];
   readonly #tlsOptions: SecureContextOptions;
@@ -54,7 +54,7 @@ export class Secret {
 const secretMismatch: Failure = {
   code: codes.tls,
   reason: "secretMismatch",
-  detail: "the secrets differ: the first secret of each server must be in the list of the other",
+  detail: "the secrets differ: the first secret of each node must be in the list of the other",
 };
 
 function readSecrets(option: unknown): readonly Buffer[] {
@@ -93,7 +93,7 @@ function invalid(problem: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message: `${problem} Create a secret with: openssl rand -base64 32`,
-    hint: "Give all instances the same secret. A password is not sufficient.",
+    hint: "Give all nodes the same secret. A password is not sufficient.",
     details: { option: "secret" },
   });
 }
@@ -114,7 +114,7 @@ const tags = {
 /**
  * Returns a key (PEM) and its certificate (DER): RFC 5280 and RFC 8410.
  *
- * Servers compare certificates byte by byte, so a change of this function locks out all servers
+ * Nodes compare certificates byte by byte, so a change of this function locks out all nodes
  * of earlier releases. Ed25519 signatures contain no randomness.
  */
 function deriveCertificate(secret: Buffer): { readonly key: string; readonly certificate: Buffer } {

@@ -58,7 +58,7 @@ export type TcpTransport = Transport & {
  *
  * - `QUORATE_ADDRESS_IN_USE` if another process keeps the port for 30 s,
  * - `QUORATE_OPTIONS_INVALID/address` if it cannot listen,
- * - `QUORATE_TLS_FAILED/unusable` or `QUORATE_TLS_FAILED/certificateMismatch` if this server's
+ * - `QUORATE_TLS_FAILED/unusable` or `QUORATE_TLS_FAILED/certificateMismatch` if this node's
  *   certificate is unusable,
  * - `QUORATE_OPTIONS_INVALID` if the names are too long for a handshake.
  *
@@ -72,13 +72,13 @@ export function tcpTransport(options: TcpTransportOptions): TcpTransport {
 
 /** Options of `tcp`: the options of `tcpTransport` without the addresses. */
 export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
-  /** Where to listen, if not at the member's own address. */
+  /** Where to listen, if not at the node's own address. */
   readonly listen?: TcpAddress;
 };
 
 /**
- * Returns a function that creates the transport of a member from its address, `host:port`. The node
- * supplies the addresses of the other members.
+ * Returns a function that creates the transport of a node from its address, `host:port`. The node
+ * supplies the addresses of the other nodes.
  *
  * That function throws `QUORATE_OPTIONS_INVALID` for a malformed address, and the errors of
  * `tcpTransport`.
@@ -94,7 +94,7 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
     if (listen === undefined) {
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
-        message: `the member's address must be host:port, not ${JSON.stringify(address)}`,
+        message: `the node's address must be host:port, not ${JSON.stringify(address)}`,
         hint: 'correct the address in `members`, for example "10.0.0.1:7100"',
         details: { address },
       });
@@ -238,7 +238,7 @@ class RunningTransport implements TcpTransport {
   async #listen(context: Context, listener: Listener): Promise<TcpAddress> {
     if (this.#settings.insecure) {
       const detail =
-        "plain TCP between the servers: any device in that network can read and change the data";
+        "plain TCP between the nodes: any device in that network can read and change the data";
       context.emit({ type: "condition", code: "QUORATE_PLAIN_TEXT", detail });
     }
     await context.certificates?.files.start();
@@ -268,7 +268,7 @@ class RunningTransport implements TcpTransport {
   }
 
   /**
-   * Returns the link to a peer, and creates it at its first use. Returns undefined for this server
+   * Returns the link to a peer, and creates it at its first use. Returns undefined for this node
    * itself.
    */
   #link(peer: string): PeerLink | undefined {

@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
-import { plainCodec, type TestServer, transportConformance } from "@quorate/conformance";
+import { plainCodec, type TestNode, transportConformance } from "@quorate/conformance";
 import { afterAll, describe, test } from "vitest";
 import { type TcpTransport, tcpTransport, type TcpTransportOptions } from "../src/index.ts";
 import { Authority, Files } from "./authority.ts";
@@ -24,7 +24,7 @@ function networkOf(optionsOf: (nodeId: string) => Partial<TcpTransportOptions>) 
 }
 
 /** Sends bytes to a server's port. Resolves when they are written or rejected. */
-function sendNoise(server: TestServer, bytes: Uint8Array): Promise<void> {
+function sendNoise(server: TestNode, bytes: Uint8Array): Promise<void> {
   // The suite was given transports of this kind.
   const { address } = server.transport as TcpTransport;
   const socket = connect({ host: "127.0.0.1", port: address?.port ?? 0 });
@@ -36,7 +36,7 @@ function sendNoise(server: TestServer, bytes: Uint8Array): Promise<void> {
   });
 }
 
-function addressOf(server: TestServer): string {
+function addressOf(server: TestNode): string {
   // The suite was given transports of this kind.
   return `127.0.0.1:${(server.transport as TcpTransport).address?.port}`;
 }

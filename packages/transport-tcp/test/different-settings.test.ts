@@ -8,7 +8,7 @@ import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 /** The receiver needs an address of its peer, but not a connection to it. */
 const peers = () => ({ host: "127.0.0.1", port: 1 });
 
-test("a server receives a message that exceeds its own limit, but not that of the sender", async () => {
+test("a node receives a message that exceeds its own limit, but not that of the sender", async () => {
   await using stage = new Stage();
   const n2 = await stage.start("n2", { peers, limits: { maxMessageBytes: 65_536 } });
   const n1 = await stage.start("n1", { peers: { n2: addressOf(n2) } });
@@ -16,7 +16,7 @@ test("a server receives a message that exceeds its own limit, but not that of th
   await eventually(() => expect(n2.messages).toHaveLength(1));
 });
 
-test("a server waits for the pings of a peer that sends them less often", async () => {
+test("a node waits for the pings of a peer that sends them less often", async () => {
   await using stage = new Stage();
   const clock = new VirtualClock();
   const n2 = await stage.start("n2", { peers, clock, timeouts: { keepAliveMs: 50, idleMs: 100 } });

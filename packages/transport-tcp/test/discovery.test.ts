@@ -126,7 +126,7 @@ describe("a transport with dnsServers", () => {
     await Promise.all([expect(lookup).rejects.toMatchObject(lookupFailed), n1.transport.close()]);
   });
 
-  test("rejects a server that is not an IP address", async () => {
+  test("rejects a node that is not an IP address", async () => {
     await using stage = new Stage();
     expect(() => stage.make({ dnsServers: ["dns.test"] })).toThrow(/dnsServers must be/);
   });
@@ -138,7 +138,7 @@ describe("the own address", () => {
   );
 
   test.each(hasIpv6 ? ["127.0.0.1", "[::1]"] : ["127.0.0.1"])(
-    "of a server on all interfaces is the local address of its connection to %s",
+    "of a node on all interfaces is the local address of its connection to %s",
     async (host) => {
       await using stage = new Stage();
       const everywhere = { listen: { host: "::", port: 0 }, insecure: true };

@@ -8,7 +8,7 @@ import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 
-test("servers of two clusters reject each other, and both report it", async () => {
+test("nodes of two clusters reject each other, and both report it", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { identity: { clusterName: "7c1e" } });
   const n2 = await stage.start("n2", { identity: { clusterName: "9f02" } });
@@ -36,7 +36,7 @@ test("servers of two clusters reject each other, and both report it", async () =
   expect(n2.messages).toEqual([]);
 });
 
-test("the failure for a mistyped peer address names the server that responded", async () => {
+test("the failure for a mistyped peer address names the node that responded", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   const n3 = await stage.start("n3");
@@ -56,14 +56,14 @@ test("the failure for a mistyped peer address names the server that responded", 
   });
 });
 
-test("a server detects that a peer address is its own", async () => {
+test("a node detects that a peer address is its own", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   stage.tell("n2", addressOf(n1));
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
-    /expecting n2, but n1, this server itself, responded/,
+    /expecting n2, but n1, this node itself, responded/,
   );
 });
 
@@ -183,7 +183,7 @@ test("a repeated rejection is reported once", async () => {
 
 test.each([
   ["in another peer's name", messageBytes(beat("n3", "n1"))],
-  ["for another server", messageBytes(beat("n2", "n3"))],
+  ["for another node", messageBytes(beat("n2", "n3"))],
   ["of another cluster", messageBytes(beat("n2", "n1"), { clusterName: "other" })],
   ["of another incarnation", messageBytes(beat("n2", "n1"), { incarnation: "other" })],
   ["over the limit of its lane", messageBytes(append("n2", "n1", 70_000))],
@@ -208,7 +208,7 @@ test("names that do not fit into a handshake are rejected at start", async () =>
   });
 });
 
-test("names from an unauthenticated server are reported without control characters", async () => {
+test("names from an unauthenticated node are reported without control characters", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   const raw = await RawPeer.dial(addressOf(n1));

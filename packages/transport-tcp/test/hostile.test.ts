@@ -203,7 +203,7 @@ test.each([
   expect(eventOf(n3, "peerUnreachable")).toBeUndefined();
 });
 
-test("idle connections do not displace a server that is not a peer yet", async () => {
+test("idle connections do not displace a node that is not a peer yet", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { limits: { maxConnections: 8 } });
   const joining = await greet(n1, "n2");

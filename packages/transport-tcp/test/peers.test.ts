@@ -18,7 +18,7 @@ function peersOf(...actors: readonly Actor[]): ReadonlyMap<string, string> {
   return new Map(actors.map((actor) => [actor.nodeId, formatHostPort(addressOf(actor))]));
 }
 
-describe("a server that becomes a peer", () => {
+describe("a node that becomes a peer", () => {
   test("is dialled at its address before any message is sent", async () => {
     await using stage = new Stage();
     const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];

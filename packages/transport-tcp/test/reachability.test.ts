@@ -33,7 +33,7 @@ describe("dialling", () => {
         type: "peerUnreachable",
         peer: "n2",
         code: "QUORATE_PEER_UNREACHABLE",
-        detail: `n2 at 127.0.0.1:${address.port} refused the connection: no server listens there`,
+        detail: `n2 at 127.0.0.1:${address.port} refused the connection: no process listens there`,
       },
     ]);
   });
@@ -50,7 +50,7 @@ describe("dialling", () => {
     );
   });
 
-  test("a server that accepts and does not respond times out", async () => {
+  test("a node that accepts and does not respond times out", async () => {
     await using stage = new Stage();
     await using silent = await RawServer.listen("n2");
     silent.respond = () => {};
@@ -71,7 +71,7 @@ describe("dialling", () => {
     );
   });
 
-  test("a server of another protocol is reported as not understood", async () => {
+  test("a node of another protocol is reported as not understood", async () => {
     await using stage = new Stage();
     await using other = await RawServer.listen("n2");
     other.respond = (peer) => peer.socket.write("HTTP/1.1 400 Bad Request\r\n\r\n");

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { addressOf, discoveryOf, Stage } from "./stage.ts";
 
 describe("the own address", () => {
-  test("of a server on one interface is the address of that interface", async () => {
+  test("of a node on one interface is the address of that interface", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { listen: { host: "127.0.0.2", port: 0 } });
     const n2 = await stage.start("n2", { listen: { host: "localhost", port: 0 } });

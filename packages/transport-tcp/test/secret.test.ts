@@ -96,7 +96,7 @@ describe("without the secret", () => {
     expect(certificate?.subjectAltName).toBeUndefined();
   });
 
-  test("a server receives nothing", async () => {
+  test("a node receives nothing", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { secret: oldSecret });
     const received = Promise.withResolvers<unknown[]>();
@@ -107,7 +107,7 @@ describe("without the secret", () => {
     expect(await received.promise).toEqual([]);
   });
 
-  test("a server in plain text is not identified, and identifies none", async () => {
+  test("a node in plain text is not identified, and identifies none", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2");
@@ -115,7 +115,7 @@ describe("without the secret", () => {
     await expect(identify(n2, n1)).rejects.toThrow(/may require a secret/);
   });
 
-  test("a server in plain text and its peer both report a rejection", async () => {
+  test("a node in plain text and its peer both report a rejection", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2");

@@ -9,7 +9,7 @@ const receiver = {
   onEvent: () => {},
 };
 
-test("a member listens at its own address, or at the option listen", async () => {
+test("a node listens at its own address, or at the option listen", async () => {
   await using first = tcp({ codec: plainCodec(), listen: { host: "127.0.0.1", port: 0 } })(
     "name-elsewhere:7100",
   );

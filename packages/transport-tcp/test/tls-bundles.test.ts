@@ -17,7 +17,7 @@ function problemsOf(actors: readonly Actor[]): readonly object[] {
   return events.filter(({ type }) => /Rejected|condition|Disconnected/.test(type));
 }
 
-test.each(cases)("servers connect, and stay connected, with %s", async (_name, own, other) => {
+test.each(cases)("nodes connect, and stay connected, with %s", async (_name, own, other) => {
   using ownFiles = new Files(own);
   using otherFiles = new Files(other);
   await using stage = new Stage();

@@ -50,7 +50,7 @@ function loads(actor: Actor): number {
   return actor.events.filter((event) => event.type === "certificateLoaded").length;
 }
 
-describe("files that change while a server runs", () => {
+describe("files that change while a node runs", () => {
   test("are used for new connections, and the others stay", async () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
@@ -134,7 +134,7 @@ describe("files that change while a server runs", () => {
   });
 });
 
-test("a new certificate that names another server is unusable", async () => {
+test("a new certificate that names another node is unusable", async () => {
   await using stage = new Stage();
   const { n1, n2, files } = await pair(stage);
   files[0].write(older.issue({ nodeId: "n3" }));
@@ -146,7 +146,7 @@ test("a new certificate that names another server is unusable", async () => {
 });
 
 describe("the expiry of a certificate", () => {
-  test("causes an early warning if it is the issuer of the server's certificate", async () => {
+  test("causes an early warning if it is the issuer of the node's certificate", async () => {
     await using stage = new Stage();
     const between = new Authority("Department", older, [-1, 3]);
     const files = filesOf("n1");

@@ -40,7 +40,7 @@ function filled(changes: Partial<Files["paths"]>): Files {
   return files;
 }
 
-describe("servers with certificates", () => {
+describe("nodes with certificates", () => {
   test("exchange messages on all lanes", async () => {
     await using stage = new Stage();
     const [n1, n2] = [await stage.start("n1", tlsOf("n1")), await stage.start("n2", tlsOf("n2"))];
@@ -119,7 +119,7 @@ describe("servers with certificates", () => {
   });
 });
 
-describe("a server is rejected", () => {
+describe("a node is rejected", () => {
   test.each<[string, Files, string, RegExp]>([
     [
       "of another authority",
@@ -139,17 +139,12 @@ describe("a server is rejected", () => {
       "QUORATE_TLS_FAILED/certificateMismatch",
       /c-2\/n2/,
     ],
-    [
-      "without a name",
-      filesOf({ uris: [] }),
-      "QUORATE_TLS_FAILED/certificateMismatch",
-      /no server/,
-    ],
+    ["without a name", filesOf({ uris: [] }), "QUORATE_TLS_FAILED/certificateMismatch", /no node/],
     [
       "whose host name is made up to look like a name",
       filesOf({ uris: [], dnsNames: ["x, URI:quorate://c-1/n2, DNS:y"] }),
       "QUORATE_TLS_FAILED/certificateMismatch",
-      /no server/,
+      /no node/,
     ],
     [
       "whose time is over",
@@ -188,7 +183,7 @@ describe("a server is rejected", () => {
     expect(forger.heard).not.toContain("incarnation");
   });
 
-  test("that presents the certificate of another server, before a hello is sent to it", async () => {
+  test("that presents the certificate of another node, before a hello is sent to it", async () => {
     await using stage = new Stage();
     const n3 = await stage.start("n3", tlsOf("n3"));
     const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: { n2: addressOf(n3) } });
@@ -215,20 +210,20 @@ describe("a server is rejected", () => {
   });
 });
 
-test("a server with a valid certificate is accepted, even if it is not a peer", async () => {
+test("a node with a valid certificate is accepted, even if it is not a peer", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: {} });
   await using caller = await Caller.dial(n1, filesOf({ nodeId: "n2" }));
   await eventually(() => expect(caller.heard).toContain('"incarnation":"n1-i"'));
 });
 
-describe("a server does not start", () => {
+describe("a node does not start", () => {
   test.each<[string, Files, string, RegExp]>([
     [
       "with the certificate of another one",
       filesOf({ nodeId: "n2" }),
       "QUORATE_TLS_FAILED/certificateMismatch",
-      /this server is quorate:\/\/c-1\/n1/,
+      /this node is quorate:\/\/c-1\/n1/,
     ],
     ["with a key that does not fit", misfit(), "QUORATE_TLS_FAILED/unusable", /not the key/],
     [

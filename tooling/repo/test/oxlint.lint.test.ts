@@ -49,7 +49,7 @@ const unwanted = [
   "class A { constructor(readonly b: number) {} }",
 ];
 
-test("the core uses nothing of its surroundings, but may have members with the same names", () => {
+test("the core uses nothing of its surroundings, but may have nodes with the same names", () => {
   expect(reported("packages/core/src/N.ts", [...impure, ...pure])).toEqual(impure);
 });
 

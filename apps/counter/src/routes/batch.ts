@@ -7,7 +7,7 @@ import {
   callBatch,
   operation,
   optional,
-  rejectionMembers,
+  rejectionFields,
   storableJson,
   validateJson,
 } from "@quorate/server/http";
@@ -86,13 +86,13 @@ batchRoutes.post(
       const completion = completions[position];
       return completion?.status === "fulfilled"
         ? resultOf(each, completion.value)
-        : rejectionMembers(completion?.reason);
+        : rejectionFields(completion?.reason);
     });
     return respond(c, { results });
   },
 );
 
-/** A misspelled condition must not be ignored, so unknown members are rejected. */
+/** A misspelled condition must not be ignored, so unknown fields are rejected. */
 function writeOf<Type extends string, Members extends v.ObjectEntries>(
   type: Type,
   members: Members,

@@ -1,7 +1,7 @@
 // `GET /v1/changes/registers`: the feed of every write to a register.
 
 import {
-  changeMembers,
+  changeFields,
   changesQuery,
   operation,
   streamChanges,
@@ -19,7 +19,7 @@ changeRoutes.get(
   operation({
     summary: "Follow every write of the registers with a prefix, without a gap",
     kind: "changes",
-    responses: { 200: v.object({ ...changeMembers, writes: v.array(registerWrite) }) },
+    responses: { 200: v.object({ ...changeFields, writes: v.array(registerWrite) }) },
   }),
   validateQuery(changesQuery),
   (c) => {

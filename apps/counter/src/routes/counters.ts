@@ -24,7 +24,7 @@ const counter = { name: v.string(), value: v.pipe(v.number(), v.integer()) };
 const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()) };
 const responses = { 200: responseSchema(counter) };
 
-/** The members of a watch's events: for one counter, and for a page of counters. */
+/** The fields of a watch's events: for one counter, and for a page of counters. */
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
 
 /** JSON reads 1e999 as Infinity. Clamping lets the route reject it for its size, not its type. */
@@ -68,7 +68,7 @@ counterRoutes.post(
     const name = nameParam(c, "name");
     const { by } = c.req.valid("json");
     if (!Number.isSafeInteger(by)) {
-      const message = 'The member "by" is beyond ±(2^53−1).';
+      const message = 'The field "by" is beyond ±(2^53−1).';
       throw requestError("QUORATE_COUNTER_RANGE", message, { field: "by" });
     }
     const value = await call.counters.add({ name, by }, c);

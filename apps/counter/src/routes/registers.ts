@@ -33,7 +33,7 @@ import {
 const { call, read } = callersOf({ registers });
 
 const notTtl = `must be ${ttlRule}`;
-/** The member `ttlMs` of a write. */
+/** The field `ttlMs` of a write. */
 export const timeToLive = optional(
   v.pipe(v.number(notTtl), v.integer(notTtl), v.minValue(1, notTtl), v.maxValue(maxTtlMs, notTtl)),
   "The register is deleted after this time, in ms. Without it, the register does not expire.",
@@ -52,7 +52,7 @@ const next = v.nullable(v.string());
 const page = { registers: v.array(inspected), next };
 /** A register after a write. Only `key` is present after its deletion. */
 export const registerWrite = v.partial(stored, ["value", "revision"]);
-/** The members of a watch's events: for one register, and for a page of registers. */
+/** The fields of a watch's events: for one register, and for a page of registers. */
 export const registerEvents = [registerWrite.entries, { registers: v.array(stored), next }];
 
 const found = responseSchema(inspected.entries);
@@ -137,7 +137,7 @@ export function registerPage(listed: Page<InspectedRegister>): object {
   return { registers: all, next: listed.next ?? null };
 }
 
-/** Converts the headers If-Match and If-None-Match to the member `expected` of a command. */
+/** Converts the headers If-Match and If-None-Match to the field `expected` of a command. */
 function expectedRevisionOf(c: Context): { expected?: ExpectedRevision } {
   const { match, noneMatch } = conditionsOf(c);
   if (match === undefined && noneMatch === undefined) return {};

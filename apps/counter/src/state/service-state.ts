@@ -31,7 +31,7 @@ export function describeRejection({
     case "QUORATE_REQUEST_INVALID":
       return "reason" in details
         ? `Names have ${details.minBytes} to ${details.maxBytes} bytes of UTF-8.`
-        : `The member "${details.field}" is not ${details.rule}.`;
+        : `The field "${details.field}" is not ${details.rule}.`;
     default:
       // The catalogue of errors describes the rejections of the locks.
       return undefined;

@@ -80,7 +80,7 @@ test.each([
   { folder: "compose/config", flags: "--data d --advertise-http https://n1:8101" },
   { folder: "kubernetes", flags: "--advertise-http https://quorate-0.members.quorate.svc:8101" },
 ])("the configuration in $folder is valid with $flags, without a warning", async (given) => {
-  const { folder, flags, node } = { node: "any instance", ...given };
+  const { folder, flags, node } = { node: "any node", ...given };
   const output = await shell(folder, `quorate-counter config check cluster.json ${flags}`);
   const bootstrap =
     "bootstrapUntil 2000-01-01T00:00Z has passed: empty nodes bootstrap no cluster.\n";
@@ -89,7 +89,7 @@ test.each([
 
 test("the configuration without volumes is valid, and warns of its risks", async () => {
   const output = await shell("ephemeral", "quorate-counter config check cluster.json");
-  expect(output).toMatch(/two holders.*no TLS.*is valid for any instance/s);
+  expect(output).toMatch(/two holders.*no TLS.*is valid for any node/s);
 });
 
 test("the certificate for Kubernetes has the name of every pod", () => {

@@ -84,7 +84,7 @@ test.each([
     status: 400,
     json: {
       code: "QUORATE_REQUEST_INVALID",
-      detail: `The member "by" must be an integer, found ${found}.`,
+      detail: `The field "by" must be an integer, found ${found}.`,
       field: "by",
     },
   });
@@ -94,7 +94,7 @@ test("an unknown member is 400: a typing mistake must not add 1", async () => {
   const reply = await service.request("POST", increments, { body: { By: 5 } });
   expect(reply).toMatchObject({
     status: 400,
-    json: { detail: 'The member "By" is unknown; known: "by".', field: "By" },
+    json: { detail: 'The field "By" is unknown; known: "by".', field: "By" },
   });
   expect(service.proposals).toBe(0);
 });

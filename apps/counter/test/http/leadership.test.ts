@@ -137,10 +137,10 @@ test.each(["idempotency-key", "if-match", "if-none-match"])(
 );
 
 test.each([
-  { to: 7, detail: 'The member "to" must be the id of a node, as a string.' },
-  { to: null, detail: 'The member "to" must be the id of a node, as a string.' },
-  { to: "", detail: 'The member "to" has 0 bytes; ids have 1 to 256.' },
-  { to: "ü".repeat(129), detail: 'The member "to" has 258 bytes; ids have 1 to 256.' },
+  { to: 7, detail: 'The field "to" must be the id of a node, as a string.' },
+  { to: null, detail: 'The field "to" must be the id of a node, as a string.' },
+  { to: "", detail: 'The field "to" has 0 bytes; ids have 1 to 256.' },
+  { to: "ü".repeat(129), detail: 'The field "to" has 258 bytes; ids have 1 to 256.' },
 ])("the target $to is 400", async ({ to, detail }) => {
   const reply = await service.request("POST", path, { body: { to } });
   expect(reply).toMatchObject({

@@ -147,7 +147,7 @@ test("deleting with If-Match needs the current revision", async () => {
 test("a value is needed", async () => {
   expect(await service.request("PUT", path, { body: {} })).toMatchObject({
     status: 400,
-    json: { detail: 'The member "value" is missing.', field: "value" },
+    json: { detail: 'The field "value" is missing.', field: "value" },
   });
 });
 

@@ -1,4 +1,4 @@
-// Places an order, in an ordinary transaction of Drizzle. It works on every member.
+// Places an order, in an ordinary transaction of Drizzle. It works on every node.
 
 import { eq } from "drizzle-orm";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";
@@ -26,7 +26,7 @@ export async function placeOrder(orm: LibSQLDatabase, order: NewOrder): Promise<
 function takeFromStock(orm: LibSQLDatabase, order: NewOrder): Promise<Order | undefined> {
   const isOrdered = eq(stock.item, order.item);
   return orm.transaction(async (tx) => {
-    // No member can write between this read and the commit, so nothing is sold twice.
+    // No node can write between this read and the commit, so nothing is sold twice.
     const shelf = await tx.select().from(stock).where(isOrdered).get();
     if (shelf === undefined || shelf.remaining < order.quantity) return undefined;
     const remaining = shelf.remaining - order.quantity;

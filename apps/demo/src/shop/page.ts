@@ -1,4 +1,4 @@
-// The page of the shop. It shows the stock and the latest orders as its own member reads them.
+// The page of the shop. It shows the stock and the latest orders as its own node reads them.
 
 export const page = `<!doctype html>
 <html lang="en">
@@ -12,7 +12,7 @@ export const page = `<!doctype html>
   #result { min-height: 1.6em; }
 </style>
 <h1>The shop</h1>
-<p id="member"></p>
+<p id="node"></p>
 <h2>Order one</h2>
 <div id="stock"></div>
 <p id="result" role="status"></p>
@@ -41,7 +41,7 @@ export const page = `<!doctype html>
 
   async function show() {
     const [status, stock, orders] = await Promise.all(["/v1/status", "/stock", "/orders"].map(get));
-    element("member").textContent = "This page comes from " + status.id + ", a " + status.role + ".";
+    element("node").textContent = "This page comes from " + status.id + ", a " + status.role + ".";
     for (const { item, remaining } of stock) {
       const button = element(item) ?? create("button", { id: item, onclick: () => order(item) });
       button.textContent = item + " (" + remaining + " left)";
@@ -55,7 +55,7 @@ export const page = `<!doctype html>
 
   for (;;) {
     await show().catch(() => {
-      element("member").textContent = "This member is down, or has no majority.";
+      element("node").textContent = "This node is down, or has no majority.";
     });
     await new Promise((resolve) => setTimeout(resolve, 500));
   }

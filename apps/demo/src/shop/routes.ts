@@ -1,4 +1,4 @@
-// The HTTP interface of the shop. Every member serves every request, so any load balancer works.
+// The HTTP interface of the shop. Every node serves every request, so any load balancer works.
 
 import { desc } from "drizzle-orm";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";
@@ -28,7 +28,7 @@ export function routes(orm: LibSQLDatabase): Hono {
 
   app.get("/", (c) => c.html(page));
 
-  // Reads use this member's own file, and see every order that any member has acknowledged.
+  // Reads use this node's own file, and see every order that any node has acknowledged.
   app.get("/stock", async (c) => c.json(await orm.select().from(stock)));
   app.get("/orders", async (c) =>
     c.json(await orm.select().from(orders).orderBy(desc(orders.id)).limit(10)),

@@ -1,11 +1,11 @@
-// The load of the shop. Customers order from all running members, and record each response. They
+// The load of the shop. Customers order from all running nodes, and record each response. They
 // never retry an order, so the proof can demand that no order exists twice.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster.ts";
 import type { Result, SentOrder } from "./proof.ts";
 
-/** The load is light, so that the members can send their heartbeats on time on a small machine. */
+/** The load is light, so that the nodes can send their heartbeats on time on a small machine. */
 const customersAtOnce = 6;
 const pauseMs = 20;
 /** The cake sells out early, so that the shop also rejects orders. */
@@ -21,7 +21,7 @@ export class Customers {
   /** When the latest order that was acknowledged had been sent, in monotonic milliseconds. */
   lastAcknowledgedSentAtMs = 0;
   readonly #cluster: Cluster;
-  /** The members that get orders. A load balancer would keep such a list. */
+  /** The nodes that get orders. A load balancer would keep such a list. */
   readonly #serving: Set<string>;
   readonly #loops: readonly Promise<void>[];
   #count = 0;

@@ -1,4 +1,4 @@
-// Gets the database of a member as a file, and reads it with plain SQLite. The proof therefore does
+// Gets the database of a node as a file, and reads it with plain SQLite. The proof therefore does
 // not rely on the results of the code that it checks.
 
 import { hash } from "node:crypto";
@@ -14,11 +14,11 @@ export async function fileOf({ id, url }: ClusterMember): Promise<ShopFile> {
   return readShopFile(id, text);
 }
 
-function readShopFile(memberId: string, path: string): ShopFile {
+function readShopFile(nodeId: string, path: string): ShopFile {
   using file = new DatabaseSync(path, { readOnly: true });
   const report = file.prepare("pragma integrity_check").all();
   return {
-    memberId,
+    nodeId,
     sha256: hash("sha256", readFileSync(path)),
     integrity: report.map((row) => String(row["integrity_check"])).join("; "),
     // The tables are strict, so their rows have these types.

@@ -1,4 +1,4 @@
-// Keeps the shop running after the proof, so that people can use its page and kill its members.
+// Keeps the shop running after the proof, so that people can use its page and kill its nodes.
 
 import { messageOf } from "@quorate/contracts";
 import type { Cluster } from "../cluster.ts";
@@ -49,13 +49,13 @@ async function killLeader({ cluster, log }: OpenShop): Promise<void> {
   }
   await cluster.kill(leader.id);
   const hasMajority = cluster.ids.filter((id) => cluster.isRunning(id)).length > 1;
-  log(`${leader.id} is killed (SIGKILL)${hasMajority ? "" : "; one member alone takes no orders"}`);
+  log(`${leader.id} is killed (SIGKILL)${hasMajority ? "" : "; one node alone takes no orders"}`);
 }
 
-/** Starts all members that are down at once, because a member is not ready without a majority. */
+/** Starts all nodes that are down at once, because a node is not ready without a majority. */
 function restart({ cluster, log, signal }: OpenShop): void {
   const down = cluster.ids.filter((id) => !cluster.isRunning(id));
-  if (down.length === 0) log("all members are running");
+  if (down.length === 0) log("all nodes are running");
   for (const id of down) {
     cluster.start(id).then(
       () => log(`${id} is back, and has caught up`),

@@ -1,4 +1,4 @@
-// The program of a member in `demo --app sqlite`. It runs the shop with the configuration file that
+// The program of a node in `demo --app sqlite`. It runs the shop with the configuration file that
 // `Cluster` has written, and adds a route for the proof.
 
 import { readFileSync } from "node:fs";
@@ -18,13 +18,13 @@ const peers = Object.entries(members).map(([name, { peer }]) => [name, peer]);
 const { hostname, port } = new URL(`http://${members[id]?.http}`);
 
 const { db, app } = await openShop({ id, data, members: Object.fromEntries(peers) });
-// A member that has failed does not recover. Its exit reports the failure to the demo.
+// A node that has failed does not recover. Its exit reports the failure to the demo.
 db.node.signal.addEventListener("abort", () => {
   console.error(db.node.signal.reason);
   process.exit(1);
 });
 
-// A backup consists of the pages of this member's own file.
+// A backup consists of the pages of this node's own file.
 app.post("/backup", async (c) => {
   const path = `${data}.sqlite`;
   await db.backup(path);

@@ -1,10 +1,10 @@
 // The proof of the shop: compares the responses that the customers received with the file of each
-// member. Each order has its own customer name, which no constraint of the database keeps unique.
+// node. Each order has its own customer name, which no constraint of the database keeps unique.
 
 import { isDeepStrictEqual } from "node:util";
 import { describeWrites, type Verdict } from "../proof.ts";
 
-/** `unknown`: the member died before it responded. `failed`: it responded with a defect. */
+/** `unknown`: the node died before it responded. `failed`: it responded with a defect. */
 export type Result =
   | { readonly kind: "acknowledged"; readonly id: number }
   | { readonly kind: "rejected" | "unknown" }
@@ -15,9 +15,9 @@ type Shelf = { readonly item: string; readonly delivered: number; readonly remai
 
 export type SentOrder = Order & { readonly result: Result };
 
-/** The content of one member's database, as plain SQLite reads it. */
+/** The content of one node's database, as plain SQLite reads it. */
 export type ShopFile = {
-  readonly memberId: string;
+  readonly nodeId: string;
   readonly sha256: string;
   /** The result of `PRAGMA integrity_check`. */
   readonly integrity: string;
@@ -79,15 +79,13 @@ function compareOrders(sent: readonly SentOrder[], files: readonly ShopFile[]) {
   return { lost, duplicated, unwanted };
 }
 
-function problemsOfFile({ memberId, integrity, stock, orders }: ShopFile): readonly string[] {
-  const problems = integrity === "ok" ? [] : [`integrity_check of ${memberId}: ${integrity}`];
+function problemsOfFile({ nodeId, integrity, stock, orders }: ShopFile): readonly string[] {
+  const problems = integrity === "ok" ? [] : [`integrity_check of ${nodeId}: ${integrity}`];
   for (const { item, delivered, remaining } of stock) {
     const ofItem = orders.filter((order) => order.item === item);
     const sold = ofItem.reduce((sum, { quantity }) => sum + quantity, 0);
     if (remaining < 0 || sold + remaining !== delivered) {
-      problems.push(
-        `${memberId} has sold ${sold} of ${delivered} ${item}, and ${remaining} remain`,
-      );
+      problems.push(`${nodeId} has sold ${sold} of ${delivered} ${item}, and ${remaining} remain`);
     }
   }
   return problems;

@@ -1,12 +1,12 @@
 // `demo --app sqlite`: runs the shop of ../shop in three processes, kills the leader under load,
-// and checks the file of each member.
+// and checks the file of each node.
 
 import { Cluster } from "../cluster.ts";
 import { largestGapMs } from "../ledger.ts";
 import { Observer } from "../observer.ts";
 import type { DemoOptions } from "../options.ts";
 import { describeVerdict, type Verdict } from "../proof.ts";
-import { shopMemberCommand } from "../server-command.ts";
+import { shopNodeCommand } from "../server-command.ts";
 import { reportOf } from "../unattended.ts";
 import { delayUnless, until } from "../wait.ts";
 import { Customers } from "./customers.ts";
@@ -20,21 +20,21 @@ type ShopDemoOptions = {
   /** Prints a line with the time. */
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
-  /** Called if a member exits unexpectedly before the proof. */
+  /** Called if a node exits unexpectedly before the proof. */
   readonly onFailure: (message: string) => void;
 };
 
 type Run = ShopDemoOptions & { readonly cluster: Cluster; readonly customers: Customers };
 
-/** How long a member stays down after the others have recovered. It must then catch up. */
+/** How long a node stays down after the others have recovered. It must then catch up. */
 const downMs = 500;
 
-/** Resolves with whether the proof held. The members also end if this process exits earlier. */
+/** Resolves with whether the proof held. The nodes also end if this process exits earlier. */
 export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
   const { demo, print, log, signal } = options;
   let onExit = options.onFailure;
   const onFailure = (message: string): void => onExit(message);
-  const cluster = await Cluster.create({ ...demo, command: shopMemberCommand(), onFailure });
+  const cluster = await Cluster.create({ ...demo, command: shopNodeCommand(), onFailure });
   try {
     log("starting a shop in 3 processes, each with Drizzle and its own SQLite file");
     await cluster.startAll();
@@ -51,7 +51,7 @@ export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
     if (demo.once) {
       console.log(JSON.stringify(reportOf(demo, verdict, pausesMs)));
     } else if (verdict.holds) {
-      // From now on, people may kill members from another terminal.
+      // From now on, people may kill nodes from another terminal.
       onExit = (message) => log(message.split("\n", 1).join());
       await keepOpen({ cluster, print, log, signal });
     }
@@ -117,7 +117,7 @@ function describeShopVerdict(verdict: Verdict, sent: readonly SentOrder[]): read
   if (!verdict.holds) return describeVerdict(verdict, 3);
   const unknown = countOf(sent, "unknown");
   const details = [
-    `${verdict.acknowledged} acknowledged orders, each exactly once on each of 3 members`,
+    `${verdict.acknowledged} acknowledged orders, each exactly once on each of 3 nodes`,
     `${countOf(sent, "rejected")} rejected orders, none of them stored`,
     ...(unknown > 0 ? [`${unknown} without a response, none of them stored twice`] : []),
     "stock and orders add up",

@@ -59,7 +59,7 @@ async function add(url: string, key: string): Promise<Readonly<Record<string, un
 }
 
 test.each(["file", "sqlite"] as const)(
-  "a survivor goes on alone in a new cluster that rejects the old members and grows again (%s)",
+  "a survivor goes on alone in a new cluster that rejects the old nodes and grows again (%s)",
   { timeout },
   async (type) => {
     const { cluster, observer, client } = await prepareCluster(3);

@@ -94,7 +94,7 @@ describe("a start is rejected", () => {
   });
 });
 
-test("a node of another cluster at a member's address is rejected and does not disturb the cluster", async () => {
+test("a node of another cluster at a node's address is rejected and does not disturb the cluster", async () => {
   const { cluster, client, observer } = await startCluster(3);
   await observer.leader();
   await cluster.kill("n3");

@@ -93,7 +93,7 @@ function failingJobsIn(metrics: string, node: string): readonly Finding[] {
     kind: "job",
     node,
     detail: `reports that the job ${quotedName} is failing`,
-    hint: "Find the run and its instance with quorate jobs show.",
+    hint: "Find the run and its node with quorate jobs show.",
   }));
 }
 

@@ -243,7 +243,7 @@ export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
   const { sizeBytes, walBytes, hash, transaction, waitingWrites } = view.database;
   const parts = [`database ${bytesText(sizeBytes)}`, `WAL ${bytesText(walBytes)}`, `hash ${hash}`];
   if (transaction !== undefined) {
-    parts.push(`transaction of ${transaction.member} open for ${durationText(transaction.openMs)}`);
+    parts.push(`transaction of ${transaction.nodeId} open for ${durationText(transaction.openMs)}`);
   }
   if (waitingWrites > 0) parts.push(`${countText(waitingWrites, "write")} waiting`);
   return [parts.join("  ")];

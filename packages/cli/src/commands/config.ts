@@ -58,7 +58,7 @@ async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<
   }
   const nodes = configs.flatMap(({ id }) => id ?? []);
   const { mayBootstrap, line } = describeBootstrap(configs[0] ?? {});
-  const verdict = `The configuration is valid for ${nodes.join(", ") || "any instance"}.\n`;
+  const verdict = `The configuration is valid for ${nodes.join(", ") || "any node"}.\n`;
   cli.report({ nodes, warnings, mayBootstrap }, verdict + line);
 }
 

@@ -80,7 +80,7 @@ function describeLastRun(run: ListedJob["lastRun"]): readonly string[] {
   if (run === undefined) return [];
   const line = `${run.status.padEnd(12)} ${dateText(run.dueAt)} ${quoteName(run.owner)}`;
   if (run.status === "succeeded") return [line];
-  return [line, "             The error is in the output of that instance."];
+  return [line, "             The error is in the output of that node."];
 }
 
 function describeIncomplete(run: IncompleteRun): string {

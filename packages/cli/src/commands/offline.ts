@@ -133,7 +133,7 @@ function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
     lines.push("It has no other members.");
   } else {
     lines.push(
-      "Use the member with the highest term, then the highest index. " +
+      "Use the node with the highest term, then the highest index. " +
         `Never start ${others.join(", ")} with their old directories again:`,
       "they belong to the old cluster, and the new cluster rejects them.",
     );

@@ -126,7 +126,7 @@ function addShowCommand(cli: Cli, tls: Command): void {
 function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
   const { members, peers, cluster: configured } = loadRaw(flags.config);
   const cluster = flags.cluster ?? configured;
-  // Instances with random ids all present the same certificate, named "server", to their clients.
+  // Nodes with random ids all present the same certificate, named "server", to their clients.
   const shared = peers === undefined ? undefined : ["server"];
   const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
   if (typeof cluster !== "string" || nodes === undefined) {
@@ -180,7 +180,7 @@ async function runCopy(command: string): Promise<void> {
 }
 
 /**
- * Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`.
+ * Resolves when all nodes have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`.
  */
 async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   const timeoutMs = cli.timeoutMs(STEP_TIMEOUT_MS);

@@ -196,7 +196,7 @@ function parseMember(text: string, previous: unknown): Unchecked {
   return { ...earlierMembers, [id]: { peer, http, client } };
 }
 
-/** A single name stays a string: it is looked up in DNS, which may return several instances. */
+/** A single name stays a string: it is looked up in DNS, which may return several nodes. */
 function parsePeers(text: string): string | readonly string[] {
   return text.includes(",") ? text.split(",").map((name) => name.trim()) : text;
 }

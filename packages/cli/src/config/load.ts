@@ -25,7 +25,7 @@ export function loadConfig(
 }
 
 /**
- * Reads a configuration that all members may share. If it has members but no id, `isShared` is true
+ * Reads a configuration that all nodes may share. If it has members but no id, `isShared` is true
  * and `checked` has the configuration of each member. Throws the errors of `checkConfig`.
  */
 export function loadConfigs(file: string | undefined, flags: Unchecked, env: Environment) {
@@ -80,7 +80,7 @@ function fillInId(unchecked: Unchecked, source: string): Unchecked {
       problems.add({
         path: name,
         message: "contains {id}, but with peers the id is random",
-        hint: "Write the path itself. Instances on one machine need a flag or a variable each.",
+        hint: "Write the path itself. Nodes on one machine need a flag or a variable each.",
       });
     }
     filled = withValue(filled, path, value.replaceAll("{id}", String(unchecked["id"])));

@@ -1,4 +1,4 @@
-// Checks `peers` and `advertise`. They replace `id` and `members` for instances without stable
+// Checks `peers` and `advertise`. They replace `id` and `members` for nodes without stable
 // names, which get random ids and find each other through DNS, a list of addresses or a broker.
 
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
@@ -27,7 +27,7 @@ export function checkPeers(
   if (names === undefined && !usesBroker) return undefined;
   if (names !== undefined) checkNames([names].flat(), problems);
   if (Array.isArray(names) && names.length < voters) {
-    problems.warn(`peers lists fewer than ${voters} instances, so they bootstrap no cluster`);
+    problems.warn(`peers lists fewer than ${voters} nodes, so they bootstrap no cluster`);
   }
   if (settings.storage.onCorruption === "rebuild") {
     problems.add({
@@ -71,7 +71,7 @@ export function defaultPeerListen(settings: Settings, problems: Problems): HostP
     problems.add({
       path: "listen.peer",
       message: "is missing, and peers has no single port",
-      hint: 'Set the address of this instance, such as "0.0.0.0:7101".',
+      hint: 'Set the address of this node, such as "0.0.0.0:7101".',
     });
     return undefined;
   }
@@ -88,7 +88,7 @@ export function defaultPeerHost({ secret, secretFile, transport }: Settings): st
 function checkNames(names: readonly string[], problems: Problems): void {
   const hint =
     'Write a DNS name with a port, "quorate.internal:7101", the name of an SRV record, ' +
-    "or a list with HOST:PORT of each instance.";
+    "or a list with HOST:PORT of each node.";
   if (names.length === 0 || names.length > MAX_PEERS) {
     const message = `must list 1 to ${MAX_PEERS} addresses, found ${names.length}`;
     problems.add({ path: "peers", message, hint });
@@ -97,7 +97,7 @@ function checkNames(names: readonly string[], problems: Problems): void {
     const address = parseHostPort(name);
     const isValid = address === undefined ? srvNamePattern.test(name) : !isWildcard(address.host);
     if (!isValid) {
-      problems.add({ path: "peers", message: `"${name}" is not the address of an instance`, hint });
+      problems.add({ path: "peers", message: `"${name}" is not the address of a node`, hint });
     }
   }
 }

@@ -47,7 +47,7 @@ export type Settings = v.InferOutput<typeof configSchema>;
 type EntriesFor<Options> = Record<keyof Options, v.GenericSchema>;
 
 const member = section({
-  peer: v.optional(described(address, "address for other members")),
+  peer: v.optional(described(address, "address for other nodes")),
   http: described(address, "address for HTTP"),
   client: v.optional(described(address, "address for the binary protocol")),
 });
@@ -66,7 +66,7 @@ const members = v.pipe(
 const peers = v.pipe(
   stringOrStrings,
   v.description(
-    "instead of id and members: a DNS name with a port, an SRV name, or a list of all instances",
+    "instead of id and members: a DNS name with a port, an SRV name, or a list of all nodes",
   ),
   v.metadata({ argument: "name|address,address" }),
 );

@@ -20,7 +20,7 @@ export type Config = Derived &
 
 /** The addresses of a member. */
 export type Member = {
-  /** The address for other members. Undefined if the transport needs none, as with NATS. */
+  /** The address for other nodes. Undefined if the transport needs none, as with NATS. */
   readonly peer: HostPort | undefined;
   readonly http: HttpAddress;
   /** The address for the binary protocol. Undefined if the member does not serve it. */
@@ -50,7 +50,7 @@ type Derived = {
 
 /** How a node with a random id finds the other nodes, and how they reach it. */
 type Peers = {
-  /** A name to look up in DNS, or the addresses of all instances. Undefined with a broker. */
+  /** A name to look up in DNS, or the addresses of all nodes. Undefined with a broker. */
   readonly names: string | readonly string[] | undefined;
   /** This node's address for other nodes. Undefined if the node detects the address. */
   readonly address: string | undefined;

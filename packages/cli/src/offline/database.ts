@@ -1,5 +1,5 @@
 // The part of `recover` and `restore` for a cluster of `openDatabase`. The snapshot of a
-// member only names the files of its database, so a new directory needs a copy of them too.
+// node only names the files of its database, so a new directory needs a copy of them too.
 
 import { existsSync } from "node:fs";
 import { cp, open } from "node:fs/promises";
@@ -64,7 +64,7 @@ function checkIntact({ corruption }: DatabaseReport): void {
     code: corruption.code,
     message: `${corruption.file} is corrupted: expected ${corruption.expected}, found ${corruption.found}`,
     hint:
-      "Use the directory of another member, or restore a backup. To export the intact data, " +
+      "Use the directory of another node, or restore a backup. To export the intact data, " +
       "pass a copy of sqlite/database-*.sqlite to a new cluster " +
       'as the option from. See "Export the intact data" in the guide on SQLite disks.',
   });

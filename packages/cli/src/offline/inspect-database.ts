@@ -50,7 +50,7 @@ export async function inspectDatabase(
   const paths = { pages: `${name}.sqlite`, checksums: `${name}.checksums` };
   const pageCount = start.readUInt32LE(16);
   const path = join(data, DATABASE_FOLDER, `journal-${snapshot.index}`);
-  // A journal exists only if the member has stopped during a checkpoint.
+  // A journal exists only if the node has stopped during a checkpoint.
   const recordCount = existsSync(path) ? start.readUInt32LE(20) : 0;
   const journal = await readJournal(path, recordCount);
   const corruption =
@@ -143,7 +143,7 @@ function corruptionOf(
     ...details,
     means: "The database cannot be rebuilt from this directory alone.",
     remedy:
-      "If a majority of the members is intact, move this directory aside and start the member " +
-      "again. Otherwise use the directory of another member, or a backup.",
+      "If a majority of the nodes is intact, move this directory aside and start the node " +
+      "again. Otherwise use the directory of another node, or a backup.",
   };
 }

@@ -1,4 +1,4 @@
-// Writes the data directory of the first member of a new cluster. The data comes from the directory
+// Writes the data directory of the first node of a new cluster. The data comes from the directory
 // of a stopped node or from a saved snapshot, and that source is never changed.
 //
 // All work happens in a scratch directory beside the target, with the subdirectories `old` and

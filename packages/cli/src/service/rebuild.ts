@@ -24,8 +24,8 @@ type Context = {
 };
 
 /**
- * Only a member that fails its own checks rebuilds. `QUORATE_STATE_DIVERGED` is absent, because the
- * corrupted state may be the leader's: the intact members would then replace their data with it.
+ * Only a node that fails its own checks rebuilds. `QUORATE_STATE_DIVERGED` is absent, because the
+ * corrupted state may be the leader's: the intact nodes would then replace their data with it.
  */
 const corruptionCodes: readonly string[] = [
   "QUORATE_LOG_CORRUPT",
@@ -41,7 +41,7 @@ const PROBE_TIMEOUT_MS = 2000;
  * Starts a node. If its files are corrupted, `storage.onCorruption` decides: this function rejects
  * with advice, or moves the files into a folder of the data directory and starts the node again.
  *
- * Rejects with `QUORATE_REBUILD_IMPOSSIBLE` and changes nothing if the other members have no
+ * Rejects with `QUORATE_REBUILD_IMPOSSIBLE` and changes nothing if the other nodes have no
  * leader. Only a leader can readmit this node.
  */
 export async function startOrRebuild<Service>(
@@ -116,7 +116,7 @@ function impossible({ message }: Corruption, { id, members, data }: Config): Quo
   });
 }
 
-/** A member that is ready has a leader, so a majority without this node has intact stores. */
+/** A node that is ready has a leader, so a majority without this node has intact stores. */
 async function othersHaveLeader({
   config,
   leaderWithinMs = DEFAULT_LEADER_WITHIN_MS,

@@ -27,7 +27,7 @@ import { readCertificates } from "./show.ts";
 
 /** A change of the files, and the test of whether a node has loaded that change. */
 export type RotationStep = {
-  /** Completes "every member …" in messages. */
+  /** Completes "every node …" in messages. */
   readonly result: string;
   write(): Promise<void>;
   /** Takes the certificates in the status of one node. */

@@ -37,7 +37,7 @@ test("show -o json has a version, and names the endpoint that reported the leade
   });
 });
 
-test("show finds the leader through any member", async () => {
+test("show finds the leader through any node", async () => {
   const nodes = { ...oneNode().nodes, "127.0.0.1:8102": follower("n2", 2, "n1") };
   const shown = await run(["leader", "show", "--endpoints", "127.0.0.1:8102"], nodes);
   expect(shown).toEqual({

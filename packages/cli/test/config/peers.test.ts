@@ -86,7 +86,7 @@ test.each([
   [{ id: "n1" }, "id: cannot be combined with peers"],
   [{ voters: 0 }, "voters: "],
   [{ voters: 0 }, "voters: must be a whole number from 1"],
-  [{ peers: "app.internal" }, "is not the address of an instance"],
+  [{ peers: "app.internal" }, "is not the address of a node"],
   [{ peers: [] }, "peers: must list 1 to 64 addresses"],
   [{ peers: ["a:1", "a:2", "a:3"] }, "listen.peer: is missing"],
   [{ listen: undefined }, "listen.http: is missing"],

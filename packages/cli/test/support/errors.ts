@@ -43,7 +43,7 @@ export function transferRejected(reason: string): QuorateError {
 export const transferAborted = new QuorateError({
   code: "QUORATE_TRANSFER_ABORTED",
   message: "n2 did not take over within an election timeout",
-  hint: "check that it is up and connected, or choose another server",
+  hint: "check that it is up and connected, or choose another node",
   retryable: true,
   outcome: "none",
   details: { to: "n2" },

@@ -49,7 +49,7 @@ export function helloFrame(token?: string): Uint8Array {
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readHello(payload: Uint8Array): Hello {
   return readHandshake<Hello & { readonly lane?: never }>("hello", payload, {
-    // Only the hello between members has a lane. This rejects a member that dials a client port.
+    // Only the hello between nodes has a lane. This rejects a node that dials a client port.
     lane: schema.is("absent", (lane) => lane === undefined),
     versions: schema.listOf(schema.count),
     token: schema.optional(schema.string),

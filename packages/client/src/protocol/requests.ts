@@ -150,7 +150,7 @@ export function notUnderstood(problem: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",
     message: `the bytes violate the client protocol: ${problem}`,
-    hint: "use clients and servers of compatible versions, and check the proxies between them",
+    hint: "use clients and nodes of compatible versions, and check the proxies between them",
     details: { problem },
     outcome: "none",
   });

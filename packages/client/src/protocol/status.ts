@@ -2,8 +2,8 @@
 
 import type { StateLimits } from "@quorate/state";
 
-/** One server's view of itself and of the cluster. */
-export type ServerStatus = {
+/** One node's view of itself and of the cluster. */
+export type StatusReport = {
   /** The name of the cluster. Several clusters may have the same name. */
   readonly cluster: string;
   /** The random id of the cluster; null while the node is empty and belongs to no cluster. */
@@ -17,7 +17,7 @@ export type ServerStatus = {
   readonly lastApplied: number;
   readonly lastIndex: number;
   readonly firstIndex: number;
-  /** Equal on all servers with the same `lastApplied`. */
+  /** Equal on all nodes with the same `lastApplied`. */
   readonly stateHash: string;
   /** The limits of the state, such as `keyWindowMs`. They apply while this node leads. */
   readonly limits: StateLimits;
@@ -25,7 +25,7 @@ export type ServerStatus = {
     readonly id: string;
     readonly voter: boolean;
     /**
-     * The member's addresses, as stored in the log: for other members, for HTTP, and for clients.
+     * The member's addresses, as stored in the log: for other nodes, for HTTP, and for clients.
      */
     readonly addresses: {
       readonly peer?: string;

@@ -13,7 +13,7 @@ import { crc32 } from "@quorate/contracts/adapter-kit";
 import { concatBytes } from "@quorate/contracts/internal";
 import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
 
-/** The place where one member's machine keeps its state, such as a directory. */
+/** The place where one node's machine keeps its state, such as a directory. */
 export type MachineDisk<Query, QueryResult, Result> = {
   /**
    * Returns a machine on this disk, whose `snapshots` are not loaded yet.
@@ -51,7 +51,7 @@ export type Disk = MachineDisk<unknown, unknown, unknown>;
 export type Machine = DurableStateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
 
-/** A snapshot that is sent to another member. */
+/** A snapshot that is sent to another node. */
 export type Transfer = { readonly position: SnapshotPosition; readonly content: Uint8Array };
 
 /** The number of batches in the log. "Stage n" is the state after n batches. */

@@ -1,10 +1,10 @@
-// The tests of `setPeers`: the address book limits to which servers a transport sends, but not
-// from which servers it receives.
+// The tests of `setPeers`: the address book limits to which nodes a transport sends, but not
+// from which nodes it receives.
 
 import { assertEqual, assertThat, eventually, range, type Suite } from "../harness.ts";
 import {
   assertOnlyMarkers,
-  type TestServer,
+  type TestNode,
   type TransportConformance,
   type TransportSession,
 } from "./session.ts";
@@ -54,7 +54,7 @@ function declareSending({ law }: TransportSuite): void {
 }
 
 function declareReceiving({ law }: TransportSuite): void {
-  law("delivers messages of a server that was never a peer", async ({ add, start }) => {
+  law("delivers messages of a node that was never a peer", async ({ add, start }) => {
     const n1 = add("n1");
     n1.setPeers(["n3"]);
     await n1.start();
@@ -115,11 +115,11 @@ function declareLinks({ lawUnless, options }: TransportSuite): void {
 
 /**
  * Sends 20 messages, and fails if any arrives. After each message, `detour` waits for a delivery to
- * another server, which gives the message time to arrive.
+ * another node, which gives the message time to arrive.
  */
 async function assertBlocked(
-  from: TestServer,
-  to: TestServer,
+  from: TestNode,
+  to: TestNode,
   detour: () => Promise<void>,
 ): Promise<void> {
   for (const round of range(1, 20)) {
@@ -129,6 +129,6 @@ async function assertBlocked(
   assertOnlyMarkers(to, `${from.nodeId} sends nothing to ${to.nodeId}, which is not its peer`);
 }
 
-function countEvents({ events }: TestServer, type: "peerConnected" | "peerDisconnected"): number {
+function countEvents({ events }: TestNode, type: "peerConnected" | "peerDisconnected"): number {
   return events.filter((event) => event.type === type).length;
 }

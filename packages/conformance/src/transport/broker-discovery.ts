@@ -1,6 +1,6 @@
-// The tests of `discovery` through a broker: servers find each other without any address.
+// The tests of `discovery` through a broker: nodes find each other without any address.
 
-import type { FoundServer } from "@quorate/contracts";
+import type { FoundNode } from "@quorate/contracts";
 import {
   assertEqual,
   assertRejects,
@@ -10,33 +10,30 @@ import {
   withDeadline,
 } from "../harness.ts";
 import { discoveryOf } from "./discovery.ts";
-import type { TestServer, TransportConformance, TransportSession } from "./session.ts";
+import type { TestNode, TransportConformance, TransportSession } from "./session.ts";
 
-/** A single lookup may omit a slow server, or still contain a closed one. */
+/** A single lookup may omit a slow node, or still contain a closed one. */
 const MAX_LOOKUPS = 20;
 
 /** Declares the tests for a transport with `usesBroker`. */
 export function declareBrokerDiscovery(suite: Suite<TransportConformance, TransportSession>): void {
-  suite.law(
-    "finds itself and servers that are not peers, in its cluster only",
-    async ({ start }) => {
-      const n1 = await start("n1");
-      const n2 = await start("n2");
-      await start("n3", { clusterName: "c-2" });
-      n1.setPeers([]);
-      n2.setPeers([]);
-      const ids = (await findServers(n1, 2)).map(({ nodeId }) => nodeId);
-      assertEqual(ids.toSorted(), ["n1", "n2"], "the node ids");
-      assertEqual(n2.messages, [], "the messages of a found server");
-      assertEqual(discoveryOf(n1).usesBroker, true, "usesBroker");
-    },
-  );
+  suite.law("finds itself and nodes that are not peers, in its cluster only", async ({ start }) => {
+    const n1 = await start("n1");
+    const n2 = await start("n2");
+    await start("n3", { clusterName: "c-2" });
+    n1.setPeers([]);
+    n2.setPeers([]);
+    const ids = (await findNodes(n1, 2)).map(({ nodeId }) => nodeId);
+    assertEqual(ids.toSorted(), ["n1", "n2"], "the node ids");
+    assertEqual(n2.messages, [], "the messages of a found node");
+    assertEqual(discoveryOf(n1).usesBroker, true, "usesBroker");
+  });
 
-  suite.law("distinguishes a copy of the server from itself and from others", async ({ start }) => {
+  suite.law("distinguishes a copy of the node from itself and from others", async ({ start }) => {
     const n1 = await start("n1");
     await start("n2");
     await start("n3", { nodeId: "n1", incarnation: "n1-i" });
-    const copies = (await findServers(n1, 3)).filter(({ isCopy }) => isCopy);
+    const copies = (await findNodes(n1, 3)).filter(({ isCopy }) => isCopy);
     assertEqual(
       copies.map(({ nodeId }) => nodeId),
       ["n1"],
@@ -44,15 +41,15 @@ export function declareBrokerDiscovery(suite: Suite<TransportConformance, Transp
     );
   });
 
-  suite.law("finds a server at its own address until it closes", async ({ connect }) => {
+  suite.law("finds a node at its own address until it closes", async ({ connect }) => {
     const [n1, n2] = await connect();
-    const [found] = await findServers(n2, 2);
+    const [found] = await findNodes(n2, 2);
     const address = found?.ownAddress ?? "";
     assertThat(/^[^@]+@[^@]+$/.test(address), "the address has the form process@host");
     assertEqual((await discoveryOf(n1).identify(address)).nodeId, "n2", "the node id");
     await n2.transport.close();
     await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
-    await findServers(n1, 1);
+    await findNodes(n1, 1);
   });
 
   suite.law("settles a lookup in flight at close, and rejects later ones", async ({ start }) => {
@@ -66,8 +63,8 @@ export function declareBrokerDiscovery(suite: Suite<TransportConformance, Transp
 }
 
 /** Repeats the lookup until it has `count` addresses, and identifies them. */
-async function findServers(server: TestServer, count: number): Promise<readonly FoundServer[]> {
-  const discovery = discoveryOf(server);
+async function findNodes(node: TestNode, count: number): Promise<readonly FoundNode[]> {
+  const discovery = discoveryOf(node);
   let addresses: readonly string[] = [];
   for (let lookups = 0; lookups < MAX_LOOKUPS && addresses.length !== count; lookups += 1) {
     addresses = await discovery.resolve("");

@@ -1,4 +1,4 @@
-// The tests of `discovery`: a server learns which node listens at an address, and its own address.
+// The tests of `discovery`: a node learns which node listens at an address, and its own address.
 
 import type { Discovery } from "@quorate/contracts";
 import {
@@ -9,7 +9,7 @@ import {
   type Suite,
   withDeadline,
 } from "../harness.ts";
-import type { TestServer, TransportConformance, TransportSession } from "./session.ts";
+import type { TestNode, TransportConformance, TransportSession } from "./session.ts";
 
 type TransportSuite = Suite<TransportConformance, TransportSession>;
 
@@ -24,38 +24,38 @@ export function declareDiscovery(suite: TransportSuite): void {
     });
   }
   const law = suite.lawUnless(hasAddresses ? undefined : "it has no discovery (addressOf)");
-  const addressOf = (server: TestServer): string => {
+  const addressOf = (node: TestNode): string => {
     assertThat(options.addressOf !== undefined, "the option addressOf is set");
-    return options.addressOf(server);
+    return options.addressOf(node);
   };
-  const identify = (from: TestServer, to: TestServer) => discoveryOf(from).identify(addressOf(to));
+  const identify = (from: TestNode, to: TestNode) => discoveryOf(from).identify(addressOf(to));
 
-  law("identifies a server that is not a peer, and delivers nothing to it", async ({ start }) => {
+  law("identifies a node that is not a peer, and delivers nothing to it", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     n1.setPeers([]);
     n2.setPeers([]);
     assertEqual((await identify(n1, n2)).nodeId, "n2", "the node id");
-    assertEqual(n2.messages, [], "the messages of the identified server");
+    assertEqual(n2.messages, [], "the messages of the identified node");
   });
 
-  law("identifies the server itself at its own address", async ({ start }) => {
+  law("identifies the node itself at its own address", async ({ start }) => {
     const n1 = await start("n1");
     const eventsBefore = n1.events.length;
     assertEqual((await identify(n1, n1)).nodeId, "n1", "the node id");
     assertEqual(n1.events.slice(eventsBefore), [], "the events");
   });
 
-  law("distinguishes a copy of the server from itself and from others", async ({ start }) => {
+  law("distinguishes a copy of the node from itself and from others", async ({ start }) => {
     const n1 = await start("n1");
     const other = await start("n2");
     const copy = await start("n3", { nodeId: "n1", incarnation: "n1-i" });
-    assertEqual((await identify(n1, n1)).isCopy, false, "isCopy of the server itself");
-    assertEqual((await identify(n1, other)).isCopy, false, "isCopy of another server");
+    assertEqual((await identify(n1, n1)).isCopy, false, "isCopy of the node itself");
+    assertEqual((await identify(n1, other)).isCopy, false, "isCopy of another node");
     assertEqual((await identify(n1, copy)).isCopy, true, "isCopy of a copy");
   });
 
-  law("returns an own address at which the found server reaches it", async ({ start }) => {
+  law("returns an own address at which the found node reaches it", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     const { ownAddress } = await identify(n1, n2);
@@ -64,20 +64,20 @@ export function declareDiscovery(suite: TransportSuite): void {
     await n2.reach(n1);
   });
 
-  law("rejects an address at which no server listens any more", async ({ connect }) => {
+  law("rejects an address at which no node listens any more", async ({ connect }) => {
     const [n1, n2] = await connect();
     const address = addressOf(n2);
     await n2.transport.close();
     await assertRejects(discoveryOf(n1).identify(address), "QUORATE_PEER_UNREACHABLE", "identify");
   });
 
-  law("distinguishes a server of another cluster from no response", async ({ start }) => {
+  law("distinguishes a node of another cluster from no response", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2", { clusterName: "c-2" });
     await assertRejects(identify(n1, n2), "QUORATE_CLUSTER_MISMATCH", "identify");
   });
 
-  law("resolves the address of a server to itself", async ({ connect }) => {
+  law("resolves the address of a node to itself", async ({ connect }) => {
     const [n1, n2] = await connect();
     assertEqual(await discoveryOf(n1).resolve(addressOf(n2)), [addressOf(n2)], "the addresses");
   });
@@ -92,7 +92,7 @@ export function declareDiscovery(suite: TransportSuite): void {
   });
 }
 
-export function discoveryOf({ transport }: TestServer): Discovery {
+export function discoveryOf({ transport }: TestNode): Discovery {
   assertThat(transport.discovery !== undefined, "a transport with addresses has discovery");
   return transport.discovery;
 }

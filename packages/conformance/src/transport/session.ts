@@ -1,4 +1,4 @@
-// The fixture of the transport suite: servers on one network, which record the messages and events
+// The fixture of the transport suite: nodes on one network, which record the messages and events
 // that they receive.
 
 import type { Message, Transport, TransportEvent, TransportIdentity } from "@quorate/contracts";
@@ -39,13 +39,13 @@ export type TransportConformance = {
    * `peerConnected` is listed as not applicable.
    */
   readonly hasNoPeerLinks?: string;
-  /** Sends arbitrary bytes to the address at which a started server listens. */
-  readonly sendNoise?: (server: TestServer, bytes: Uint8Array) => Promise<void>;
+  /** Sends arbitrary bytes to the address at which a started node listens. */
+  readonly sendNoise?: (node: TestNode, bytes: Uint8Array) => Promise<void>;
   /**
-   * Returns the address (`host:port`) of a started server. Required with `discovery`, unless
+   * Returns the address (`host:port`) of a started node. Required with `discovery`, unless
    * `usesBroker` is set.
    */
-  readonly addressOf?: (server: TestServer) => string;
+  readonly addressOf?: (node: TestNode) => string;
   /** True for a transport with `usesBroker`. It selects the cases of discovery through a broker. */
   readonly usesBroker?: boolean;
   /** Counts the open handles of transports, for example sockets. */
@@ -59,8 +59,8 @@ export type TransportConformance = {
 const firstMarker = 1_000_000;
 let nextMarker = firstMarker;
 
-/** A server with its transport, and all messages and events that it received. */
-export class TestServer {
+/** A node with its transport, and all messages and events that it received. */
+export class TestNode {
   readonly nodeId: string;
   readonly transport: Transport;
   /** @internal */
@@ -147,7 +147,7 @@ export class TestServer {
    *
    * @internal
    */
-  async reach(peer: TestServer): Promise<void> {
+  async reach(peer: TestNode): Promise<void> {
     const first = nextMarker;
     await eventually(() => {
       this.sendHeartbeats(peer.nodeId, nextMarker);
@@ -157,13 +157,13 @@ export class TestServer {
   }
 }
 
-/** Creates the servers of one test. */
+/** Creates the nodes of one test. */
 export type TransportSession = {
-  /** Adds a server without starting its transport. */
-  readonly add: (nodeId: string) => TestServer;
-  readonly start: (nodeId: string, identity?: Partial<TransportIdentity>) => Promise<TestServer>;
+  /** Adds a node without starting its transport. */
+  readonly add: (nodeId: string) => TestNode;
+  readonly start: (nodeId: string, identity?: Partial<TransportIdentity>) => Promise<TestNode>;
   /** Starts n1 and n2, and waits until n1 reaches n2. */
-  readonly connect: () => Promise<readonly [TestServer, TestServer]>;
+  readonly connect: () => Promise<readonly [TestNode, TestNode]>;
 };
 
 /** Runs the check on a new network, and closes everything afterwards. */
@@ -172,11 +172,11 @@ export async function withNetwork(
   check: Check<TransportSession>,
 ): Promise<void> {
   const network = await options.newNetwork();
-  const servers: TestServer[] = [];
-  const add = (nodeId: string): TestServer => {
-    const server = new TestServer(nodeId, network.transport(nodeId));
-    servers.push(server);
-    return server;
+  const nodes: TestNode[] = [];
+  const add = (nodeId: string): TestNode => {
+    const node = new TestNode(nodeId, network.transport(nodeId));
+    nodes.push(node);
+    return node;
   };
   const start: TransportSession["start"] = (nodeId, identity) => add(nodeId).start(identity);
   const connect: TransportSession["connect"] = async () => {
@@ -188,7 +188,7 @@ export async function withNetwork(
   try {
     await check({ add, start, connect });
   } finally {
-    await closeAll(servers.map((server) => server.transport));
+    await closeAll(nodes.map((node) => node.transport));
     await network.close?.();
   }
 }
@@ -202,7 +202,7 @@ export function heartbeat(details: {
   return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...details };
 }
 
-/** Fails if a server received any message but markers. */
-export function assertOnlyMarkers(server: TestServer, expectation: string): void {
-  assertThat(server.payload().length === 0, expectation);
+/** Fails if a node received any message but markers. */
+export function assertOnlyMarkers(node: TestNode, expectation: string): void {
+  assertThat(node.payload().length === 0, expectation);
 }

@@ -20,7 +20,7 @@ import { declareDiscovery } from "./discovery.ts";
 import {
   assertOnlyMarkers,
   heartbeat,
-  type TestServer,
+  type TestNode,
   type TransportConformance,
   type TransportSession,
   withNetwork,
@@ -232,12 +232,12 @@ function declarePeers({ law }: TransportSuite): void {
     await reachEachOther(n1, await start("n2"));
   });
 
-  law("ignores a message to an unknown server", async ({ start }) => {
+  law("ignores a message to an unknown node", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     n1.sendHeartbeats("n9", ...range(1, 100));
     await n1.reach(n2);
-    assertOnlyMarkers(n2, "a message for another server does not arrive here");
+    assertOnlyMarkers(n2, "a message for another node does not arrive here");
   });
 
   law("does not deliver a message to its sender", async ({ start }) => {
@@ -246,7 +246,7 @@ function declarePeers({ law }: TransportSuite): void {
     n1.sendHeartbeats("n1", 1);
     await reachEachOther(n1, n2);
     assertOnlyMarkers(n1, "a message to oneself is not delivered");
-    assertOnlyMarkers(n2, "a message to oneself is not delivered to another server");
+    assertOnlyMarkers(n2, "a message to oneself is not delivered to another node");
   });
 
   law("bounds the queue of an unreachable peer", async ({ start }) => {
@@ -338,13 +338,13 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   });
 }
 
-async function reachEachOther(one: TestServer, other: TestServer): Promise<void> {
+async function reachEachOther(one: TestNode, other: TestNode): Promise<void> {
   await one.reach(other);
   await other.reach(one);
 }
 
 /** Sends one-byte entries from n1 to n2 until a new entry arrives. */
-async function openAppendLane(n1: TestServer, n2: TestServer): Promise<void> {
+async function openAppendLane(n1: TestNode, n2: TestNode): Promise<void> {
   const countSmall = () => n2.messages.filter((message) => entryBytes(message) === 1).length;
   const known = countSmall();
   await eventually(() => {
@@ -353,7 +353,7 @@ async function openAppendLane(n1: TestServer, n2: TestServer): Promise<void> {
   }, "a message on the append lane from n1 to n2");
 }
 
-function untilDropped({ events }: TestServer, reason: DropReason): Promise<void> {
+function untilDropped({ events }: TestNode, reason: DropReason): Promise<void> {
   const isReported = () =>
     events.some((one) => one.type === "messagesDropped" && one.reason === reason && one.count > 0);
   return eventually(isReported, `an event messagesDropped with the reason ${reason}`);
@@ -363,14 +363,14 @@ function untilDropped({ events }: TestServer, reason: DropReason): Promise<void>
  * Finds a received message by its type and size. The size excludes the one-byte entries of
  * `openAppendLane`, which may still arrive.
  */
-function findLike(server: TestServer, sent: Message): Message | undefined {
-  return server
+function findLike(node: TestNode, sent: Message): Message | undefined {
+  return node
     .payload()
     .find((message) => message.type === sent.type && entryBytes(message) === entryBytes(sent));
 }
 
 /** Counts the received append requests, except those of `openAppendLane`. */
-function countLarge({ messages }: TestServer): number {
+function countLarge({ messages }: TestNode): number {
   return messages.filter((message) => message.type === "appendRequest" && entryBytes(message) !== 1)
     .length;
 }

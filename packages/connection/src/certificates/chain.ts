@@ -13,7 +13,7 @@ const maxPresented = 16;
 /** Bounds the search. Certificates that sign each other form more chains than a node can check. */
 const maxSearchSteps = 64;
 
-/** A path from the certificate of a server or client to its highest known issuer. */
+/** A path from the certificate of a node or client to its highest known issuer. */
 export type Chain = {
   readonly links: readonly X509Certificate[];
   /** Whether the last link is one of the authorities. */

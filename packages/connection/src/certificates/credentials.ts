@@ -1,4 +1,4 @@
-// Checks that the certificate, the key and the authorities of a server or client match, and turns
+// Checks that the certificate, the key and the authorities of a node or client match, and turns
 // them into options for `node:tls`.
 
 import { constants, X509Certificate } from "node:crypto";
@@ -16,7 +16,7 @@ import { identitiesOf } from "./identity.ts";
 export type CertificateSet = {
   /** The trusted root or intermediate authorities. During a rotation, list both old and new. */
   readonly ca?: string;
-  /** The certificate of this server or client and its intermediate certificates, in any order. */
+  /** The certificate of this node or client and its intermediate certificates, in any order. */
   readonly cert: string;
   /** The private key of that certificate, not encrypted. */
   readonly key: string;

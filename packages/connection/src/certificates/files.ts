@@ -20,7 +20,7 @@ export type CertificateFilesOptions = {
   readonly files: CertificateSet;
   /** The option that names the files, for messages. Default `tls`. */
   readonly name?: string;
-  /** The uses that the certificate must allow. Default: both, which members need for each other. */
+  /** The uses that the certificate must allow. Default: both, which nodes need for each other. */
   readonly uses?: readonly CertificateUse[];
   /** How often the files are read, in ms. Default 5000. */
   readonly reloadMs?: number;
@@ -37,7 +37,7 @@ export type CertificateFilesOptions = {
 /** The callbacks of `CertificateFiles`. All are synchronous. */
 export type CertificateFilesEvents = {
   /**
-   * May throw to reject a certificate, for example of another server. The previous certificate then
+   * May throw to reject a certificate, for example of another node. The previous certificate then
    * stays in use.
    */
   check?(credentials: Credentials): void;

@@ -1,5 +1,5 @@
-// A certificate identifies a member by the URI quorate://<cluster>/<node> among its subject
-// alternative names. Host names and the common name are ignored, so a member that moves keeps its
+// A certificate identifies a node by the URI quorate://<cluster>/<node> among its subject
+// alternative names. Host names and the common name are ignored, so a node that moves keeps its
 // certificate.
 
 import type { X509Certificate } from "node:crypto";
@@ -9,7 +9,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 const scheme = "quorate://";
 
 /**
- * Returns the URI that identifies a server in its certificate. Letters, digits, "-", "_", "." and
+ * Returns the URI that identifies a node in its certificate. Letters, digits, "-", "_", "." and
  * "~" are unchanged; every other byte of a name in UTF-8 is percent-encoded.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not well-formed Unicode.
@@ -40,7 +40,7 @@ function segment(name: string): string {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `The name ${JSON.stringify(name)} cannot be part of a certificate's identity.`,
-      hint: "Give clusters and servers names that are not empty.",
+      hint: "Give clusters and nodes names that are not empty.",
     });
   }
   return encodeURIComponent(name).replaceAll(

@@ -1,4 +1,4 @@
-// Loads and watches certificate files, and names the member of a certificate. Needs Node.
+// Loads and watches certificate files, and names the node of a certificate. Needs Node.
 
 export type { CertificateSet, CertificateUse, Credentials, TlsFiles } from "./credentials.ts";
 export { CertificateFiles } from "./files.ts";

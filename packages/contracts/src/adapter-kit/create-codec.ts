@@ -21,8 +21,8 @@ export type CodecOptions = {
   /**
    * The size of the largest envelope that is encoded or decoded. Default 8 MiB, at least 1 KiB.
    *
-   * It must not be lower than the transport's limit on any server. Otherwise this codec rejects
-   * messages that other servers send.
+   * It must not be lower than the transport's limit on any node. Otherwise this codec rejects
+   * messages that other nodes send.
    */
   readonly maxBytes?: number;
 };
@@ -146,7 +146,7 @@ function tooLarge(
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
     message: `A message of type ${type} has ${sizeBytes} bytes; the limit is ${maxBytes}.`,
-    hint: "Send fewer or smaller entries in one message, or raise maxBytes on every server.",
+    hint: "Send fewer or smaller entries in one message, or raise maxBytes on every node.",
     details: sizes,
   });
 }

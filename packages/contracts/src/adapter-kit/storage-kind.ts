@@ -1,7 +1,7 @@
 // Keeps a log storage from opening a directory that another kind of storage has written.
 //
 // A storage reads only its own files, so the directory of another storage would look empty. The
-// server would then start without the votes and entries that it has promised to keep.
+// node would then start without the votes and entries that it has promised to keep.
 //
 // Every log storage that uses a directory therefore names one of its files `raft-log.<kind>`. The
 // marker is a file that the storage needs anyway, so no crash can separate it from the data.
@@ -60,7 +60,7 @@ export function checkStorageKind(options: StorageDirectory): void {
         `which the storage "${kind}" cannot read.`,
       hint:
         `Nothing was changed. Open the directory with the storage "${storage}". ` +
-        "To change the storage of a member, convert its data " +
+        "To change the storage of a node, convert its data " +
         "(start --storage-convert of the service, or copyStores of @quorate/node), " +
         "or move the directory aside while a majority runs.",
       details: { directory, file, storage },

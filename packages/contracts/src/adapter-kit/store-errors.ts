@@ -26,28 +26,28 @@ export type CorruptionDetails = {
 };
 
 const grantPermission =
-  "Give the user that runs the server read and write permission " +
+  "Give the user that runs the node read and write permission " +
   "on the directory and the files in it.";
 
 /** The remedy for each code of a system error. */
 const remedies: Readonly<Record<string, string>> = {
   ENOSPC:
-    "Free space on the disk that holds the directory, then restart the server. " +
+    "Free space on the disk that holds the directory, then restart the node. " +
     "No acknowledged data is lost.",
-  EDQUOT: "Raise the disk quota of the server's user or free space, then restart the server.",
+  EDQUOT: "Raise the disk quota of the node's user or free space, then restart the node.",
   EACCES: grantPermission,
   EPERM: grantPermission,
   EROFS: "Mount the file system writable, or choose a directory on another file system.",
   ENOTDIR: "Choose another directory: a part of this path is a file.",
   EISDIR: "Remove or rename the directory that has the name of this file.",
-  EMFILE: "Raise the limit of open files (ulimit -n), then restart the server.",
-  ENFILE: "Raise the system's limit of open files, then restart the server.",
+  EMFILE: "Raise the limit of open files (ulimit -n), then restart the node.",
+  ENFILE: "Raise the system's limit of open files, then restart the node.",
   EIO:
     "Check the disk: the system could not complete the operation. " +
-    "Replace the disk or the server if it is failing.",
+    "Replace the disk or the machine if it is failing.",
   ERR_ACCESS_DENIED:
     "Node's permission model forbids operations that a store needs, such as flushing files. " +
-    "Start the server without --permission, and remove that flag from NODE_OPTIONS.",
+    "Start the node without --permission, and remove that flag from NODE_OPTIONS.",
 };
 
 /** Creates `QUORATE_STORAGE_FAILED`: the store rejects all calls until it is opened again. */
@@ -56,7 +56,7 @@ export function storageFailed(details: FailureDetails): QuorateError {
   const remedy =
     details.remedy ??
     remedies[reason] ??
-    "Repair the disk or the directory according to the cause, then restart the server.";
+    "Repair the disk or the directory according to the cause, then restart the node.";
   // An unfamiliar code, such as the code of a database, does not explain the failure by itself.
   const isUnknownCode = reason === codeOf(cause) && remedies[reason] === undefined;
   const explanation = isUnknownCode ? ` (${messageOf(cause)})` : "";
@@ -91,7 +91,7 @@ export function asStorageFailure(error: unknown, context: FailureDetails): Quora
 }
 
 /**
- * Creates `QUORATE_LOG_CORRUPT`: durable data of the log was lost. The server must not vote or
+ * Creates `QUORATE_LOG_CORRUPT`: durable data of the log was lost. The node must not vote or
  * acknowledge entries with the remaining data.
  */
 export function logCorrupt(details: CorruptionDetails): QuorateError {
@@ -149,7 +149,7 @@ export function dataLocked(details: {
  */
 export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   const { clusterName, nodeId, incarnation } = identity;
-  const message = `The store belongs to server ${nodeId} of cluster ${clusterName}.`;
+  const message = `The store belongs to node ${nodeId} of cluster ${clusterName}.`;
   const details = { clusterName, nodeId, incarnation };
   return new QuorateError({
     code: "QUORATE_STORAGE_REJECTED",

@@ -12,8 +12,8 @@ const MAX_QUOTED = 3;
 const MAX_QUOTED_BYTES = 60;
 
 const HINT =
-  "every server applies this command, so every server of the cluster stops here, " +
-  "even after a restart: deploy a state machine to all servers that returns a result " +
+  "every node applies this command, so every node of the cluster stops here, " +
+  "even after a restart: deploy a state machine to all nodes that returns a result " +
   "for this command, for example an error value";
 
 /**

@@ -35,7 +35,7 @@ test("a machine that throws is reported with the command, its index and the erro
       message:
         "apply of the state machine threw: cannot count; " +
         'it received the command at index 7 ("{bad")',
-      hint: expect.stringContaining("every server of the cluster stops"),
+      hint: expect.stringContaining("every node of the cluster stops"),
       details: { firstIndex: 7, lastIndex: 7 },
       cause,
     }),

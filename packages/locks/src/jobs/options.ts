@@ -7,12 +7,12 @@ import type { IncompleteRun, JobRules } from "../state/jobs.ts";
 /** The options that `every`, `runOnce` and all guards accept. */
 export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {
   /**
-   * How long a run keeps its lock after its instance has died, from 100 ms to 24 hours. Default
+   * How long a run keeps its lock after its node has died, from 100 ms to 24 hours. Default
    * 10 000.
    */
   readonly ttlMs?: number;
   /**
-   * Called at least once for each incomplete run, on the instance that starts a later run. Must not
+   * Called at least once for each incomplete run, on the node that starts a later run. Must not
    * throw. Default: prints a warning.
    */
   readonly onIncomplete?: (run: IncompleteRun & { readonly name: string }) => void;
@@ -27,21 +27,21 @@ export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {
 export type RunOptions = JobOptions &
   JobRules & {
     /**
-     * The scheduled time, in ms since 1970. It identifies the run, so all instances must calculate
+     * The scheduled time, in ms since 1970. It identifies the run, so all nodes must calculate
      * the same value.
      */
     readonly dueAt: number;
     /** The scheduled time before `dueAt`. Without it, missed due times are not reported. */
     readonly previousDueAt?: number | undefined;
     /**
-     * Runs the work on this instance, outside the schedule. The run uses up no due time. While it
+     * Runs the work on this node, outside the schedule. The run uses up no due time. While it
      * is in progress, `noOverlap` skips due times.
      *
      * @internal
      */
     readonly isManual?: boolean;
     /**
-     * Called if `noOverlap` skips the due time, on the first instance that requests it.
+     * Called if `noOverlap` skips the due time, on the first node that requests it.
      *
      * @internal
      */
@@ -71,8 +71,8 @@ export type Work = (run: JobRun) => unknown;
 
 const { callback, exactObject, flag, optional } = schema;
 
-/** The schemas of the members of `JobOptions`. Each guard adds the schemas of its own options. */
-export const jobMembers = {
+/** The schemas of the fields of `JobOptions`. Each guard adds the schemas of its own options. */
+export const jobFields = {
   ttlMs: optional(inputs.ttlMs),
   noOverlap: inputs.jobRules.noOverlap,
   maxAttempts: inputs.jobRules.maxAttempts,
@@ -81,7 +81,7 @@ export const jobMembers = {
 };
 
 export const runOptions = exactObject<RunOptions>({
-  ...jobMembers,
+  ...jobFields,
   ...inputs.jobRules,
   dueAt: inputs.natural,
   previousDueAt: optional(inputs.natural),

@@ -24,7 +24,7 @@ type RunStarter = {
 const EARLY_MS = 20;
 
 /**
- * Returns a function that runs `work`, unless an instance has started it in the current period.
+ * Returns a function that runs `work`, unless a node has started it in the current period.
  * Only its first call in each period reaches the cluster. Errors go to `onError`.
  */
 export function guardPeriods(

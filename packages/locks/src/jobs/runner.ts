@@ -1,5 +1,5 @@
 // The caller's side of jobs: requests a due time, runs the work under the lock of the run, and
-// retries the interrupted runs of other instances. state/jobs.ts contains the rules of the cluster.
+// retries the interrupted runs of other nodes. state/jobs.ts contains the rules of the cluster.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { inEmptyContext, rethrowAtCaller } from "@quorate/contracts/internal";
@@ -24,7 +24,7 @@ export class Interruption extends Error {}
 
 type Request = { readonly name: string; readonly options: RunOptions; readonly work: Work };
 
-/** The clocks of the instances may differ by this much without the loss of a due time. */
+/** The clocks of the nodes may differ by this much without the loss of a due time. */
 const MAX_CLOCK_OFFSET_MS = 2000;
 /** Keeps the lock of a manual run within 256 characters, even if the job's name has 240. */
 const MANUAL_SUFFIX_LENGTH = 14;
@@ -32,11 +32,11 @@ const MANUAL_SUFFIX_LENGTH = 14;
 /** Starts the runs of one `Locks` object. */
 export class Runner {
   readonly #parts: LeaseParts;
-  /** The locks of the runs that this instance has requested, and that are not decided yet. */
+  /** The locks of the runs that this node has requested, and that are not decided yet. */
   readonly #requestedLocks = new Set<string>();
-  /** The locks of the runs that this instance executes, or is ready to retry. */
+  /** The locks of the runs that this node executes, or is ready to retry. */
   readonly #handledLocks = new Set<string>();
-  /** For each job with `noOverlap`, the time at which its last run on this instance ended. */
+  /** For each job with `noOverlap`, the time at which its last run on this node ended. */
   readonly #busyUntil = new Map<string, number>();
 
   constructor(parts: LeaseParts) {
@@ -56,7 +56,7 @@ export class Runner {
       hasBegun = true;
       return work(context);
     };
-    // Any instance may get this run, so the work must not depend on the context of this caller.
+    // Any node may get this run, so the work must not depend on the context of this caller.
     const run = inEmptyContext(() => this.#start({ name, options, work: begin }));
     activity.addRun(run);
     // Its writes must still count in the outcome of an HTTP request, even if the work fails later.
@@ -97,15 +97,15 @@ export class Runner {
     const previousAgeMs = Math.max(0, clock.wallTime() - input.previousDueAt);
     const awaitsUntilMs = clock.now() + MAX_CLOCK_OFFSET_MS - previousAgeMs;
     this.#requestedLocks.add(lease.claim.name);
-    // While closing, give up only if the cluster has told this instance to wait. A call without a
+    // While closing, give up only if the cluster has told this node to wait. A call without a
     // response may have started the run, so that call is retried.
     let wasToldToWait = false;
     try {
       return await lease.obtain(async (callOptions): Promise<Started> => {
         if (wasToldToWait && !activity.startsRuns) return {};
         wasToldToWait = false;
-        // Let the previous due time start first. An instance with a slower clock may still request
-        // it. So may this instance, because its calls arrive in any order after an election.
+        // Let the previous due time start first. A node with a slower clock may still request
+        // it. So may this node, because its calls arrive in any order after an election.
         const awaitsPrevious =
           clock.now() < awaitsUntilMs || this.#requestedLocks.has(previousLock);
         const result = await caller.call.locks.startRun({ ...input, awaitsPrevious }, callOptions);
@@ -124,7 +124,7 @@ export class Runner {
 
   /**
    * Returns the previous due time for the report of missed runs. Returns 0 if that due time fell
-   * into a run of this instance: the scheduler has then skipped it on purpose.
+   * into a run of this node: the scheduler has then skipped it on purpose.
    */
   #previousDueAt({ name, options }: Request): number {
     const { previousDueAt = 0 } = options;

@@ -1,7 +1,7 @@
 // The guard for jobs of Croner. It reads the due times and the options from the `Cron`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "../jobs/options.ts";
+import { jobFields, type JobOptions, type JobRun, type RunOptions } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
 import type { Locks } from "../locks.ts";
 import { nextSecond } from "./due-times.ts";
@@ -21,19 +21,19 @@ export type CronerJob = {
   stop(): void;
 };
 
-/** The members of a `Cron` that the guard needs, but that Croner does not declare as public. */
+/** The fields of a `Cron` that the guard needs, but that Croner does not declare as public. */
 type Internals = {
   readonly constructor: new (pattern: string, options: object) => CronerJob;
   readonly fn: unknown;
   readonly _states: { readonly currentTimeout: unknown; maxRuns: number };
 };
 
-const jobOptions = schema.exactObject<JobOptions>(jobMembers);
+const jobOptions = schema.exactObject<JobOptions>(jobFields);
 
 /**
- * Returns a callback for a named `Cron`. The callback runs `work` on one instance for each due
+ * Returns a callback for a named `Cron`. The callback runs `work` on one node for each due
  * time, and passes the run and Croner's `context` to it. The guide lists how the options of the
- * `Cron` apply across instances.
+ * `Cron` apply across nodes.
  *
  * Errors go to Croner's option `catch`. Without that option, errors of the cluster go to `onError`.
  *
@@ -93,7 +93,7 @@ function dueTimesOf(job: CronerJob, now: number): RunOptions {
     const [dueAt, previousDueAt] = job.previousRuns(2, before).map(Number);
     return { dueAt: Number(dueAt), previousDueAt };
   }
-  // Each instance counts the option `interval` from its own last call, so the instances fire at
+  // Each node counts the option `interval` from its own last call, so the nodes fire at
   // different matches of the pattern. Take the latest match as the due time, and let the cluster
   // enforce the gap. The second `Cron` has no callback, so it only calculates.
   const Cron = internalsOf(job).constructor;

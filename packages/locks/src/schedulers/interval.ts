@@ -1,7 +1,7 @@
 // The guard for a job that the application calls from its own timer, such as `setInterval`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { jobMembers, type Work } from "../jobs/options.ts";
+import { jobFields, type Work } from "../jobs/options.ts";
 import { guardPeriods, type PeriodOptions } from "../jobs/periods.ts";
 import type { Locks } from "../locks.ts";
 import * as inputs from "../state/inputs.ts";
@@ -11,11 +11,11 @@ export type { PeriodOptions };
 const periodOptions = schema.exactObject<PeriodOptions>({
   name: inputs.jobName,
   everyMs: inputs.everyMs,
-  ...jobMembers,
+  ...jobFields,
 });
 
 /**
- * Returns a function that runs `work`, unless an instance has started it in the current period.
+ * Returns a function that runs `work`, unless a node has started it in the current period.
  * Throws `QUORATE_ARGUMENT_INVALID`.
  *
  * Call the function several times in each period. A timer with the length of the period drifts, and

@@ -4,7 +4,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { CronTime } from "cron";
-import { jobMembers, type JobOptions, type RunOptions, type Work } from "../jobs/options.ts";
+import { jobFields, type JobOptions, type RunOptions, type Work } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
 import type { Locks } from "../locks.ts";
 import * as inputs from "../state/inputs.ts";
@@ -48,12 +48,12 @@ const SHORTEST_SHARE_OF_INTERVAL = 0.9;
 const oncePerOptions = schema.exactObject<OncePerOptions>({
   name: schema.optional(inputs.jobName),
   everyMs: schema.optional(inputs.everyMs),
-  ...jobMembers,
+  ...jobFields,
 });
 
 /**
- * Decorates a method, so that one instance runs it for each due time of its `@Cron`, or once in
- * each `@Interval`. The guide lists how the options of these decorators apply across instances.
+ * Decorates a method, so that one node runs it for each due time of its `@Cron`, or once in
+ * each `@Interval`. The guide lists how the options of these decorators apply across nodes.
  *
  * The class needs a property `locks`. The method receives `{ token, signal, dueAt, attempt }`.
  * Errors go to the logger of the scheduler. `@Timeout` is rejected with `QUORATE_OPTIONS_INVALID`.
@@ -96,7 +96,7 @@ function scheduleOf(methods: readonly unknown[]): Schedule {
   if (read("SCHEDULE_TIMEOUT_OPTIONS") !== undefined) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "@OncePer cannot guard @Timeout: each instance counts it from its own start",
+      message: "@OncePer cannot guard @Timeout: each node counts it from its own start",
       hint: "Use @Cron with a Date, or acquire a lock in the method.",
     });
   }
@@ -116,8 +116,8 @@ function cronTiming(cron: CronMetadata, now: number): RunOptions {
 }
 
 /**
- * Returns the timing of a method with an interval. Each instance counts the interval from its own
- * start, so the instances have no common due times. The cluster enforces a gap between runs
+ * Returns the timing of a method with an interval. Each node counts the interval from its own
+ * start, so the nodes have no common due times. The cluster enforces a gap between runs
  * instead.
  */
 function intervalTiming(intervalMs: number | undefined, now: number): RunOptions {

@@ -1,7 +1,7 @@
 // Finds a task of node-cron and reads its options, for node-cron.ts.
 //
 // node-cron passes only a name and a due time to its coordinator, and a task has no public access
-// to its options. So this file searches the registry of tasks, and reads members that node-cron
+// to its options. So this file searches the registry of tasks, and reads fields that node-cron
 // does not declare.
 
 import { createRequire } from "node:module";
@@ -18,7 +18,7 @@ export type Settings = {
   readonly maxRandomDelay?: number;
 };
 
-/** A task, with the members that node-cron does not declare. */
+/** A task, with the fields that node-cron does not declare. */
 export type Task = ScheduledTask & {
   readonly timeMatcher: { getNextMatch(after: Date): Date };
   logger: Record<"info" | "warn" | "error" | "debug", (...logged: readonly unknown[]) => void>;

@@ -6,7 +6,7 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { TaskContext } from "node-cron";
-import { jobMembers, type JobOptions, type JobRun } from "../jobs/options.ts";
+import { jobFields, type JobOptions, type JobRun } from "../jobs/options.ts";
 import { isCausedByClose } from "../jobs/quiet-close.ts";
 import { Interruption } from "../jobs/runner.ts";
 import type { Locks } from "../locks.ts";
@@ -28,15 +28,15 @@ export type CoordinatorOptions = JobOptions & {
 const TIME_LENGTH = "2030-01-01T00:00:00.000Z".length;
 
 const coordinatorOptions = schema.exactObject<CoordinatorOptions>({
-  ...jobMembers,
+  ...jobFields,
   getTasks: schema.optional(schema.callback),
 });
 
 const executionsByTask = new WeakMap<object, Executions>();
 
 /**
- * Returns a coordinator that lets one instance run each due time of a task. The guide lists how
- * the options of the task apply across instances. Its option `distributedLease` is the default of
+ * Returns a coordinator that lets one node run each due time of a task. The guide lists how
+ * the options of the task apply across nodes. Its option `distributedLease` is the default of
  * `ttlMs`.
  *
  * @example
@@ -104,7 +104,7 @@ export function runOf(
   return executionsByTask.get(context.task)?.runs.get(context.date.getTime());
 }
 
-/** The runs of one task on this instance, by their due times. */
+/** The runs of one task on this node, by their due times. */
 class Executions {
   readonly runs = new Map<number, JobRun>();
   readonly #task: Task;
@@ -164,7 +164,7 @@ class Executions {
 
   /**
    * Ends the task once the cluster has reached `maxExecutions`. node-cron counts only the runs of
-   * this instance, so it would not end the task by itself.
+   * this node, so it would not end the task by itself.
    */
   destroyIfExhausted(): void {
     const task = this.#task;

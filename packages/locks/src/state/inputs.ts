@@ -48,7 +48,7 @@ export const listOptions = {
   limit: schema.optional(schema.wholeNumber({ from: 1, to: 1000 })),
 };
 
-/** Returns the schema of an object with these members. */
+/** Returns the schema of an object with these fields. */
 export function inputSchema<T>(members: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
   const findMismatch = schema.object<T>(members);
   const validate = (value: unknown) => {

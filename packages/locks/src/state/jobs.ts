@@ -3,8 +3,8 @@
 // A job stores its latest due time and starts only later due times. Each run holds a lock of its
 // own. If that lock ends before the run has finished, the run was interrupted.
 //
-// Due times are dates, so they depend on wall clocks. If the clocks of the leader and of an
-// instance are both ahead, a due time in the future starts and blocks all earlier due times.
+// Due times are dates, so they depend on wall clocks. If the clocks of the leader and of a
+// node are both ahead, a due time in the future starts and blocks all earlier due times.
 // `startRun` reports this block, and `resetJob` removes it.
 
 import { type Context, type ReadableTables, rejection, type WritableTables } from "@quorate/state";
@@ -18,7 +18,7 @@ import { untilOldEnoughMs } from "./young-cluster.ts";
 export type IncompleteRun =
   /** The owner lost the lock of the run. It may have done none, some or all of the work. */
   | { readonly reason: "interrupted"; readonly dueAt: number; readonly owner: string }
-  /** No instance started the due times from `after` (exclusive) to `dueAt` (inclusive). */
+  /** No node started the due times from `after` (exclusive) to `dueAt` (inclusive). */
   | { readonly reason: "missed"; readonly dueAt: number; readonly after: number };
 
 /** A run whose work has ended while it held its lock. Times are ms since 1970. */
@@ -62,9 +62,9 @@ export type Job = {
   readonly lastRun?: FinishedRun;
 };
 
-/** The rules of a job. Every instance passes them with each due time. */
+/** The rules of a job. Every node passes them with each due time. */
 export type JobRules = {
-  /** Skips a due time while a run of the job is in progress on any instance. Default false. */
+  /** Skips a due time while a run of the job is in progress on any node. Default false. */
   readonly noOverlap?: boolean | undefined;
   /**
    * The largest number of starts of one due time, from 1 to 100. Only an interrupted run starts
@@ -72,7 +72,7 @@ export type JobRules = {
    */
   readonly maxAttempts?: number | undefined;
   /**
-   * The total number of due times that the job starts, on all instances together. Default: no
+   * The total number of due times that the job starts, on all nodes together. Default: no
    * limit.
    */
   readonly maxRuns?: number | undefined;
@@ -84,7 +84,7 @@ export type RetryInput = ClaimInput & JobRules & { readonly dueAt: number };
 export type StartInput = RetryInput & {
   /** The due time before `dueAt`, or 0 if no missed due time is to be reported. */
   readonly previousDueAt: number;
-  /** True while an instance with a slower clock may still request `previousDueAt`. */
+  /** True while a node with a slower clock may still request `previousDueAt`. */
   readonly awaitsPrevious?: boolean | undefined;
   /** The lock of a run outside the schedule. Such a run ignores the rules, and always starts. */
   readonly manualLock?: string | undefined;
@@ -114,9 +114,9 @@ type Writable = WritableTables<typeof jobTables>;
 
 const MAX_INCOMPLETE = 32;
 const MAX_RUNNING = 32;
-/** The clocks of the instances may be this much ahead of the leader's clock. */
+/** The clocks of the nodes may be this much ahead of the leader's clock. */
 const MAX_AHEAD_MS = 60_000;
-/** The pause of a caller that waits for another instance to start the previous due time. */
+/** The pause of a caller that waits for another node to start the previous due time. */
 const AWAIT_PREVIOUS_MS = 100;
 
 /** Returns the name of the lock that a run holds. */
@@ -243,7 +243,7 @@ function decideStart(tables: Writable, request: Request, context: Context): Star
     if (job.latestRun > 0 && dueAt < job.latestDueAt + minGapMs) return {};
     const holdsLock = (run: Run) => firstLiveClaim(tables, lockOfRun(name, run)) !== undefined;
     if (input.noOverlap === true && job.running.some(holdsLock)) {
-      // Record the skipped due time. Otherwise a slower instance could still start it, or the next
+      // Record the skipped due time. Otherwise a slower node could still start it, or the next
       // run would report it as missed.
       tables.lockJobs.set(name, { ...job, latestDueAt: dueAt });
       return { overlaps: true };
@@ -301,7 +301,7 @@ function findAbandoned(tables: Readable, { job, input }: Request): readonly Run[
   const isManual = input.manualLock !== undefined;
   const spent = isManual ? [] : interrupted.filter((each) => !mayRetry(each, input));
   // If the list is full, give up the oldest interrupted run. Otherwise every start would be
-  // rejected. A rejection does not name the runs to retry, so no instance would retry them, and
+  // rejected. A rejection does not name the runs to retry, so no node would retry them, and
   // the list would stay full for ever.
   const isFull = job.running.length - spent.length >= MAX_RUNNING;
   return isFull ? interrupted.slice(0, 1) : spent;
@@ -312,7 +312,7 @@ function append(running: readonly Run[], run: Run): Run[] {
   return [...running, run];
 }
 
-/** Returns a report of the due times before this run that no instance has started, if any. */
+/** Returns a report of the due times before this run that no node has started, if any. */
 function findMissed({ job, input }: Request): IncompleteRun[] {
   const { dueAt, previousDueAt } = input;
   // A scheduler that prevents overlap does not request the due times during its own run. These due
@@ -325,7 +325,7 @@ function findMissed({ job, input }: Request): IncompleteRun[] {
 }
 
 /**
- * Returns true if an instance with a slower clock may be about to request the previous due time.
+ * Returns true if a node with a slower clock may be about to request the previous due time.
  *
  * If the later due time started now, the previous due time could never start. A gap of more than a
  * minute is no reason to wait: its cause is an outage, not a difference between clocks.

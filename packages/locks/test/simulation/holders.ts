@@ -5,12 +5,12 @@
 // than the token of an earlier action.
 
 import { checkHistory, type HistoryEvent, lock as lockModel } from "@quorate/linearizability";
-import { type Instance, simulateApplication } from "@quorate/simulator";
+import { type NodeContext, simulateApplication } from "@quorate/simulator";
 import { type Lock, locks } from "../../src/index.ts";
 import { definition } from "../../src/state/definition.ts";
 import { Witness } from "./witness.ts";
 
-export type Member = Instance<{ readonly locks: typeof definition }>;
+export type Member = NodeContext<{ readonly locks: typeof definition }>;
 type Holder = Member & { readonly witness: Witness };
 
 /** Replaces the state of the package, to plant a mistake. */

@@ -4,10 +4,10 @@
 // the process shows that its lock has expired, and only the token protects its work.
 
 import type { Clock } from "@quorate/contracts";
-import type { Instance } from "@quorate/simulator";
+import type { NodeContext } from "@quorate/simulator";
 
 type Reading = { readonly trueMs: number; readonly monotonicMs: number; readonly wallMs: number };
-type Process = Pick<Instance<never>, "clock" | "trueMs">;
+type Process = Pick<NodeContext<never>, "clock" | "trueMs">;
 
 /** The lowest speed that drift alone can give a clock. A slower clock has missed time. */
 const MIN_SPEED = 0.94;

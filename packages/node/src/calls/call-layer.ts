@@ -1,5 +1,5 @@
 // The call layer: only the leader runs a call, and the log carries its effects. This file is
-// the state machine that Raft drives on every member. Start reading here.
+// the state machine that Raft drives on every node. Start reading here.
 //
 // The path of a write:
 //
@@ -12,14 +12,14 @@
 //    writes, so that queries see them, and responds to the callers. A follower copies the effects.
 //
 // If a proposal fails or the leader changes, a pending batch may never commit. The leader then
-// drops all pending writes, which is called an undo. Every member skips a batch whose predecessor
+// drops all pending writes, which is called an undo. Every node skips a batch whose predecessor
 // was not applied, so no value that was computed from a lost write takes effect.
 //
 //   node-calls.ts   connects this layer to a node
-//   callers/        the sources of requests: this member, its clients, other members
+//   callers/        the sources of requests: this node, its clients, other nodes
 //   leader/         runs requests, detects duplicates, proposes batches
 //   poison-guard/   keeps one command from stopping every leader in turn
-//   committed/      the state that every member derives from the log
+//   committed/      the state that every node derives from the log
 //   format/         the bytes of entries and snapshots
 
 import {
@@ -54,7 +54,7 @@ export class CallLayer {
   readonly #committed: CommittedState;
   readonly #callers = new WaitingCallers();
   #log: Log | undefined;
-  /** The term in which this member leads. It may be set before the log is connected. */
+  /** The term in which this node leads. It may be set before the log is connected. */
   #leadingTerm: number | undefined;
   #lastLedTerm: number | undefined;
   #leader: Leader | undefined;
@@ -103,7 +103,7 @@ export class CallLayer {
     this.setRole(this.#leadingTerm);
   }
 
-  /** Call it at each change of role. `leadingTerm` is undefined unless this member leads. */
+  /** Call it at each change of role. `leadingTerm` is undefined unless this node leads. */
   setRole(leadingTerm: number | undefined): void {
     const log = this.#log;
     const previous = this.#leader;
@@ -122,7 +122,7 @@ export class CallLayer {
     this.#leader = new Leader(dependencies, leadingTerm);
   }
 
-  /** Runs a request if this member leads. The submission may end before this method returns. */
+  /** Runs a request if this node leads. The submission may end before this method returns. */
   submit(submission: Submission): void {
     const log = this.#log;
     if (log === undefined) throw new Error("the layer for calls is not connected to a log");
@@ -146,7 +146,7 @@ export class CallLayer {
     this.#leader?.wake();
   }
 
-  /** Returns the committed result of a call in this member's own session, if it is cached. */
+  /** Returns the committed result of a call in this node's own session, if it is cached. */
   committedResult({ requestId }: CallRequest): EncodedResult | undefined {
     const session = requestId && this.#committed.results.sessions.get(requestId.session);
     if (requestId === undefined || session?.opened.secret !== requestId.secret) return undefined;
@@ -251,7 +251,7 @@ export function tooLarge(sizeBytes: number, limitBytes: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
     message: `the call has ${sizeBytes} bytes, the limit is ${limitBytes}`,
-    hint: "split the input, or raise maxCommandBytes on every server",
+    hint: "split the input, or raise maxCommandBytes on every node",
     details: { sizeBytes, limitBytes },
   });
 }

@@ -6,7 +6,7 @@ export type Log = {
   /**
    * Appends an entry. Entries enter the log in the order of the calls to this method.
    *
-   * Resolves when the entry was applied on this member. Rejects with a `QuorateError` whose
+   * Resolves when the entry was applied on this node. Rejects with a `QuorateError` whose
    * `outcome` says whether the entry may still commit.
    */
   propose(entry: Uint8Array): Promise<unknown>;
@@ -14,9 +14,9 @@ export type Log = {
   activeMs(): number;
   /** Tells the followers that this leader may block its loop for `ms`. The value 0 cancels that. */
   expectPause(ms: number): void;
-  /** Returns the error for a request that this member cannot run, because it does not lead. */
+  /** Returns the error for a request that this node cannot run, because it does not lead. */
   notLeading(): QuorateError;
-  /** Stops the member because of a defect. */
+  /** Stops the node because of a defect. */
   readonly fail: (error: unknown) => void;
   readonly maxCommandBytes: number;
   readonly maxUncommittedBytes: number;

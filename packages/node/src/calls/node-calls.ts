@@ -1,6 +1,6 @@
 // Connects the call layer to a Raft node. Requests enter in three ways:
 //
-//   call      a call of this member, retried until it completes      callers/member-calls.ts
+//   call      a call of this node, retried until it completes      callers/own-calls.ts
 //   clients   a request of a client, tried once                      callers/client-requests.ts
 //   respond   to the requests that a follower has forwarded             callers/forwarding.ts
 
@@ -26,7 +26,7 @@ import {
   messageLimits,
 } from "./callers/forwarding.ts";
 import { decodeKeepAlive } from "./callers/keep-alives.ts";
-import { type MemberCallOptions, MemberCalls } from "./callers/member-calls.ts";
+import { type OwnCallOptions, OwnCalls } from "./callers/own-calls.ts";
 import { RemoteCallers } from "./callers/remote-callers.ts";
 
 type NodeCallsDependencies = {
@@ -55,7 +55,7 @@ export class NodeCalls {
   readonly #dependencies: NodeCallsDependencies;
   readonly #writes: Operation;
   readonly #messageLimits: MessageLimits;
-  readonly #memberCalls: MemberCalls;
+  readonly #ownCalls: OwnCalls;
   readonly #forwarder: Forwarder;
   readonly #remoteCallers: RemoteCallers;
 
@@ -72,7 +72,7 @@ export class NodeCalls {
     this.#writes = operation;
     const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * raft.limits.maxUncommittedBytes);
     const ownLimits = { maxBytes, maxCalls: MAX_OWN_CALLS };
-    this.#memberCalls = new MemberCalls({ layer, forwarder, clock, operation, ...ownLimits });
+    this.#ownCalls = new OwnCalls({ layer, forwarder, clock, operation, ...ownLimits });
     this.clients = new ClientRequests({ node: dependencies, layer, clock, operation });
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),
@@ -88,26 +88,26 @@ export class NodeCalls {
   }
 
   /** Sends a call to the current leader, and retries it until it gets a response or times out. */
-  call(call: Omit<CallRequest, "requestId">, options: MemberCallOptions): Promise<CallResult> {
+  call(call: Omit<CallRequest, "requestId">, options: OwnCallOptions): Promise<CallResult> {
     const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
       // Check the size before forwarding, because a transport would silently drop the message.
       // The calls of a bundle that is too large are sent again, each on its own.
       const sizeBytes = call.body.length + (call.isBundle ? traceBytesOf(call) : 0);
       if (sizeBytes > maxCommandBytes) throw tooLarge(sizeBytes, maxCommandBytes);
-      return this.#memberCalls.submit(call, options);
+      return this.#ownCalls.submit(call, options);
     } catch (error) {
       if (!call.isBundle) this.#writes.failed(error);
       return Promise.reject(error);
     }
   }
 
-  /** Resolves when the cluster has committed a request of this member. */
+  /** Resolves when the cluster has committed a request of this node. */
   keepSession(options: CallOptions): Promise<CallResult> {
-    return this.#memberCalls.submit({ type: "keepSession" }, options);
+    return this.#ownCalls.submit({ type: "keepSession" }, options);
   }
 
-  /** Serves the requests that another member has forwarded. Rejects if they are malformed. */
+  /** Serves the requests that another node has forwarded. Rejects if they are malformed. */
   respond(message: Uint8Array): Promise<Uint8Array> {
     const { id, layer } = this.#dependencies;
     return handleForwarded(message, {
@@ -129,8 +129,8 @@ export class NodeCalls {
   }
 
   onNewLeader(): void {
-    // Wait for the end of this turn. The event that makes this member the leader may still follow.
-    this.#dependencies.clock.defer(() => this.#memberCalls.onNewLeader());
+    // Wait for the end of this turn. The event that makes this node the leader may still follow.
+    this.#dependencies.clock.defer(() => this.#ownCalls.onNewLeader());
   }
 
   #findLeader(): { readonly id: NodeId; readonly term: number } | QuorateError {
@@ -139,11 +139,11 @@ export class NodeCalls {
   }
 
   #notLeading(): QuorateError {
-    // The error omits why this member has stopped, so that the caller tries another member.
+    // The error omits why this node has stopped, so that the caller tries another node.
     if (this.#dependencies.ending.aborted) return stopped(this.#dependencies.id, "none");
     const status = this.#dependencies.raft.currentStatus();
-    // The status names this member as the leader a moment before `setRole` is called. The error
-    // must not direct the caller back to this member.
+    // The status names this node as the leader a moment before `setRole` is called. The error
+    // must not direct the caller back to this node.
     const leaderId = status.leaderId === status.id ? undefined : status.leaderId;
     return notLeader({ ...status, leaderId });
   }
@@ -153,7 +153,7 @@ export class NodeCalls {
   }
 
   #close(): void {
-    this.#memberCalls.close((outcome) => this.#stopped(outcome));
+    this.#ownCalls.close((outcome) => this.#stopped(outcome));
     this.clients.close((outcome) => this.#stopped(outcome));
     this.#forwarder.close();
     this.#remoteCallers.close();

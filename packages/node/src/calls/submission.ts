@@ -19,8 +19,8 @@ export type EncodedResult = Place & { readonly completion: Uint8Array; readonly 
  */
 export type Submission = {
   readonly request: Request;
-  /** True if a member makes the request for itself, and not for a client. */
-  readonly isOfMember?: boolean;
+  /** True if a node makes the request for itself, and not for a client. */
+  readonly isFromNode?: boolean;
   /** True if the caller has given up. The leader then drops the request if it is still queued. */
   readonly isCancelled: boolean;
   /** Called if the leader skips the cancelled request in its queue. */

@@ -1,11 +1,11 @@
-// Runs the migrations of this member's release. Start reading here.
+// Runs the migrations of this node's release. Start reading here.
 //
 // A migration is a list of steps, and a step runs in slices. Each slice is an ordinary call, and
-// the state stores the progress. So a slice may be retried, and several members may migrate at
-// once. A breaking step begins only if the release of every member has it.
+// the state stores the progress. So a slice may be retried, and several nodes may migrate at
+// once. A breaking step begins only if the release of every node has it.
 //
-//   releases.ts          asks another member which steps its release has
-//   outdated-member.ts   keeps a member that lacks a breaking step from leading
+//   releases.ts          asks another node which steps its release has
+//   outdated-node.ts     keeps a node that lacks a breaking step from leading
 
 import { fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect, conditionOf } from "@quorate/contracts/internal";
@@ -14,20 +14,20 @@ import type { CallOptions } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
 import { type Call, emptyQuery, migratePath, type MigrationStatus } from "@quorate/state/internal";
 import type { LeaderChanges } from "../leader-changes.ts";
-import type { Member } from "../state/member.ts";
+import type { NodeParts } from "../state/node-parts.ts";
 import { stepsOf } from "./releases.ts";
 
 type Step = MigrationStatus["steps"][number];
 
 export type Migrator = {
-  readonly member: Member;
+  readonly parts: NodeParts;
   readonly leaderChanges: LeaderChanges;
   readonly call: (call: Call, options: CallOptions) => Promise<unknown>;
   readonly read: (call: Call, options: CallOptions) => Promise<unknown>;
 };
 
 const PAUSE_MS = 200;
-/** How often a member is asked for its steps. One lost message must not block a migration. */
+/** How often a node is asked for its steps. One lost message must not block a migration. */
 const MAX_ATTEMPTS = 3;
 
 /** See `StateNode.migrate`. */
@@ -53,7 +53,7 @@ export async function migrate(migrator: Migrator, options: CallOptions): Promise
 }
 
 async function runSteps(migrator: Migrator, options: CallOptions): Promise<void> {
-  const { machine } = migrator.member;
+  const { machine } = migrator.parts;
   if (machine.outdated !== undefined) throw machine.outdated;
   for (const step of machine.tables.migrations.steps) {
     let isDone = step.status === "done";
@@ -61,7 +61,7 @@ async function runSteps(migrator: Migrator, options: CallOptions): Promise<void>
       isDone = await runSliceWithRetries(migrator, step, options);
     }
   }
-  // Wait until this member has applied the last slice. Its status and its stale reads then show the
+  // Wait until this node has applied the last slice. Its status and its stale reads then show the
   // steps as done.
   await migrator.read(emptyQuery, { ...options, timeoutMs: options.timeoutMs ?? Infinity });
 }
@@ -71,7 +71,7 @@ async function runSteps(migrator: Migrator, options: CallOptions): Promise<void>
  * through leaders whose release lacks the step.
  */
 async function runSliceWithRetries(migrator: Migrator, step: Step, options: CallOptions) {
-  const { clock, ending, machine, onCondition } = migrator.member;
+  const { clock, ending, machine, onCondition } = migrator.parts;
   const { timeoutMs = Infinity, signal } = options;
   const deadlineMs = clock.now() + timeoutMs;
   for (let attempts = 0; ; attempts += 1) {
@@ -85,7 +85,7 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
       if (isOver || isLate || machine.outdated !== undefined || !isTemporary(error)) throw error;
       if (attempts === 0) {
         const detail = `the migration ${step.name} waits: ${error.message}`;
-        const hint = "it continues when a member with this step leads; complete the rollout";
+        const hint = "it continues when a node with this step leads; complete the rollout";
         onCondition({ type: "condition", ...conditionOf(error), detail, hint });
       }
       await migrator.leaderChanges.pause(clock, PAUSE_MS, signal);
@@ -94,16 +94,16 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
 }
 
 async function runSlice(migrator: Migrator, step: Step, options: CallOptions): Promise<boolean> {
-  const { member, call, read } = migrator;
+  const { parts, call, read } = migrator;
   const isPending = (): boolean =>
-    member.machine.tables.migrations.steps.some(
+    parts.machine.tables.migrations.steps.some(
       ({ name, status }) => name === step.name && status === "pending",
     );
   if (step.isBreaking && isPending()) {
-    // Catch up first, because another member may have begun the step. It must then continue, even
-    // if a member has failed or was rolled back since.
+    // Catch up first, because another node may have begun the step. It must then continue, even
+    // if a node has failed or was rolled back since.
     await read(emptyQuery, options);
-    if (isPending()) await requireOnAllMembers(member, step.name);
+    if (isPending()) await requireOnAllMembers(parts, step.name);
   }
   const result = await call({ path: migratePath, input: step.name }, options);
   return (result as { isDone: boolean }).isDone; // the result of `migratePath`
@@ -119,17 +119,17 @@ function isTemporary(error: unknown): error is QuorateError {
 }
 
 /**
- * Throws `QUORATE_MIGRATION_BLOCKED` unless the release of every member has the step. Learners
+ * Throws `QUORATE_MIGRATION_BLOCKED` unless the release of every node has the step. Learners
  * count too, because they serve queries and may become voters.
  */
-async function requireOnAllMembers(member: Member, step: string): Promise<void> {
-  const { voters, learners, outgoing = [] } = member.raft.currentStatus().configuration;
+async function requireOnAllMembers(parts: NodeParts, step: string): Promise<void> {
+  const { voters, learners, outgoing = [] } = parts.raft.currentStatus().configuration;
   const others = new Set([...voters, ...outgoing, ...learners]);
-  others.delete(member.id);
+  others.delete(parts.id);
   const lacking: NodeId[] = [];
   const silent = new Set(others);
   const ask = async (id: NodeId): Promise<void> => {
-    const steps = await stepsOf(member, id);
+    const steps = await stepsOf(parts, id);
     if (steps === undefined) return;
     silent.delete(id);
     if (!steps.includes(step)) lacking.push(id);
@@ -147,7 +147,7 @@ function blocked(details: { step: string; lacking: NodeId[]; silent: NodeId[] })
     ...lacking.map((id) => `the release of ${id} lacks it`),
     ...silent.map((id) => `${id} does not respond`),
   ];
-  const message = `the breaking migration ${step} needs every member, but ${reasons.join(", ")}`;
-  const hint = "deploy the release to every member, remove those that will not return, and migrate";
+  const message = `the breaking migration ${step} needs every node, but ${reasons.join(", ")}`;
+  const hint = "deploy the release to every node, remove those that will not return, and migrate";
   return new QuorateError({ code: "QUORATE_MIGRATION_BLOCKED", message, hint, details });
 }

@@ -1,20 +1,20 @@
-// The request with which a member asks another which migration steps its release has.
+// The request with which a node asks another which migration steps its release has.
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
-import type { Member } from "../state/member.ts";
+import type { NodeParts } from "../state/node-parts.ts";
 
 const TIMEOUT_MS = 1000;
 const stepsSchema = schema.listOf(schema.text);
 
-/** Returns this member's response to `stepsOf`. */
-export function ownSteps({ machine }: Member): Uint8Array {
+/** Returns this node's response to `stepsOf`. */
+export function ownSteps({ machine }: NodeParts): Uint8Array {
   return encodeJson(machine.tables.migrations.steps.map(({ name }) => name));
 }
 
-/** Resolves with the names of another member's steps, or with undefined if it does not respond. */
-export async function stepsOf({ peers }: Member, id: NodeId): Promise<string[] | undefined> {
+/** Resolves with the names of another node's steps, or with undefined if it does not respond. */
+export async function stepsOf({ peers }: NodeParts, id: NodeId): Promise<string[] | undefined> {
   const request = Uint8Array.of(callTypes.migrationSteps);
   const response = await peers.call(id, request, { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
   if (response === undefined) return undefined;

@@ -1,11 +1,11 @@
 // Keeps the readiness probe of a follower from failing while the leader's application is blocked,
 // for example by a migration. The leader's worker still confirms reads. If every probe failed, a
-// load balancer would have no member left for those reads.
+// load balancer would have no node left for those reads.
 
 import type { CallOptions } from "@quorate/raft";
 import { callTypes } from "@quorate/raft/internal";
 import { emptyQuery } from "@quorate/state/internal";
-import type { Member } from "./member.ts";
+import type { NodeParts } from "./node-parts.ts";
 
 type Confirmed = { readonly index: number };
 
@@ -19,12 +19,12 @@ const STEPS = 4;
  * rejects the commit still fails the probe.
  */
 export function commitUnlessBlocked(
-  member: Member,
+  parts: NodeParts,
   commit: Promise<Confirmed>,
   timeoutMs: number,
 ): Promise<Confirmed> {
   if (timeoutMs === Infinity) return commit;
-  const { clock } = member;
+  const { clock } = parts;
   const stepMs = Math.max(1, Math.min(MAX_STEP_MS, timeoutMs / STEPS));
   const read = Promise.withResolvers<Confirmed>();
   let isOver = false;
@@ -39,14 +39,14 @@ export function commitUnlessBlocked(
   }
 
   async function check(): Promise<void> {
-    const confirmed = await readIfBlocked(member, { timeoutMs: stepMs });
+    const confirmed = await readIfBlocked(parts, { timeoutMs: stepMs });
     if (confirmed !== undefined) read.resolve(confirmed);
     else if (!isOver) cancelTimer = checkLater();
   }
 }
 
 async function readIfBlocked(
-  { id, raft, peers }: Member,
+  { id, raft, peers }: NodeParts,
   bounds: CallOptions,
 ): Promise<Confirmed | undefined> {
   const { leaderId } = raft.currentStatus();

@@ -1,4 +1,4 @@
-// Closes a member in three steps:
+// Closes a node in three steps:
 //
 // 1. The hooks of the application run. Meanwhile, the node hands over its leadership and its vote.
 // 2. The node is removed from the cluster. Its calls no longer work then.

@@ -1,9 +1,9 @@
-// Ends the watches of a member that may have missed writes. All watches go through this file,
+// Ends the watches of a node that may have missed writes. All watches go through this file,
 // including the watches of remote clients.
 //
-// While a member has watches, it repeats a linearizable read of nothing (thesis 6.4). That read
-// succeeds only if the leader has a majority and this member has applied all committed entries. So
-// one check covers a member that is cut off, removed, failed, or stuck behind its leader.
+// While a node has watches, it repeats a linearizable read of nothing (thesis 6.4). That read
+// succeeds only if the leader has a majority and this node has applied all committed entries. So
+// one check covers a node that is cut off, removed, failed, or stuck behind its leader.
 //
 // The status would not be sufficient: a follower that cannot finish a snapshot still receives
 // heartbeats.
@@ -44,7 +44,7 @@ const PAUSE_MS = 2000;
 const RETRY_PAUSE_MS = 100;
 const DEFAULT_OUTAGE_MS = 4000;
 
-/** Watches on the state of one member. They share their confirmations. */
+/** Watches on the state of one node. They share their confirmations. */
 export class CurrentWatches {
   readonly #parts: CurrentWatchesParts;
   readonly #open = new Set<OpenWatch>();
@@ -68,10 +68,10 @@ export class CurrentWatches {
    * synchronously.
    *
    * The first result includes every write that was acknowledged before this call. So it is not
-   * older than any earlier result of another member.
+   * older than any earlier result of another node.
    *
    * The watch ends with `QUORATE_STALE_TOO_OLD` when its patience is used up. It also ends with the
-   * error of its query, or with the error that stopped the member.
+   * error of its query, or with the error that stopped the node.
    */
   add(call: Call, watcher: Watcher, patience: WatchPatience): () => void {
     const addedAtMs = this.#parts.clock.now();
@@ -176,7 +176,7 @@ function notCurrent(id: string, cause: unknown): QuorateError {
     code: "QUORATE_STALE_TOO_OLD",
     message: `the watch has ended, because ${id} may have missed writes: ${messageOf(cause)}`,
     hint:
-      "watch again, here or at another member; if this lasts, check that this member belongs to " +
+      "watch again, here or at another node; if this lasts, check that this node belongs to " +
       "the cluster and reaches a majority",
     details: { causeCode: isQuorateError(cause) ? cause.code : "QUORATE_INTERNAL" },
     cause,

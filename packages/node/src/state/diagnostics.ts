@@ -12,7 +12,7 @@ export type StateDiagnostics = MachineDiagnostics<{
   readonly database?: DatabaseStatus;
 }>;
 
-/** The members of `ReplicatedState` that this file reads. */
+/** The fields of `ReplicatedState` that this file reads. */
 type Observed = {
   readonly limits: StateLimits;
   readonly rejection: QuorateError | undefined;

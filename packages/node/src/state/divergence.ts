@@ -1,15 +1,15 @@
-// Stops a member whose records differ from those of a majority.
+// Stops a node whose records differ from those of a majority.
 //
 // A follower notices that its hash differs from the leader's, but either of the two may be wrong.
 // So it asks all voters for their hashes at one revision. The request has its own hash, so that a
-// wrong leader learns of the difference, and asks too. A member stops only itself.
+// wrong leader learns of the difference, and asks too. A node stops only itself.
 
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { ask, callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { LeaderChanges } from "../leader-changes.ts";
-import type { Member } from "./member.ts";
+import type { NodeParts } from "./node-parts.ts";
 
 type Sample = { readonly revision: number; readonly hash: string };
 
@@ -19,14 +19,14 @@ const TIMEOUT_MS = 1000;
 const sampleSchema = schema.object<Sample>({ revision: schema.count, hash: schema.text });
 
 export class DivergenceCheck {
-  readonly #member: Member;
+  readonly #parts: NodeParts;
   readonly #leaderChanges: LeaderChanges;
   #isRunning = false;
 
-  constructor(member: Member, leaderChanges: LeaderChanges) {
-    this.#member = member;
+  constructor(parts: NodeParts, leaderChanges: LeaderChanges) {
+    this.#parts = parts;
     this.#leaderChanges = leaderChanges;
-    const { tables } = member.machine;
+    const { tables } = parts.machine;
     const onCommit = (): void => {
       if (tables.divergence !== undefined) void this.#run();
     };
@@ -34,11 +34,11 @@ export class DivergenceCheck {
     onCommit();
   }
 
-  /** Responds with this member's hash at the revision of a sample, or with null. */
+  /** Responds with this node's hash at the revision of a sample, or with null. */
   respond(request: Uint8Array): Uint8Array {
     // `decodeJson` validates the value.
     const sample = decodeJson(request.subarray(1), sampleSchema) as Sample | undefined;
-    const hash = sample && this.#member.machine.tables.hashAt(sample.revision);
+    const hash = sample && this.#parts.machine.tables.hashAt(sample.revision);
     if (hash !== undefined && hash !== sample?.hash) void this.#run();
     return encodeJson(hash ?? null);
   }
@@ -47,7 +47,7 @@ export class DivergenceCheck {
   async #run(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
-    const { machine, clock, ending } = this.#member;
+    const { machine, clock, ending } = this.#parts;
     const { tables } = machine;
     do {
       const sample = { revision: tables.lastRevision, hash: tables.hash };
@@ -59,7 +59,7 @@ export class DivergenceCheck {
   }
 
   async #stopIfOutvoted(sample: Sample): Promise<void> {
-    const { id, raft, peers, machine } = this.#member;
+    const { id, raft, peers, machine } = this.#parts;
     const { voters } = raft.currentStatus().configuration;
     const others = voters.filter((voter) => voter !== id);
     const request = { type: callTypes.stateHash, about: sample, timeoutMs: TIMEOUT_MS };

@@ -4,7 +4,7 @@
 import { schema } from "@quorate/contracts/adapter-kit";
 import { type ElectionCompleted, healthOf, type MemberHealth, type Condition } from "@quorate/raft";
 import { ask, callTypes, electionReasons, encodeJson } from "@quorate/raft/internal";
-import type { Member } from "./member.ts";
+import type { NodeParts } from "./node-parts.ts";
 
 /** The cluster as its leader sees it. It has no points in time, so clocks need not agree. */
 export type LeaderView = {
@@ -12,7 +12,7 @@ export type LeaderView = {
   readonly term: number;
   readonly commitIndex: number;
   readonly tolerates: number;
-  /** A member that has not responded for this long is `silent`. */
+  /** A node that has not responded for this long is `silent`. */
   readonly contactTimeoutMs: number;
   readonly members: readonly Omit<MemberHealth, "lastError">[];
   readonly conditions: readonly Condition[];
@@ -88,19 +88,19 @@ const reportSchema = object<Report>({
   timeMs: optional(number),
 });
 
-/** Requests reports while this member follows, and responds with them while it leads. */
+/** Requests reports while this node follows, and responds with them while it leads. */
 export class LeaderReports {
-  readonly #member: Member;
+  readonly #parts: NodeParts;
   /** The requests in flight, by the id of the leader. */
   readonly #requests = new Map<string, Promise<Report | undefined>>();
   #cancelTimer = (): void => {};
 
-  constructor(member: Member) {
-    this.#member = member;
-    const unsubscribe = member.monitor.history.subscribe((event) => {
+  constructor(parts: NodeParts) {
+    this.#parts = parts;
+    const unsubscribe = parts.monitor.history.subscribe((event) => {
       if (event.type === "leaderChanged") this.#requestElection(DELAY_MS.first);
     });
-    member.ending.signal.addEventListener("abort", () => {
+    parts.ending.signal.addEventListener("abort", () => {
       unsubscribe();
       this.#cancelTimer();
     });
@@ -117,7 +117,7 @@ export class LeaderReports {
    * share one request, so that the leader's load does not grow with the number of open pages.
    */
   async request(): Promise<Report | undefined> {
-    const { id, leaderId } = this.#member.raft.currentStatus();
+    const { id, leaderId } = this.#parts.raft.currentStatus();
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
     const inFlight = this.#requests.get(leaderId);
@@ -128,7 +128,7 @@ export class LeaderReports {
   }
 
   async #requestFrom(leaderId: string): Promise<Report | undefined> {
-    const { peers, monitor } = this.#member;
+    const { peers, monitor } = this.#parts;
     const request = { type: callTypes.leaderReport, expected: reportSchema, timeoutMs: TIMEOUT_MS };
     const sentAtMs = monitor.wallClock();
     const report = await ask<Report>(peers, { to: leaderId, ...request });
@@ -139,9 +139,9 @@ export class LeaderReports {
   }
 
   #ownReport(): Report {
-    const { raft, monitor } = this.#member;
+    const { raft, monitor } = this.#parts;
     const { id, term, commitIndex, contactTimeoutMs } = raft.currentStatus();
-    const { conditions, tolerates, ...health } = healthOf(this.#member);
+    const { conditions, tolerates, ...health } = healthOf(this.#parts);
     const members = health.members.map(({ lastError: _lastError, ...member }) => member);
     const view = { id, term, commitIndex, contactTimeoutMs, members, conditions };
     return {
@@ -152,7 +152,7 @@ export class LeaderReports {
   }
 
   #requestElection(delayMs: number): void {
-    const { raft, clock, monitor } = this.#member;
+    const { raft, clock, monitor } = this.#parts;
     const { id, leaderId = id, term } = raft.currentStatus();
     if (leaderId === id || monitor.lastElection?.term === term || delayMs > DELAY_MS.last) return;
     this.#cancelTimer();

@@ -1,4 +1,4 @@
-// Finds out how much memory this process may use. The default limits of a member depend on it.
+// Finds out how much memory this process may use. The default limits of a node depend on it.
 
 import { defaultLimits } from "@quorate/core/internal";
 import type { NodeLimits } from "@quorate/raft";

@@ -1,4 +1,4 @@
-// One member's copy of a replicated state. It joins the engine for tables, the call layer above
+// One node's copy of a replicated state. It joins the engine for tables, the call layer above
 // that engine, and the watches. The Raft node drives it as its state machine.
 
 import {
@@ -58,12 +58,12 @@ export type StateSize = ResultsSize & {
   readonly bytes: number;
 };
 
-/** The runs of one command on this member, and the size of their writes and results. */
+/** The runs of one command on this node, and the size of their writes and results. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
-/** One member's copy of the state: its records, sessions, limits and watches. */
+/** One node's copy of the state: its records, sessions, limits and watches. */
 export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
-  /** The limits of this member, which apply while it leads. */
+  /** The limits of this node, which apply while it leads. */
   readonly limits: StateLimits;
   readonly diagnostics: StateDiagnostics = diagnosticsOf(this);
   readonly tables: TableEngine;
@@ -81,7 +81,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly #watches: Watches;
   /**
    * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow `apply` is
-   * partly applied. The present hashes are those of no index, so a healthy member would look
+   * partly applied. The present hashes are those of no index, so a healthy node would look
    * corrupted to an operator who compares it with another.
    */
   #hashesBefore: readonly string[] | undefined;
@@ -137,7 +137,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return "ReplicatedState";
   }
 
-  /** The reason for which this member rejects all writes as the leader, if there is one. */
+  /** The reason for which this node rejects all writes as the leader, if there is one. */
   get rejection(): QuorateError | undefined {
     return this.layer.rejection;
   }
@@ -228,14 +228,14 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return this.#watches.add(call, watcher);
   }
 
-  /** Returns 16 hexadecimal digits that are equal on members with equal `lastApplied`. */
+  /** Returns 16 hexadecimal digits that are equal on nodes with equal `lastApplied`. */
   stateHash(): string {
     const hashes = this.#hashesBefore ?? this.#presentHashes();
     const combined = hashes.reduce((all, hash) => all ^ BigInt(`0x${hash}`), 0n);
     return combined.toString(16).padStart(16, "0");
   }
 
-  /** Returns the first jobs by name, or no jobs while this member cannot serve queries. */
+  /** Returns the first jobs by name, or no jobs while this node cannot serve queries. */
   jobs(): readonly Job[] {
     const canRead = !this.#isRestoring && this.outdated === undefined;
     if (this.nameOfLocks === undefined || !canRead) return [];
@@ -246,7 +246,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return { ...this.tables.size, ...this.layer.size };
   }
 
-  /** Returns the limit that makes this member reject writes while it leads, if any. */
+  /** Returns the limit that makes this node reject writes while it leads, if any. */
   reachedLimit(): "maxStateBytes" | "maxResultBytes" | undefined {
     if (this.tables.isFull) return "maxStateBytes";
     return this.layer.size.resultBytes >= this.limits.maxResultBytes ? "maxResultBytes" : undefined;
@@ -289,11 +289,11 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return this.apply(entries);
   }
 
-  /** A new member stores the cluster id a moment after its first contact with the leader. */
+  /** A new node stores the cluster id a moment after its first contact with the leader. */
   #knownClusterId(): string {
     const clusterId = this.clusterId();
     if (clusterId !== undefined) return clusterId;
-    const message = "this member has not stored the id of its cluster yet";
+    const message = "this node has not stored the id of its cluster yet";
     throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
   }
 

@@ -24,7 +24,7 @@ export type AdapterModules = {
   readonly storage: AdapterModule;
   readonly store: AdapterModule | undefined;
   readonly transport: AdapterModule | undefined;
-  /** Where the transport listens; undefined for a member that runs alone. */
+  /** Where the transport listens; undefined for a node that runs alone. */
   readonly address: string | undefined;
 };
 

@@ -16,12 +16,12 @@ export const READ_LIMIT_MS = 1500;
  */
 const SUSPECT_AFTER_MS = 20_000;
 
-/** The state of the member at one tick of the watchdog. */
+/** The state of the node at one tick of the watchdog. */
 export type Sample = {
   /** Counts `activeMs`, because a pause of the whole process is no block. */
   readonly atMs: number;
   readonly work: RunningWork | undefined;
-  /** Undefined unless the member leads. */
+  /** Undefined unless the node leads. */
   readonly leadingTerm: number | undefined;
 };
 
@@ -90,7 +90,7 @@ export class Block {
 }
 
 const hints = {
-  read: "add an index or read fewer rows: a member serves no other request during a read",
+  read: "add an index or read fewer rows: a node serves no other request during a read",
   write:
     "split the write, or give its call a timeoutMs that suffices: all other writes wait for it",
   command: "look for an endless loop in the command, or split its work into several calls",

@@ -23,7 +23,7 @@ export class Mirror {
   #reachedIndex = 0;
   /**
    * True if `status` has returned no leader because the report was old. After a long statement this
-   * member still leads, so no event would wake the callers that wait for a leader.
+   * node still leads, so no event would wake the callers that wait for a leader.
    */
   #hasHiddenLeader = false;
 

@@ -30,7 +30,7 @@ export type AdapterModule = {
 /** The settings of the worker thread. */
 export type WorkerOptions = {
   /**
-   * If the application's thread does not respond for this many milliseconds, the member transfers
+   * If the application's thread does not respond for this many milliseconds, the node transfers
    * its leadership and accepts no transfer. Default 5000. A read has at most 1500, and a write of
    * SQL has the limit of its call.
    */

@@ -3,7 +3,7 @@
 // Waking a thread costs more than applying an entry. So the worker counts entries as applied once
 // they are in the channel, and the other thread keeps later results behind them.
 //
-// While nobody reads this member, the entries of a stream wait in the channel for each other. Any
+// While nobody reads this node, the entries of a stream wait in the channel for each other. Any
 // other message takes them along, so the result of a write or a read never waits for them.
 
 import type {
@@ -22,7 +22,7 @@ import type { ApplicationMethods } from "./protocol.ts";
 const MAX_UNCONFIRMED_BYTES = 1024 * 1024;
 /** The estimated memory of an entry in the channel, besides its data. */
 const ENTRY_BYTES = 1024;
-/** A member that nobody reads gets entries at most once in this time. */
+/** A node that nobody reads gets entries at most once in this time. */
 export const UNREAD_INTERVAL_MS = 10;
 /** Longer than the interval of pings, whose responses report the readers. */
 const EXPECTS_READS_MS = 500;

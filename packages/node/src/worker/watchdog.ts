@@ -1,9 +1,9 @@
-// Keeps the leadership away from a member whose application hangs. The worker's heartbeats continue
-// during a hang, so no other member would replace a leader that runs no calls.
+// Keeps the leadership away from a node whose application hangs. The worker's heartbeats continue
+// during a hang, so no other node would replace a leader that runs no calls.
 //
 //   long-work.ts      shows what the application's thread is running
 //   block.ts          decides when a block is a hang
-//   hang-notices.ts   reports a hang to the other members
+//   hang-notices.ts   reports a hang to the other nodes
 
 import type { Clock, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -114,7 +114,7 @@ export class Watchdog {
 
   /**
    * The target has just responded to a notice. So its application is not blocked, and it will not
-   * run the write that blocks this member.
+   * run the write that blocks this node.
    */
   #transferTo(voter: NodeId): void {
     const { raft } = this.#parts;
@@ -128,7 +128,7 @@ export class Watchdog {
 
 /**
  * Returns a transport that drops `timeoutNow` while the application hangs. Otherwise two such
- * members would pass leadership back and forth. Their own elections continue: a hanging member may
+ * nodes would pass leadership back and forth. Their own elections continue: a hanging node may
  * be the only one with the whole log, and it transfers leadership as soon as it has won.
  */
 export function rejectingTransfers(transport: Transport, isHanging: () => boolean): Transport {

@@ -64,7 +64,7 @@ describe.each<[string, Naming]>([
       expect([leader.read(), follower.read()]).toEqual([111, 111]);
     });
 
-    test("take effect once at a member that starts from the leader's snapshot", async () => {
+    test("take effect once at a node that starts from the leader's snapshot", async () => {
       const { log, leader, sendAll } = await pending(naming, committed);
       const restored = log.add();
       await restored.restore(leader.snapshot());

@@ -182,7 +182,7 @@ test("a leader that commits nothing rejects calls when its queue is full", async
   expect(calls.at(-1)).toMatchObject({ error: { code: "QUORATE_BUSY", outcome: "none" } });
 });
 
-test("foreign bytes in the log are ignored, but an entry of a later Quorate stops the member", async () => {
+test("foreign bytes in the log are ignored, but an entry of a later Quorate stops the node", async () => {
   const { log, leader } = await started();
   await log.append(new TextEncoder().encode("hello"));
   await log.append(new Uint8Array(0));

@@ -23,12 +23,12 @@ test("a body may have maxCommandBytes, but no more", async () => {
   expect(tooLarge.error).toMatchObject({
     code: "QUORATE_TOO_LARGE",
     message: "the call has 1001 bytes, the limit is 1000",
-    hint: "split the input, or raise maxCommandBytes on every server",
+    hint: "split the input, or raise maxCommandBytes on every node",
     details: { sizeBytes: 1001, limitBytes: 1000 },
   });
 });
 
-test("every member reports the last batch that it has applied", async () => {
+test("every node reports the last batch that it has applied", async () => {
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader();

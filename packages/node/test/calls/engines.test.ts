@@ -30,7 +30,7 @@ test("two engines are undone together, and reach followers by log and by snapsho
   ]);
 });
 
-test("a member without an engine stops at its effects instead of dropping them", async () => {
+test("a node without an engine stops at its effects instead of dropping them", async () => {
   const log = new ScriptedLog();
   log.add();
   const leader = await log.addLeader({ moreEngines: [new Tape()] });

@@ -50,7 +50,7 @@ async function closeAll(): Promise<void> {
 
 function follower(): Node {
   const node = nodes.find(({ raft }) => raft.currentStatus().role === "follower");
-  if (node === undefined) throw new Error("no member follows");
+  if (node === undefined) throw new Error("no node follows");
   return node;
 }
 
@@ -82,7 +82,7 @@ test.each(["overflow", "longString"] as const)(
   },
 );
 
-test("every member stores the random value that the caller was given", async () => {
+test("every node stores the random value that the caller was given", async () => {
   await expectToStay("drawn", await cluster.settle(follower().call.app.draw()));
 });
 
@@ -99,7 +99,7 @@ test("a command whose effects exceed the default limit is rejected without an ef
 });
 
 test.each(["linearizable", "stale"] as const)(
-  "the time of a %s query advances on every member without any write",
+  "the time of a %s query advances on every node without any write",
   async (consistency) => {
     for (const node of nodes) {
       const read = () => cluster.settle(node.read.app.time(undefined, { consistency }));

@@ -41,7 +41,7 @@ test("a retry that arrives after its key was deleted does not run again", async 
   expect(await cluster.settle(follower.read.counters.get(hit.name))).toBe(1);
 });
 
-test("a new key runs although its member has missed the time of the cluster", async () => {
+test("a new key runs although its node has missed the time of the cluster", async () => {
   const { cluster, follower, loseFor } = await nearEndOfWindow();
   await loseFor(4000, ({ to }) => to === follower.id);
   const call = follower.call.counters.add(hit, { idempotencyKey: "new" });

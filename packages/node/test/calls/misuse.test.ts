@@ -18,7 +18,7 @@ afterEach(async () => {
   for (const node of cluster.nodes.values()) await node.close();
 });
 
-test("a rejection whose code is not a string fails its call, and stops no member", async () => {
+test("a rejection whose code is not a string fails its call, and stops no node", async () => {
   const leader = await leaderWith(() => ({ ...rejection("NEGATIVE"), code: 404 }) as never);
   await expect(cluster.settle(leader.call.counters.add(hit))).rejects.toMatchObject({
     code: "QUORATE_COMMAND_FAILED",

@@ -76,7 +76,7 @@ test("a layer takes no request before it has a log, but remembers its role", () 
 test.each([
   { leaderId: "b", error: { code: "QUORATE_NOT_LEADER", details: { leaderId: "b", term: 2 } } },
   { leaderId: "a", error: { code: "QUORATE_NO_LEADER", message: "a knows no leader in term 2" } },
-])("a member that cannot run a request names only another leader: $leaderId", async (row) => {
+])("a node that cannot run a request names only another leader: $leaderId", async (row) => {
   const { calls, status } = started();
   status.leaderId = row.leaderId;
   await expect(calls.clients.submit(task, undefined)).rejects.toMatchObject(row.error);
@@ -101,7 +101,7 @@ test("a new leader gets the waiting calls without a pause", async () => {
   expect(raft.peerCalls.call.mock.calls.map(([to]) => to)).toEqual(["b"]);
 });
 
-test("a member that leads runs its calls itself", async () => {
+test("a node that leads runs its calls itself", async () => {
   const { clock, calls, layer } = started();
   const submit = vi.spyOn(layer, "submit");
   layer.setRole(2);
@@ -188,7 +188,7 @@ test("a failed node stops leading, and rejects its calls with the cause", async 
   expect(() => calls.clients.submit(task, undefined)).toThrow(error);
   expect(layer.leadingTerm).toBeUndefined();
   expect(clock.dueTimesMs).toEqual([]);
-  expect(log.notLeading(), "other members may try again").toEqual(stopped("a", "none"));
+  expect(log.notLeading(), "other nodes may try again").toEqual(stopped("a", "none"));
 });
 
 test("a node that has ended during its start takes no call", async () => {

@@ -140,7 +140,7 @@ test("a caller's own retry of a keyed call does not depend on the window", async
   expect(await leader.call(add(1), name)).toMatchObject({ value: 1, replayed: true });
 });
 
-test("the leader ends an unused session on all members", async () => {
+test("the leader ends an unused session on all nodes", async () => {
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader({ limits: { sessionTimeoutMs: 3000 } });
@@ -182,7 +182,7 @@ test("a call far ahead of its session's window is rejected, and a huge acknowled
   expect(await leader.call(add(1), { requestId })).toMatchObject({ value: 2 });
 });
 
-test("a member that starts from a snapshot replays the results, with their indexes", async () => {
+test("a node that starts from a snapshot replays the results, with their indexes", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader();
   const requestId = (await first.openSession()).next();

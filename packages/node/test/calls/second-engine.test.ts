@@ -80,7 +80,7 @@ test("the leader keeps only one attempt of a blocked call pending", async () => 
 });
 
 test.each(["leader", "follower"] as const)(
-  "a blocked call of the %s does not use up the window of that member's session",
+  "a blocked call of the %s does not use up the window of that node's session",
   async (role) => {
     const { cluster, tape, ...nodes } = await started({ stateLimits: { maxInFlight: 8 } });
     const node = nodes[role];
@@ -119,7 +119,7 @@ test("a client cannot call the second engine", async () => {
   expect(tape.runs).toEqual([]);
 });
 
-test("a member reports the hash of its last applied entry while a batch is half applied", async () => {
+test("a node reports the hash of its last applied entry while a batch is half applied", async () => {
   const { cluster, leader, follower } = await started();
   const hash = vi.spyOn(Tape.prototype, "hash", "get").mockReturnValue("0");
   onTestFinished(() => hash.mockRestore());

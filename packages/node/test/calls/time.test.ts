@@ -21,7 +21,7 @@ test("time without a leader does not count, and a new leader continues from the 
   expect(await second.call(context)).toMatchObject({ value: { elapsedMs: 900, revision: 2 } });
 });
 
-test("the time of queries advances on every member while nothing is written", async () => {
+test("the time of queries advances on every node while nothing is written", async () => {
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader();
@@ -56,7 +56,7 @@ test("a distant deadline costs an idle leader one entry a minute", async () => {
 });
 
 test.each([1, 3])(
-  "a pause of all %i members counts for less than two election timeouts",
+  "a pause of all %i nodes counts for less than two election timeouts",
   async (size) => {
     const times: number[] = [];
     const definition = defineState({

@@ -74,7 +74,7 @@ test("a member returns with a new address after all others were replaced but one
   expect(votersOf(back)).toBe(votersOf(stayed));
 });
 
-test("an empty process with the id of a running member does not take its place", async () => {
+test("an empty process with the id of a running node does not take its place", async () => {
   const [a, b, c] = await site.bootstrap(2);
   const before = a.raft.currentStatus().configuration;
   const second = await site.start("c", { members: { ...listOf("abc"), c: "c2" } });
@@ -137,7 +137,7 @@ test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
   },
 );
 
-test("a fresh clone at another address does not make the running member an older copy", async () => {
+test("a fresh clone at another address does not make the running node an older copy", async () => {
   const [, b, c] = await site.bootstrap(2);
   await site.start("c", { disk: structuredClone(c.disk), members: { ...listOf("abc"), c: "c2" } });
   await site.run(10_000);

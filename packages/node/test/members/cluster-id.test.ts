@@ -89,7 +89,7 @@ test("the right disk, or an empty disk, ends the mistake and its condition", asy
   expect(warningsOf(b)).toEqual([]);
 });
 
-test("a disk of another cluster gives no majority to the only other running member", async () => {
+test("a disk of another cluster gives no majority to the only other running node", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b, c] = production;
   await closeAll([a, c]);

@@ -191,7 +191,7 @@ test("all voters crash in turn, and each is replaced within seconds", async () =
   expect(fleet.clock.now() - startMs).toBeLessThan(15_000);
 });
 
-test("an instance returns after all members that it knew were replaced", async () => {
+test("a node returns after all members that it knew were replaced", async () => {
   await fleet.begin(3);
   const late = fleet.leader;
   await fleet.stop([late], 0);

@@ -32,7 +32,7 @@ test.each([
   ["DNS", {}],
   ["a list", listing(1, 2, 3)],
 ])(
-  "instances that ran alone and meet through %s serve nothing until one is left",
+  "nodes that ran alone and meet through %s serve nothing until one is left",
   async (_, options) => {
     fleet.publish([1, 2, 3]);
     const one = await afterRunningAlone(1, options);

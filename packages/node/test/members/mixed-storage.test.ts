@@ -12,7 +12,7 @@ describe.each([
   { change: "from disks to ephemeral", before: {}, after: EPHEMERAL },
   { change: "from ephemeral to disks", before: EPHEMERAL, after: {} },
 ])("a change $change", ({ before, after }) => {
-  test("stops a rolling deploy at its first instance, and both sides say why", async () => {
+  test("stops a rolling deploy at its first node, and both sides say why", async () => {
     const old = await fleet.bootstrap(before);
     fleet.publish([1, 2, 3, 4]);
     const four = await fleet.start(4, after);
@@ -28,7 +28,7 @@ describe.each([
     expect(await fleet.settle(old[0].call.counters.add(hit))).toBe(1);
   });
 
-  test("bootstraps a new cluster only after all old instances have stopped", async () => {
+  test("bootstraps a new cluster only after all old nodes have stopped", async () => {
     const old = await fleet.bootstrap(before);
     fleet.publish([1, 2, 3, 4, 5, 6]);
     const green = await fleet.startEach([4, 5, 6], after);
@@ -67,7 +67,7 @@ describe.each([
   });
 });
 
-test("the condition of the members ends when the instance has stopped", async () => {
+test("the condition of the members ends when the node has stopped", async () => {
   const [one] = await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4]);
   const four = await fleet.start(4, EPHEMERAL);

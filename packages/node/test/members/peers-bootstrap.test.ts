@@ -37,7 +37,7 @@ test.each([
   expect(instances.map(reported)).toEqual([[line], [line], [line]]);
 });
 
-test("new instances behind a partition bootstrap no cluster", async () => {
+test("new nodes behind a partition bootstrap no cluster", async () => {
   await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6]);
   fleet.partition([1, 2, 3], [4, 5, 6]);
@@ -45,14 +45,12 @@ test("new instances behind a partition bootstrap no cluster", async () => {
   await fleet.startEach([5, 6]);
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
-  expect(reported(four)).toEqual([
-    expect.stringContaining("no instance responds at 10.0.0.1:7100"),
-  ]);
+  expect(reported(four)).toEqual([expect.stringContaining("no node responds at 10.0.0.1:7100")]);
   // An instance without a secret only closes the connection, which looks like a partition.
   expect(reported(four)).toEqual([expect.stringContaining("secret")]);
 });
 
-test("empty instances bootstrap no cluster while one response has data", async () => {
+test("empty nodes bootstrap no cluster while one response has data", async () => {
   const [one, ...lost] = await fleet.bootstrap();
   await fleet.crash(lost);
   await fleet.run(3000);
@@ -83,14 +81,14 @@ test("DNS responses that keep changing bootstrap no cluster", async () => {
   expect(reported(one)).toEqual([expect.stringContaining("must stay the same for 5 s")]);
 });
 
-test("the leader reaches new instances whose DNS responses omit the cluster", async () => {
+test("the leader reaches new nodes whose DNS responses omit the cluster", async () => {
   await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6]);
   await fleet.ready(await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] }));
   expect(fleet.clusterIds).toHaveLength(1);
 });
 
-test("an empty instance reports a node with data to those that do not see it", async () => {
+test("an empty node reports a node with data to those that do not see it", async () => {
   const [one, ...lost] = await fleet.bootstrap();
   await fleet.crash(lost);
   await fleet.run(3000);
@@ -100,20 +98,17 @@ test("an empty instance reports a node with data to those that do not see it", a
   expect(four.raft.explain()).toContain(`${one.id} has the data of cluster`);
 });
 
-test.each([6, 7, 8])(
-  "%i instances bootstrap one cluster of the three lowest ids",
-  async (count) => {
-    const numbers = Array.from({ length: count }, (_, at) => at + 1);
-    fleet.publish(numbers);
-    const instances = await fleet.startEach(numbers);
-    await fleet.until(() => instances.some(hasData));
-    expect(instances.filter(hasData).map(votersOf)).toContainEqual(idsOf(instances).slice(0, 3));
-    await fleet.run(10_000);
-    expect(fleet.clusterIds).toHaveLength(1);
-  },
-);
+test.each([6, 7, 8])("%i nodes bootstrap one cluster of the three lowest ids", async (count) => {
+  const numbers = Array.from({ length: count }, (_, at) => at + 1);
+  fleet.publish(numbers);
+  const instances = await fleet.startEach(numbers);
+  await fleet.until(() => instances.some(hasData));
+  expect(instances.filter(hasData).map(votersOf)).toContainEqual(idsOf(instances).slice(0, 3));
+  await fleet.run(10_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+});
 
-test("initial voters bootstrap no cluster while another instance has chosen other initial voters", async () => {
+test("initial voters bootstrap no cluster while another node has chosen other initial voters", async () => {
   await fleet.startEach([1, 2, 3], { sees: () => [1, 2, 3] });
   await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] });
   await fleet.start(7, { sees: () => [1, 2, 3, 4, 5, 6, 7] });
@@ -122,12 +117,12 @@ test("initial voters bootstrap no cluster while another instance has chosen othe
   expect(fleet.instances.flatMap(reported).join()).toContain("has chosen the initial voters");
 });
 
-test("too few instances report that, and bootstrap a cluster with the last one", async () => {
+test("too few nodes report that, and bootstrap a cluster with the last one", async () => {
   fleet.publish([1, 2]);
   const one = await fleet.start(1);
   await fleet.start(2);
   await fleet.run(10_000);
-  expect(reported(one)).toEqual([expect.stringMatching(/voters is 3, but .* only 2 instances/)]);
+  expect(reported(one)).toEqual([expect.stringMatching(/voters is 3, but .* only 2 nodes/)]);
   fleet.publish([1, 2, 3]);
   await fleet.start(3);
   await fleet.ready(fleet.instances);
@@ -210,7 +205,7 @@ test("a list beyond loopback bootstraps no cluster without bootstrapUntil", asyn
   expect(fleet.clusterIds).toEqual([]);
 });
 
-test("empty instances that have met data bootstrap no cluster when its holder is replaced", async () => {
+test("empty nodes that have met data bootstrap no cluster when its holder is replaced", async () => {
   const [one, ...others] = await fleet.bootstrap();
   await fleet.crash(others);
   await fleet.run(3000);

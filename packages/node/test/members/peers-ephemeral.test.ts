@@ -24,7 +24,7 @@ test("the survivor of two crashes stops, so that a new cluster bootstraps", asyn
   expect(votersOf(restarted)).toEqual(idsOf([restarted, ...others]));
 });
 
-test("an instance that meets the successor of its cluster joins it after a restart", async () => {
+test("a node that meets the successor of its cluster joins it after a restart", async () => {
   const [one, two, three] = await fleet.bootstrap(EPHEMERAL);
   await fleet.crash([two, three]);
   fleet.publish([4, 5, 6]);

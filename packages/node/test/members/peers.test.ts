@@ -139,7 +139,7 @@ describe("addresses", () => {
     expect(moved.addresses.of(moved.id)).toEqual({ peer: addressOf(9) });
   });
 
-  test("empty instances at the addresses of lost voters inherit no vote", async () => {
+  test("empty nodes at the addresses of lost voters inherit no vote", async () => {
     const initialVoters = await fleet.bootstrap();
     const [one, ...lost] = initialVoters;
     await fleet.crash(lost);
@@ -231,7 +231,7 @@ describe("conditions", () => {
     ]);
   });
 
-  test("an instance on the volume of another cluster stops", async () => {
+  test("a node on the volume of another cluster stops", async () => {
     const staging = await fleet.start(9, ALONE);
     await fleet.ready([staging]);
     await staging.close();

@@ -126,7 +126,7 @@ test("the outcome of an error covers the steps that ran before it", async () => 
   await expect(migrate()).rejects.toMatchObject({ ...blocked, outcome: "none" });
 });
 
-test("a member without a begun breaking step replicates and votes, but serves nothing", async () => {
+test("a node without a begun breaking step replicates and votes, but serves nothing", async () => {
   await start(breaking, breaking, breaking);
   await cluster.settle(cluster.node("a").migrate());
   await deploy("c", counters);
@@ -149,7 +149,7 @@ test("a member without a begun breaking step replicates and votes, but serves no
   expect(cluster.problems.filter(({ id }) => id === "c")).toMatchObject([{ event: outdated }]);
 });
 
-test("an outdated leader keeps its term until a member has the step, then gives way", async () => {
+test("an outdated leader keeps its term until a node has the step, then gives way", async () => {
   await start(breaking, breaking, breaking);
   await cluster.settle(cluster.node("a").migrate());
   for (const id of members) await deploy(id, counters);

@@ -66,7 +66,7 @@ test("a copy in parts is the table of one moment, although writes continue", asy
   ]);
 });
 
-test("a member that is behind a cursor waits, and continues after a snapshot", async () => {
+test("a node that is behind a cursor waits, and continues after a snapshot", async () => {
   cutOff(follower);
   await add("hits");
   const { cursor } = await next(feedAt(leader));
@@ -97,7 +97,7 @@ test.each([
   await expect(next(feedAt(follower, spoil(cursor)))).rejects.toMatchObject({ code });
 });
 
-test("a feed throws when its member is cut off", async () => {
+test("a feed throws when its node is cut off", async () => {
   const feed = feedAt(follower);
   await next(feed);
   const waiting = feed.next();

@@ -43,7 +43,7 @@ describe("close", () => {
     expect(site.clock.now() - startMs).toBeLessThan(1000);
   });
 
-  test("a follower and a single member stop while time stands still", async () => {
+  test("a follower and a single node stop while time stands still", async () => {
     const [, b] = await site.bootstrap(0, graceful);
     const single = await site.start("x", { ...graceful, voters: 3, members: listOf("x") });
     await site.settle(single.ready());

@@ -8,7 +8,7 @@ function reportOf({ raft, machine }: Node): string {
   return `${machine.stateHash()} at ${raft.currentStatus().lastApplied}`;
 }
 
-test("a member that installs a snapshot reports the hash of its last applied entry", async () => {
+test("a node that installs a snapshot reports the hash of its last applied entry", async () => {
   const cluster = new Cluster();
   for (const id of members) {
     const snapshots = { store: memorySnapshotStore(memoryDisk()), retainEntries: 0 };

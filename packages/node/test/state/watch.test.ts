@@ -111,7 +111,7 @@ test("a watch throws at a follower that receives heartbeats but cannot catch up"
   expect(cluster.node(follower).raft.currentStatus().leaderId).toBe(leader);
 });
 
-test("a watch at a member that was removed throws", async () => {
+test("a watch at a node that was removed throws", async () => {
   const { leader, follower } = await started();
   const watch = await opened(follower);
   const { raft } = cluster.node(leader);

@@ -16,7 +16,7 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import type { ForwardedSubmission } from "../../src/calls/callers/forwarding.ts";
-import { MemberCalls } from "../../src/calls/callers/member-calls.ts";
+import { OwnCalls } from "../../src/calls/callers/own-calls.ts";
 import type { EncodedResult } from "../../src/calls/submission.ts";
 
 export const task = { type: "call", engine: TABLES, body: Uint8Array.of(3) } as const;
@@ -53,12 +53,12 @@ export class ScriptedCaller {
   readonly attempts: ForwardedSubmission[] = [];
   /** The results that have reached the member through the log, by sequence number. */
   readonly logged = new Map<number | undefined, EncodedResult>();
-  readonly calls: MemberCalls;
+  readonly calls: OwnCalls;
   readonly #sent = new Set<ForwardedSubmission>();
   #sessions = 0;
 
   constructor({ maxBytes = Infinity, maxCalls = Infinity } = {}) {
-    this.calls = new MemberCalls({
+    this.calls = new OwnCalls({
       layer: {
         leadingTerm: undefined,
         submit() {

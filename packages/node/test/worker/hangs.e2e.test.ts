@@ -19,7 +19,7 @@ test.each([
   expect(cluster.problems).toEqual([]);
 });
 
-test("after 5 s another member leads, and a waiting call takes effect once", async () => {
+test("after 5 s another node leads, and a waiting call takes effect once", async () => {
   const cluster = await ThreadedCluster.start();
   const [leader, follower] = cluster.roles;
   cluster.thread(leader).application.block();
@@ -48,7 +48,7 @@ test.each([1, 2] as const)("leadership passes by the hanging follower %i", async
   expect(status).toMatchObject({ role: "leader", term: term + 1 });
 });
 
-test("a hanging member that alone can win the election passes leadership on", async () => {
+test("a hanging node that alone can win the election passes leadership on", async () => {
   const cluster = await ThreadedCluster.start();
   const [leader, hanging, behind] = cluster.roles;
   cluster.thread(hanging).application.block();

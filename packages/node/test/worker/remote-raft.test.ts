@@ -11,7 +11,7 @@ import { ThreadedCluster } from "../support/threads.ts";
 
 const getHits = { path: "counters.get", input: "hits" };
 
-test("every member takes calls, and reads them at every level", async () => {
+test("every node takes calls, and reads them at every level", async () => {
   const cluster = await ThreadedCluster.start({ raft: { leaseReads: true } });
   for (const id of members) await cluster.settle(cluster.node(id).call.counters.add(hit));
   for (const consistency of ["linearizable", "lease", "stale"] as const) {
@@ -22,7 +22,7 @@ test("every member takes calls, and reads them at every level", async () => {
   expect(await cluster.settle(leased)).toMatchObject({ result: 3, consistency: "lease" });
 });
 
-test("a stale read needs no worker, and sees the member's own write", async () => {
+test("a stale read needs no worker, and sees the node's own write", async () => {
   const cluster = await ThreadedCluster.start();
   const node = cluster.node(cluster.leader);
   const reading = node.call.counters.add(hit).then(() => {
@@ -169,7 +169,7 @@ test("health, metrics and the history show what the worker has measured", async 
   expect(countOf("quorate_queue_length")).toBe(0);
 });
 
-test("a snapshot crosses the ports in chunks, and brings an empty member up to date", async () => {
+test("a snapshot crosses the ports in chunks, and brings an empty node up to date", async () => {
   const cluster = await ThreadedCluster.start();
   const [leader, follower] = cluster.roles;
   const names = Array.from({ length: 2000 }, (_, number) => `${number}`.padEnd(500, "x"));

@@ -39,14 +39,14 @@ test("the followers name a command that hangs", async () => {
   expect(cluster.problems).toMatchObject([naming("counters.add"), naming("counters.add")]);
 });
 
-test("a member without a worker names a slow query afterwards", async () => {
+test("a node without a worker names a slow query afterwards", async () => {
   const { cluster, node } = await startWithoutWorker();
   vi.spyOn(cluster.clock, "now").mockReturnValueOnce(cluster.clock.now() - 2000);
   node.machine.query({ path: "counters.get", input: "hits" });
   expect(cluster.problems).toMatchObject([naming("counters.get")]);
 });
 
-test("a member interrupts the retry of an endless query, and goes on working", async () => {
+test("a node interrupts the retry of an endless query, and goes on working", async () => {
   const { cluster, node } = await startWithoutWorker();
   const input = {
     get endless() {

@@ -140,7 +140,7 @@ const transferRejections: Readonly<Record<Rejection<TransferResult>, string>> = 
 };
 
 function transferRejected(reason: Rejection<TransferResult>, to: NodeId | undefined): QuorateError {
-  const target = to ?? "another server";
+  const target = to ?? "another node";
   const message = `leadership cannot be handed to ${target}: ${transferRejections[reason]}`;
   const retryable = reason === "inProgress";
   return new QuorateError({
@@ -152,7 +152,7 @@ function transferRejected(reason: Rejection<TransferResult>, to: NodeId | undefi
 }
 
 type ChangeRejection = {
-  /** Continues a sentence that begins with the ids of the servers, if the core names any. */
+  /** Continues a sentence that begins with the ids of the nodes, if the core names any. */
   readonly problem: string;
   readonly hint?: string;
 };
@@ -180,7 +180,7 @@ const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection
   },
   wouldLoseQuorum: {
     problem: "the voters that respond now would be no majority afterwards",
-    hint: "bring the other servers back first, or force the change if they are gone for good",
+    hint: "bring the other nodes back first, or force the change if they are gone for good",
   },
   listsTooFew: {
     problem: "would list less than a majority of the voters, and could bootstrap a second cluster",

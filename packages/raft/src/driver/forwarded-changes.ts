@@ -1,4 +1,4 @@
-// Forwards a membership change or a leadership transfer from any member to the leader. The request
+// Forwards a membership change or a leadership transfer from any node to the leader. The request
 // is sent only once: a retried transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
@@ -68,7 +68,7 @@ export class ForwardedChanges {
     return this.#send({ to }, transferredSchema, options);
   }
 
-  /** Runs the request of another member. Does not reject: errors are responses too. */
+  /** Runs the request of another node. Does not reject: errors are responses too. */
   async #respond(data: Uint8Array): Promise<Uint8Array> {
     // `decodeJson` validates the value.
     const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;

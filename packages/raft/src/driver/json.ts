@@ -1,4 +1,4 @@
-// JSON in the messages between members. A reader validates the value, because any bytes may arrive.
+// JSON in the messages between nodes. A reader validates the value, because any bytes may arrive.
 
 import type { schema } from "@quorate/contracts/adapter-kit";
 

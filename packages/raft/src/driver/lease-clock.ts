@@ -1,7 +1,7 @@
 // The time against which a leader checks its lease.
 //
 // The monotonic clock may stop while a machine is suspended, or while a virtual machine is moved or
-// restored. The other servers continue and may elect a new leader. If the old leader trusted its
+// restored. The other nodes continue and may elect a new leader. If the old leader trusted its
 // monotonic clock, it would then serve stale reads. The wall clock reveals the missing time.
 
 import type { Clock } from "@quorate/contracts";

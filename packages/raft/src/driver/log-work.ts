@@ -67,7 +67,7 @@ export class LogWork {
   }
 
   /**
-   * Reports a nearly full disk, and transfers the leadership to a server that may have more space.
+   * Reports a nearly full disk, and transfers the leadership to a node that may have more space.
    */
   checkSpace(nowMs: number): void {
     const { raft, publish } = this.#loop;
@@ -76,7 +76,7 @@ export class LogWork {
     this.#wasShort = isShort;
     if (!isShort || !raft.isLeader || nowMs < this.#nextTransferMs) return;
     this.#nextTransferMs = nowMs + TRANSFER_EVERY_MS;
-    // If no other server can lead, this one stays the leader without accepting commands.
+    // If no other node can lead, this one stays the leader without accepting commands.
     raft.transferLeadership(undefined, nowMs);
   }
 }

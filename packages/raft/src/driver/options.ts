@@ -131,7 +131,7 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
     /** Returns milliseconds since 1970, for `bootstrapUntil`. Default: the wall time of `clock`. */
     readonly wallClock?: () => number;
     /**
-     * Responds to the calls that other members make with `peerCalls`.
+     * Responds to the calls that other nodes make with `peerCalls`.
      *
      * @internal
      */
@@ -254,7 +254,7 @@ export function sharedGroups(): OptionNames["groups"] {
 
 /**
  * Throws `QUORATE_OPTIONS_INVALID` unless `options` is an object with only known properties. A
- * misspelled option would be ignored: `peer` for `peers` would start one cluster for each instance.
+ * misspelled option would be ignored: `peer` for `peers` would start one cluster for each node.
  */
 export function checkOptionNames(caller: string, options: object, known: OptionNames): void {
   check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });

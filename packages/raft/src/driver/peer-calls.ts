@@ -1,4 +1,4 @@
-// Requests and responses between members, with which a follower sends to its leader what only the
+// Requests and responses between nodes, with which a follower sends to its leader what only the
 // leader can do. They travel through the transport like the messages of Raft, so they may be lost
 // or duplicated.
 
@@ -54,7 +54,7 @@ export type CallHandlers = { readonly [type: number]: CallHandler | undefined };
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */
 const MAX_CALLS = 10_000;
 
-/** The calls between one node and the other members of its cluster. */
+/** The calls between one node and the other nodes of its cluster. */
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
@@ -65,7 +65,7 @@ export class PeerCalls {
 
   constructor(parts: PeerCallsParts) {
     this.#parts = parts;
-    // The ids begin at a random number. Otherwise a restarted member could mistake a late response
+    // The ids begin at a random number. Otherwise a restarted node could mistake a late response
     // to its previous run for the response to a new call.
     this.#nextId = Math.floor(parts.random() * 2 ** 52);
   }
@@ -76,10 +76,10 @@ export class PeerCalls {
   }
 
   /**
-   * Sends a call to another member. Rejects with an unknown outcome if no response arrives in time.
+   * Sends a call to another node. Rejects with an unknown outcome if no response arrives in time.
    */
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
-    if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other members"));
+    if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other nodes"));
     const { clock, nodeId, send } = this.#parts;
     const requestId = this.#nextId++;
     const caller = new Waiting<Uint8Array>(clock.now(), options, "unknown");
@@ -108,7 +108,7 @@ export class PeerCalls {
     }
     const caller = this.#waiting.get(message.requestId);
     if (caller === undefined) return;
-    // The response may report a write, and its caller may wait until this member has applied it.
+    // The response may report a write, and its caller may wait until this node has applied it.
     this.#parts.raft.reportCommitted({ index: message.commitIndex, term: message.commitTerm });
     caller.resolve(message.data);
   }
@@ -151,7 +151,7 @@ export async function dispatchCall(
 }
 
 /**
- * Sends a request to a member: its type, and `about` as JSON. Resolves with the response, or with
+ * Sends a request to a node: its type, and `about` as JSON. Resolves with the response, or with
  * undefined if no JSON that matches the schema arrives in time.
  */
 export async function ask<Result>(

@@ -168,7 +168,7 @@ export class Proposals<Result> {
     if (reason === "busy") return busy("uncommitted proposals");
     const limitBytes = this.#raft.options.limits.maxCommandBytes;
     const message = `the command has ${sizeBytes} bytes, the limit is ${limitBytes}`;
-    const hint = "split the command, or raise maxCommandBytes on every server";
+    const hint = "split the command, or raise maxCommandBytes on every node";
     return new QuorateError({
       code: "QUORATE_TOO_LARGE",
       message,
@@ -206,7 +206,7 @@ const pool = new BytePool();
 
 /**
  * Returns the command as a plain `Uint8Array` that will not change, which is how it arrives at the
- * other servers. A `Buffer` is copied, because it has other methods. A view of a larger or shared
+ * other nodes. A `Buffer` is copied, because it has other methods. A view of a larger or shared
  * buffer is copied, because its owner is likely to overwrite it.
  */
 export function ownBytes(data: Uint8Array): Uint8Array {

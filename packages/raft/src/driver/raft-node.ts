@@ -76,10 +76,10 @@ import { Waiting } from "./waiting.ts";
 /** The interval between two checks of the deadlines of pending calls. */
 const EXPIRY_CHECK_MS = 25;
 
-/** A running member of a cluster: a core, its storage, its transport and a state machine. */
+/** A running node of a cluster: a core, its storage, its transport and a state machine. */
 export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /**
-   * Sends calls to other members, whose option `onCall` responds to them.
+   * Sends calls to other nodes, whose option `onCall` responds to them.
    *
    * @internal
    */
@@ -340,7 +340,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * Changes the members of the cluster in one step, and resolves when the new configuration is
    * committed. Thesis chapter 4.
    *
-   * New servers join as learners. Promote them when they have caught up: `currentStatus().peers`
+   * New nodes join as learners. Promote them when they have caught up: `currentStatus().peers`
    * shows their progress.
    *
    * Nothing has changed after `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`,
@@ -525,7 +525,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
   /**
    * Stops this node permanently, as its own failures do. Call it if you find the state machine in a
-   * wrong state. The other members elect a leader. Calls are rejected with the code of `failure`,
+   * wrong state. The other nodes elect a leader. Calls are rejected with the code of `failure`,
    * and the event `failed` reports it.
    *
    * @internal

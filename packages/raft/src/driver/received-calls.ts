@@ -1,4 +1,4 @@
-// Recognises a call of another member that the transport delivers twice.
+// Recognises a call of another node that the transport delivers twice.
 //
 // A duplicate must get no response. If one copy of a call were rejected and the other copy ran, the
 // caller could receive only the rejection, and assume that the call had no effect.
@@ -9,14 +9,14 @@ import type { NodeId } from "@quorate/core";
 const SLOTS = 1024;
 /** Each process counts its ids up from a random number, so the ids of a range have one sender. */
 const IDS_PER_RANGE = 2 ** 24;
-/** Late calls of a member's earlier processes must not displace those of its present process. */
+/** Late calls of a node's earlier processes must not displace those of its present process. */
 const MAX_RANGES = 8;
 
 /** Each slot has the highest id that has arrived with its remainder. */
 type Range = { readonly number: number; readonly slots: Float64Array };
 
 export class ReceivedCalls {
-  /** The ranges of each member, most recently used first. */
+  /** The ranges of each node, most recently used first. */
   readonly #ranges = new Map<NodeId, readonly Range[]>();
 
   /** Records a call. Returns false if it may have arrived before. */

@@ -140,7 +140,7 @@ export function clusterIdOf(
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
   if (snapshot === undefined || snapshot.clusterId === clusterId) return clusterId;
-  // The snapshot would replace the state of this cluster, and reach other members from here.
+  // The snapshot would replace the state of this cluster, and reach other nodes from here.
   throw new QuorateError({
     code: "QUORATE_CLUSTER_MISMATCH",
     message:
@@ -176,8 +176,8 @@ export function termAt(
 /**
  * Throws `QUORATE_LOG_CORRUPT` if the log has an entry of a later term than the saved term.
  *
- * A server saves a term no later than the first entry of that term. So such a log means that the
- * saved term and vote were lost. If the server started, it could vote a second time in that term,
+ * A node saves a term no later than the first entry of that term. So such a log means that the
+ * saved term and vote were lost. If the node started, it could vote a second time in that term,
  * and the term could have two leaders.
  */
 function checkSavedTerm({ hardState, log }: StoredState): void {

@@ -37,8 +37,8 @@ export function otherStorage(
       `${printable(inMemory)} is ephemeral, but ${printable(onDisk)} has a disk, ` +
       "so they cannot be in one cluster",
     hint:
-      "set the option ephemeral on all instances or on none. To change it, stop all old " +
-      "instances: the new ones then bootstrap an empty cluster",
+      "set the option ephemeral on all nodes or on none. To change it, stop all old " +
+      "nodes: the new ones then bootstrap an empty cluster",
   };
 }
 

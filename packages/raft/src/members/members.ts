@@ -1,8 +1,8 @@
 // The layer between a node's core and its transport. Raft assumes that a node id always means the
-// same server with the same disk. In production, volumes get lost, restored and mixed up. This
+// same node with the same disk. In production, volumes get lost, restored and mixed up. This
 // layer passes on only the messages for which that assumption holds. Start reading here.
 //
-// The normal life of a member:
+// The normal life of a node:
 //
 // 1. Announce. The node sends each peer an "announcement" with its cluster id, the version of its
 //    store and its address. It sends another announcement whenever one of them changes.
@@ -59,7 +59,7 @@ export type MembersOptions = IdentityOptions & {
   readonly voters: number | undefined;
 };
 
-/** A message for the core, or for the calls between members. */
+/** A message for the core, or for the calls between nodes. */
 export type Admitted = RaftMessage | CallRequest | CallResponse;
 
 /**

@@ -1,7 +1,7 @@
-// When entries were written and committed. It shows a leader that cannot commit, and members that
+// When entries were written and committed. It shows a leader that cannot commit, and nodes that
 // are behind.
 
-/** A member is behind if it lacks an entry that was committed this long ago. */
+/** A node is behind if it lacks an entry that was committed this long ago. */
 const SETTLE_MS = 1000;
 
 /** All fields are public and plain: see `Readings` in monitor.ts. Times are monotonic. */

@@ -114,7 +114,7 @@ const kinds: {
     level: "info",
     sampling: "always",
     describe: ({ index, configuration: { voters, learners } }) =>
-      `members at index ${index}: voters ${list(voters)}; learners ${list(learners)}`,
+      `nodes at index ${index}: voters ${list(voters)}; learners ${list(learners)}`,
   },
   removed: {
     level: "error",

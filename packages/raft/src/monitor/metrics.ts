@@ -46,7 +46,7 @@ export function metricsOf(
  * Adds the metrics of a node to a registry of `@prometheus-io/client` or `prom-client`. `more` adds
  * metrics of your own.
  *
- * The metrics are read at each scrape, and have the labels `raft_cluster` and `member`. A registry
+ * The metrics are read at each scrape, and have the labels `raft_cluster` and `node_id`. A registry
  * can take only one node, because it throws if a name is already registered.
  */
 export function registerMetrics(
@@ -79,7 +79,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
       const series: readonly Series[] =
         typeof found === "object" && !("counts" in found) ? found : [[{}, found]];
       const values = series.flatMap(([labels, value]) =>
-        samples(name, { raft_cluster: clusterName, member: id, ...labels }, value),
+        samples(name, { raft_cluster: clusterName, node_id: id, ...labels }, value),
       );
       // Use `this.name`, because a registry for OpenMetrics renames its counters.
       return { name: this.name, help, type: this.type, values };
@@ -131,7 +131,7 @@ function raftMetrics({ raft }: MonitoredNode): OwnMetrics {
     ],
     quorate_has_leader: ["1 while this node has a leader", () => now().leaderId !== undefined],
     quorate_term: ["The current term", () => now().term],
-    quorate_voters: ["Members with a vote", () => now().configuration.voters.length],
+    quorate_voters: ["Nodes with a vote", () => now().configuration.voters.length],
     quorate_commit_index: ["The last committed entry", () => now().commitIndex],
     quorate_applied_index: ["The last applied entry", () => now().lastApplied],
     quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],

@@ -8,9 +8,9 @@
 //   measurements.ts, traffic.ts          counters and histograms of operations, and of IO
 //   links.ts, commit-times.ts            the errors of connections, and the progress of commits
 //   metrics.ts                           all measurements in the form for Prometheus
-//   health.ts                            the current conditions, and the state of each member
+//   health.ts                            the current conditions, and the state of each node
 //   slowness.ts, slowness-events.ts      slow disks, links and event loops
-//   display-names.ts                     the host names and versions of the members
+//   display-names.ts                     the host names and versions of the nodes
 //   elections.ts                         the summary of an election
 
 import { type Clock, type LoadedCertificate, type Logger, systemClock } from "@quorate/contracts";
@@ -81,7 +81,7 @@ export class NodeMonitor {
    */
   logger: Logger | undefined;
   /**
-   * Receives each write that the program makes through this member, in the context of its caller.
+   * Receives each write that the program makes through this node, in the context of its caller.
    * Returns a promise with the same result. A server replaces it.
    *
    * @internal
@@ -158,7 +158,7 @@ export class NodeMonitor {
   }
 
   /**
-   * An index that was committed at least a second ago. A member that lacks it is behind.
+   * An index that was committed at least a second ago. A node that lacks it is behind.
    *
    * @internal
    */

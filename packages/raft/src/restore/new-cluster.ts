@@ -1,7 +1,7 @@
-// Tools for the stores of stopped servers. A running node never calls them.
+// Tools for the stores of stopped nodes. A running node never calls them.
 //
-// `writeNewCluster` creates a new cluster from the data of one server of a lost cluster, or from a
-// saved snapshot. That loses the committed entries which this server never received, so only an
+// `writeNewCluster` creates a new cluster from the data of one node of a lost cluster, or from a
+// saved snapshot. That loses the committed entries which this node never received, so only an
 // operator may decide it. The new store has another cluster id, and the old store is not changed.
 //
 // `copyStores` loses nothing. It keeps the member, its vote and its cluster, and changes only the
@@ -36,7 +36,7 @@ import { configurationSchema, snapshotStoreSchema, storageSchema } from "../driv
 import { clusterIdOf, isBlank, logAfterSnapshot, checkNoGap, termAt } from "../driver/recovery.ts";
 import { chunksOf } from "../snapshots/bytes.ts";
 
-/** The log and the snapshots of one server. The caller creates and closes both. */
+/** The log and the snapshots of one node. The caller creates and closes both. */
 export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
 /** A snapshot and its bytes, from a store or a file. */
@@ -49,7 +49,7 @@ export type SnapshotSource<Snapshot extends StoredSnapshot = StoredSnapshot> = {
 export type ClusterData = {
   /** The id of the cluster that the data comes from. */
   readonly clusterId: string;
-  /** The server that stored the data. It is undefined if the data is only a snapshot. */
+  /** The node that stored the data. It is undefined if the data is only a snapshot. */
   readonly identity: StoreIdentity | undefined;
   /** The latest term that the data records. */
   readonly term: number;
@@ -90,7 +90,7 @@ const storesSchema = schema.object<Stores>({
 });
 
 /**
- * Reads the data of a stopped server. The `stores` must not be loaded yet. Loading them may repair
+ * Reads the data of a stopped node. The `stores` must not be loaded yet. Loading them may repair
  * the damage from a crash, so pass a copy if the original must not change.
  *
  * Rejects with `QUORATE_LOG_CORRUPT` if the store is corrupted, with `QUORATE_ARGUMENT_INVALID` if
@@ -201,11 +201,11 @@ export async function writeNewCluster(
 }
 
 /**
- * Copies everything that a stopped server has stored, so that the same member can continue with
+ * Copies everything that a stopped node has stored, so that it can continue with
  * other adapters. `from.stored` is the result of `from.storage.load()`. The other three stores must
  * not be loaded yet. Resolves when the copy is durable.
  *
- * Never start a server from the original afterwards: its vote would be outdated.
+ * Never start a node from the original afterwards: its vote would be outdated.
  *
  * Rejects with `QUORATE_STORAGE_REJECTED/alreadyInitialised` if `to` is not empty, and with
  * `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters. After a failure, delete
@@ -289,7 +289,7 @@ function unusedStore(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message: "the store has no identity: no node has ever started from it",
-    hint: "name the data directory of a member",
+    hint: "name the data directory of a node",
   });
 }
 
@@ -297,7 +297,7 @@ function emptyStore({ nodeId }: StoreIdentity): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message: `the store of ${nodeId} is empty: it has never received the data of a cluster`,
-    hint: "name the data directory of another member",
+    hint: "name the data directory of another node",
   });
 }
 

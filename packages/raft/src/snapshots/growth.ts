@@ -102,7 +102,7 @@ export class LogVolume {
 
   /**
    * Assumes that the uncounted entries fill the limit, of which the counted entries take `share`.
-   * Otherwise the log of a member that restarts often would never reach its limit in bytes.
+   * Otherwise the log of a node that restarts often would never reach its limit in bytes.
    */
   #reachUncounted(share: number): number {
     const { afterIndex, count } = this.#uncounted;

@@ -146,7 +146,7 @@ export class SnapshotReceiver {
   }
 }
 
-/** The sender counts too, because two members may encode the same state in different bytes. */
+/** The sender counts too, because two nodes may encode the same state in different bytes. */
 function isSameSnapshot(first: SnapshotRequest, second: SnapshotRequest): boolean {
   return (
     first.from === second.from &&

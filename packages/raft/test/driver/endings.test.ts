@@ -99,7 +99,7 @@ test("a command at which the state machine fails stops every server, again after
         'cannot read bad; it received the command at index 2 ("bad")',
       ),
       hint: expect.stringContaining(
-        "deploy a state machine to all servers that returns a result for this command",
+        "deploy a state machine to all nodes that returns a result for this command",
       ),
       details: { firstIndex: 2, lastIndex: 2 },
       stack: expect.stringContaining("endings.test.ts"),

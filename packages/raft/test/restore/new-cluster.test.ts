@@ -160,7 +160,7 @@ test("an unused source store and a used target store are rejected", async () => 
   const id = await survivorOf(1);
   expect(await rejectionOf(readClusterData(storesOn(memoryDisk())))).toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
-    hint: "name the data directory of a member",
+    hint: "name the data directory of a node",
   });
   const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
   const onto = writeNewCluster(beginning, initialVoterOf(id), storesOn(cluster.disks.get("n3")));

@@ -40,7 +40,7 @@ export class AuditedBody {
   }
 }
 
-/** Drops what a parser of JSON ignores: white space, and all but the last of repeated members. */
+/** Drops what a parser of JSON ignores: white space, and all but the last of repeated fields. */
 function withoutPadding(text: string): string {
   try {
     return JSON.stringify(JSON.parse(text));

@@ -12,7 +12,7 @@ import type { Service } from "./service.ts";
 
 /** The type argument of a Hono app whose handlers read `c.env` or `c.var.caller`. */
 export type ServiceEnv = {
-  /** The members are absent if the request came through `handle`. */
+  /** The fields are absent if the request came through `handle`. */
   Bindings: Partial<HttpBindings> & {
     /** @internal */
     readonly remote?: Remote;

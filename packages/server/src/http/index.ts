@@ -27,8 +27,8 @@ export { decimal, optional } from "./requests/schemas.ts";
 export { validateHeaders, validateJson, validateQuery } from "./requests/validators.ts";
 export type { JsonValue } from "../json/json-value.ts";
 
-export { isRequestError, rejectionMembers, requestError } from "./responses/problem.ts";
-export { responseSchema, changeMembers } from "./responses/schemas.ts";
+export { isRequestError, rejectionFields, requestError } from "./responses/problem.ts";
+export { responseSchema, changeFields } from "./responses/schemas.ts";
 
 export type { ListedMember } from "./routes/member-list.ts";
 export type { TakenSnapshot } from "./routes/snapshot.ts";

@@ -27,7 +27,7 @@ export type Declaration = {
   readonly role?: Role;
   readonly query?: Fields;
   readonly headers?: Fields;
-  /** The members of a JSON object, or the media type of a body that the handler reads itself. */
+  /** The fields of a JSON object, or the media type of a body that the handler reads itself. */
   readonly body?: Fields | string;
   readonly responses?: Responses;
   /** The schemas in `responses` describe server-sent events. */

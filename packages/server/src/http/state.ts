@@ -256,7 +256,7 @@ function latestDetails(c: Context): ResponseDetails {
   );
 }
 
-/** Turns the details of a command's rejection into members of the problem. */
+/** Turns the details of a command's rejection into fields of the problem. */
 function explainRejection(service: Service, error: QuorateError): QuorateError {
   if (!("rejection" in error.details)) return error;
   const given = error.details["rejection"];

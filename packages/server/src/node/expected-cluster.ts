@@ -17,7 +17,7 @@ const MAX_ID_LENGTH = 128;
  * its cluster, so one check at the start of a request is enough.
  *
  * Only a node with a leader throws `QUORATE_CLUSTER_CHANGED`, which ends a client. Other nodes
- * throw `QUORATE_NO_LEADER`, so that the caller tries the next node: one member with an empty or a
+ * throw `QUORATE_NO_LEADER`, so that the caller tries the next node: one node with an empty or a
  * foreign disk must not end all clients of a cluster that works.
  */
 export function checkCluster(raft: Raft, expectedId: string | undefined): void {

@@ -22,7 +22,7 @@ import {
 import type { Audit, Caller } from "../access/access-control.ts";
 import type { Stage } from "../access/audited-text.ts";
 import { checkCluster } from "./expected-cluster.ts";
-import { serverStatus } from "./status.ts";
+import { statusReport } from "./status.ts";
 import { countedQuery } from "./waiting-inputs.ts";
 import { type WatchCallbacks, OpenWatches, type Watch } from "./watches.ts";
 
@@ -48,8 +48,8 @@ export type Watcher = Pick<WatchCallbacks, "isReady"> &
   Record<"onResult" | "onEnd", (bytes: Uint8Array) => void>;
 
 /**
- * Returns the address at which clients reach a member: `HOST:PORT` and, over HTTP, a path.
- * Undefined if the member has no such address.
+ * Returns the address at which clients reach a node: `HOST:PORT` and, over HTTP, a path.
+ * Undefined if the node has no such address.
  */
 export type AddressOf = (memberId: string) => string | undefined;
 
@@ -199,7 +199,7 @@ export class RequestHandler {
   async #resultOf(
     request: Exclude<SingleRequest, { type: "write" | "query" }>,
   ): Promise<CallResult> {
-    if (request.type === "status") return okResult(noPlace, serverStatus(this.#node));
+    if (request.type === "status") return okResult(noPlace, statusReport(this.#node));
     const transferred = await this.#node.raft.transferLeadership(request.to);
     return okResult(noPlace, { ...transferred });
   }
@@ -228,7 +228,7 @@ function stopped(id: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
     message: `${id} has stopped`,
-    hint: "send the request to another server",
+    hint: "send the request to another node",
     retryable: true,
     outcome: isQuorateError(cause) ? cause.outcome : "unknown",
   });

@@ -1,13 +1,13 @@
 // The status that `client.status()` returns. `GET /v1/status` extends it.
 
-import type { ServerStatus } from "@quorate/client";
+import type { StatusReport } from "@quorate/client";
 import { decodeAddress } from "@quorate/raft/internal";
 import type { ServiceNode } from "./service-node.ts";
 
-export function serverStatus({
+export function statusReport({
   raft,
   machine,
-}: Pick<ServiceNode, "raft" | "machine">): ServerStatus {
+}: Pick<ServiceNode, "raft" | "machine">): StatusReport {
   const status = raft.currentStatus();
   const { voters, learners, records = [] } = status.configuration;
   const addresses = new Map(records.map(({ id, address }) => [id, address]));

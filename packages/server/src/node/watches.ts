@@ -93,7 +93,7 @@ export class OpenWatches {
 function serverClosing(): QuorateError {
   return new QuorateError({
     code: "QUORATE_STALE_TOO_OLD",
-    message: "the watch has ended: the server is closing",
-    hint: "watch at another server",
+    message: "the watch has ended: the node is closing",
+    hint: "watch at another node",
   });
 }

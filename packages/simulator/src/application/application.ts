@@ -12,11 +12,11 @@ import type { SeededRandom } from "../world/random.ts";
 import { BatchChecker } from "./batch-checker.ts";
 import { ClockJumps } from "./clock-jumps.ts";
 import { type ApplicationFaults, FaultInjector } from "./faults.ts";
-import type { AnyApplication, Instance } from "./options.ts";
-import { startMember } from "./start-member.ts";
+import type { AnyApplication, NodeContext } from "./options.ts";
+import { startApplicationNode } from "./start-node.ts";
 
 /** One call of `main`. */
-export type Program = { readonly instance: Instance<State>; hasReturned: boolean };
+export type Program = { readonly context: NodeContext<State>; hasReturned: boolean };
 
 type ApplicationParts = {
   readonly cluster: Cluster;
@@ -57,7 +57,7 @@ export class Application {
     { state, release }: { readonly state: State; readonly release: number },
     ports: RaftNodeOptions<unknown, unknown, unknown>,
     host: Host,
-  ): Promise<Instance<State>["node"]["raft"]> {
+  ): Promise<NodeContext<State>["node"]["raft"]> {
     const { options, faults } = this;
     const { world, process, clock, report } = host;
     const machine = this.cluster.machines.find(({ id }) => id === ports.id);
@@ -65,8 +65,8 @@ export class Application {
     const random = this.#random.fork();
     this.#setWallClock(machine, host);
     const parts = { options, machine, ports, host, random, faults, batches: this.#batches };
-    const node = await startMember(state, { ...parts, isClosed: () => this.isClosed });
-    const instance: Instance<State> = {
+    const node = await startApplicationNode(state, { ...parts, isClosed: () => this.isClosed });
+    const context: NodeContext<State> = {
       node,
       release,
       clock,
@@ -77,16 +77,16 @@ export class Application {
       trueMs: () => world.nowMs,
       report,
     };
-    const program = { instance, hasReturned: false };
+    const program = { context, hasReturned: false };
     this.#programs.set(process, program);
     void this.#run(program, process);
     return node.raft;
   }
 
   async #run(program: Program, process: Process): Promise<void> {
-    const { node, signal, report } = program.instance;
+    const { node, signal, report } = program.context;
     try {
-      await this.options.main(program.instance);
+      await this.options.main(program.context);
     } catch (error) {
       const wasAborted = signal.aborted && isCausedBy(error, signal.reason);
       const isExpected = !process.isAlive || node.signal.aborted || this.isClosed || wasAborted;

@@ -6,7 +6,7 @@ import type { ReplicatedState } from "@quorate/node/internal";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 
-/** The state of a member before or after an entry. */
+/** The state of a node before or after an entry. */
 type Progress = ReplicatedState["layer"]["progress"] & { readonly hash: string };
 
 /** A value of `elapsedMs`, and the earliest true time at which a leader can have read it. */
@@ -16,7 +16,7 @@ type Reading = { readonly elapsedMs: number; readonly trueMs: number };
 type Timeline = {
   readonly index: number;
   readonly term: number;
-  /** The time of the batch, when the first member applied it. */
+  /** The time of the batch, when the first node applied it. */
   readonly applied: Reading;
   readonly limit: Reading;
 };

@@ -6,7 +6,7 @@ import { checkOption } from "../options/invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 const kinds = {
-  /** Times a minute: the wall clock of one member is wrong for a short time, by up to ten years. */
+  /** Times a minute: the wall clock of one node is wrong for a short time, by up to ten years. */
   clockJump: { usual: 15, max: 600 },
   /** Probability that Raft rejects an entry of the leader, while later entries may commit. */
   rejectedProposal: { usual: 0.02, max: 0.5 },

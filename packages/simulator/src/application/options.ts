@@ -11,7 +11,7 @@ import type { SimulationOptions } from "../options/options.ts";
 import type { ApplicationFaultChoice } from "./faults.ts";
 
 /** One process of a simulated application. */
-export type Instance<S extends State, Release extends number = number> = {
+export type NodeContext<S extends State, Release extends number = number> = {
   readonly node: StateNode<S>;
   /**
    * The position of this process's state in `releases`. Comparing it narrows the type of `node`.
@@ -37,8 +37,11 @@ export type Instance<S extends State, Release extends number = number> = {
 export type Releases = readonly [State, ...State[]];
 
 /** A process that runs any of the releases. */
-export type InstanceOf<R extends Releases> = {
-  [At in keyof R]: Instance<R[At], At extends `${infer Release extends number}` ? Release : number>;
+export type NodeContextOf<R extends Releases> = {
+  [At in keyof R]: NodeContext<
+    R[At],
+    At extends `${infer Release extends number}` ? Release : number
+  >;
 }[number];
 
 /** The position of the last release. */
@@ -46,18 +49,18 @@ export type Latest<R extends Releases> = R extends readonly [State, ...infer Lat
   ? Later["length"]
   : never;
 
-/** How a run ends: the faults stop, all members run one release, and the programs return. */
+/** How a run ends: the faults stop, all nodes run one release, and the programs return. */
 export type Settling<S extends State, Release extends number = number> = {
   /**
-   * The release with which the run ends. Members with another release restart. Default: the last.
+   * The release with which the run ends. Nodes with another release restart. Default: the last.
    */
   readonly release?: Release;
   /** How long the programs run without faults until their `signal` is aborted, in ms. Default 0. */
   readonly calmMs?: number;
   /** The time for the programs to return, and again for `check`, in ms. Default 60 000. */
   readonly timeoutMs?: number;
-  /** Runs on one member after all programs have returned. The run fails if it throws or rejects. */
-  readonly check: (instance: Instance<S, Release>) => unknown;
+  /** Runs on one node after all programs have returned. The run fails if it throws or rejects. */
+  readonly check: (context: NodeContext<S, Release>) => unknown;
 };
 
 /** The options that both forms of `simulateApplication` have. */
@@ -91,7 +94,7 @@ type CommonOptions = Omit<
 export type ApplicationOptions<S extends State> = CommonOptions & {
   readonly state: S;
   /** Called at every start of a process. The run fails if it rejects while its node runs. */
-  readonly main: (instance: Instance<S>) => Promise<unknown>;
+  readonly main: (context: NodeContext<S>) => Promise<unknown>;
   readonly settle?: Settling<S>;
 };
 
@@ -101,19 +104,19 @@ export type ReleasesOptions<
   Final extends number = Latest<R>,
 > = CommonOptions & {
   /**
-   * The states, oldest first. All members start with the first release. The fault `upgrade`
-   * restarts a member with another release.
+   * The states, oldest first. All nodes start with the first release. The fault `upgrade`
+   * restarts a node with another release.
    */
   readonly releases: R;
   /** Called at every start of a process. The run fails if it rejects while its node runs. */
-  readonly main: (instance: InstanceOf<R>) => Promise<unknown>;
+  readonly main: (context: NodeContextOf<R>) => Promise<unknown>;
   readonly settle?: Settling<R[Final], Final>;
 };
 
 /** The options of either form, with `releases` always set and without the types of the states. */
 export type AnyApplication = CommonOptions & {
   readonly releases: Releases;
-  readonly main: (instance: Instance<State>) => Promise<unknown>;
+  readonly main: (context: NodeContext<State>) => Promise<unknown>;
   readonly settle?: Settling<State>;
 };
 

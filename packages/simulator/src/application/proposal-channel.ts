@@ -10,7 +10,7 @@ type ChannelParts = {
   readonly process: Process;
   readonly faults: FaultInjector;
   readonly random: SeededRandom;
-  /** Returns true at the end of a run. Entries are then dropped, so that the members converge. */
+  /** Returns true at the end of a run. Entries are then dropped, so that the nodes converge. */
   readonly isClosed: () => boolean;
 };
 

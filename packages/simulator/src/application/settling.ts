@@ -1,5 +1,5 @@
-// The end of an application's run, after the last fault: every member must serve calls again. With
-// `settle`, the members then run one release, the programs return, and the user's check runs.
+// The end of an application's run, after the last fault: every node must serve calls again. With
+// `settle`, the nodes then run one release, the programs return, and the user's check runs.
 
 import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
@@ -14,7 +14,7 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 export async function endApplication(application: Application, until: RunUntil): Promise<void> {
   const { settle } = application.options;
   application.faults.strengths = noApplicationFaults;
-  // Check this before the deploy, because a restart would hide a member that hangs.
+  // Check this before the deploy, because a restart would hide a node that hangs.
   await untilServing(application, until);
   await serveDuringOutage(application.cluster, until, (victims) => {
     const unserved = probeMembers(application);
@@ -52,7 +52,7 @@ function probeMembers(application: Application): () => readonly Machine[] {
     if (program === undefined) return false;
     if (!probes.has(program)) {
       probes.set(program, "waiting");
-      program.instance.node.ready().then(
+      program.context.node.ready().then(
         () => probes.set(program, "served"),
         () => probes.delete(program),
       );
@@ -99,11 +99,11 @@ async function runCheck(application: Application, settle: Settling<State>, until
   const { check, timeoutMs = DEFAULT_TIMEOUT_MS } = settle;
   const [machine] = membersOf(cluster);
   const program = machine && application.programOf(machine);
-  if (program === undefined) throw new Error("the settled cluster has no running member");
+  if (program === undefined) throw new Error("the settled cluster has no running node");
   let hasEnded = false;
   const run = async (): Promise<void> => {
     try {
-      await check(program.instance);
+      await check(program.context);
     } catch (cause) {
       cluster.violation ??= { property: "final state", finding: messageOf(cause), cause };
     }

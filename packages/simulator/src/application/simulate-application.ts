@@ -55,7 +55,7 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
     }),
   );
   const code = { builds, stateMachine: () => emptyState(options) };
-  // Throw here for an invalid state or limit. Later, the error would look like a failed member.
+  // Throw here for an invalid state or limit. Later, the error would look like a failed node.
   for (const state of options.releases) emptyState(options, state);
   const cluster = new Cluster(expandOptions(ofRun, random), code, random);
   const application = new Application(options, { cluster, faults: own, random: random.fork() });

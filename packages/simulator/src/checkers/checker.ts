@@ -12,7 +12,7 @@ import type {
   NodeId,
 } from "@quorate/contracts";
 import type { Consistency, NodeStatus } from "@quorate/raft";
-import type { MemberSettings } from "../options/member-settings.ts";
+import type { NodeSettings } from "../options/node-settings.ts";
 import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
 import type { Retryable } from "../workload/operation.ts";
 
@@ -40,7 +40,7 @@ export type ObservedNode = {
   /** The id of the store, which changes with an empty disk. Undefined before the first start. */
   readonly incarnation: string | undefined;
   /** The settings of the latest process; undefined before the first start. */
-  readonly settings: MemberSettings | undefined;
+  readonly settings: NodeSettings | undefined;
 };
 
 /** A committed entry, and the lowest term in which a node reported it as committed. */

@@ -13,7 +13,7 @@ import type { SimulatedNode } from "../builds/build.ts";
 import type { Rollout } from "../builds/rollout.ts";
 import type { ObservedNode } from "../checkers/checker.ts";
 import type { Inspector, Report } from "../checkers/inspector.ts";
-import { type MemberSettings, settingsOfNextStart } from "../options/member-settings.ts";
+import { type NodeSettings, settingsOfNextStart } from "../options/node-settings.ts";
 import type { Settings } from "../options/options.ts";
 import { ProcessClock } from "../ports/clock.ts";
 import { Disk } from "../ports/disk.ts";
@@ -89,7 +89,7 @@ export class Machine implements ObservedNode {
   /** True if the operator has shut the machine down permanently. */
   isRetired = false;
   /** The settings of the latest process; undefined before the first start. */
-  settings: MemberSettings | undefined;
+  settings: NodeSettings | undefined;
   /** An additional delay of every turn of the node, in ms. */
   turnDelayMs = 0;
   readonly #cluster: MachineContext;
@@ -144,7 +144,7 @@ export class Machine implements ObservedNode {
     return this.isRetired || this.disk.isCorrupted;
   }
 
-  /** True if its disk is corrupted, outdated, or belongs to another member or cluster. */
+  /** True if its disk is corrupted, outdated, or belongs to another node or cluster. */
   get needsEmptyDisk(): boolean {
     const { isCorrupted, isOutdated } = this.disk;
     return isCorrupted || isOutdated || hasClonedStore(this) || this.#cluster.lives.isForeign(this);
@@ -380,7 +380,7 @@ export class Machine implements ObservedNode {
           // An older copy or a reverted process breaks promises that the node made later. Peers
           // must ignore its messages, so the checkers treat them as never sent.
           if (isOlderCopy || boot.isReverted) return;
-          // Calls between members have no term and promise nothing.
+          // Calls between nodes have no term and promise nothing.
           if (message.type !== "callRequest" && message.type !== "callResponse") {
             inspector.notify("onSend", this, message);
           }
@@ -424,7 +424,7 @@ export class Machine implements ObservedNode {
       report("identity", `${this.id} started under the name of another cluster`);
     }
     if (hasClonedStore(this)) {
-      report("identity", `${this.id} started on the store of another member`);
+      report("identity", `${this.id} started on the store of another node`);
     }
     if (this.disk.isCorrupted) report("no corrupted log", `${this.id} started on a corrupted disk`);
   }

@@ -30,7 +30,7 @@ export function classifyFailedStart(
   return undefined;
 }
 
-/** Returns true if the node's disk has the store of another member. */
+/** Returns true if the node's disk has the store of another node. */
 export function hasClonedStore({ id, durable }: ObservedNode): boolean {
   return (durable.identity?.nodeId ?? id) !== id;
 }

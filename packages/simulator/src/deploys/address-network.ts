@@ -2,7 +2,7 @@
 // the intended receiver still listens at the address that the sender has for it.
 
 import {
-  type FoundServer,
+  type FoundNode,
   type Message,
   type PeerDirectory,
   QuorateError,
@@ -106,7 +106,7 @@ export class AddressNetwork {
     });
   }
 
-  #identify(asker: Host, address: string): Promise<FoundServer> {
+  #identify(asker: Host, address: string): Promise<FoundNode> {
     const found = this.#random.chance(this.loss) ? undefined : this.#reach(asker, address);
     const isRejected = !this.isCut(asker.address, address) && this.#random.chance(0.5);
     const delayMs = found !== undefined || isRejected ? 2 * this.#delayMs() : CONNECT_TIMEOUT_MS;

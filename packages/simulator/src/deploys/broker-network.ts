@@ -4,7 +4,7 @@
 // A split broker reports no error. Each half finds only its own nodes.
 
 import {
-  type FoundServer,
+  type FoundNode,
   type Message,
   type PeerDirectory,
   QuorateError,
@@ -109,7 +109,7 @@ export class BrokerNetwork {
     return later(caller.process, COLLECT_MS, () => responding.map(({ announced }) => announced));
   }
 
-  #identify(caller: Client, address: string): Promise<FoundServer> {
+  #identify(caller: Client, address: string): Promise<FoundNode> {
     const reached = this.#random.chance(this.loss) ? [caller] : this.#reachedBy(caller);
     const found = reached.find(({ announced }) => announced === address);
     return later(caller.process, found === undefined ? PROBE_MS : 2 * this.#delayMs(), () => {

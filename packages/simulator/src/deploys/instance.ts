@@ -171,7 +171,7 @@ export class Instance {
       onEvent: (event: NodeEvent) => this.#onEvent(event),
       host: { timeLimit: <T>(run: () => T) => run() },
     };
-    // The log is compacted often, so that new members need a snapshot.
+    // The log is compacted often, so that new nodes need a snapshot.
     const tuning = { everyEntries: 100, retainEntries: 20 };
     if (disk === undefined) return startNode({ ...common, ephemeral: true, snapshots: tuning });
     disk.open();

@@ -105,7 +105,7 @@ async function deploy(
   network.loss = 0;
   dns.omission = 0;
   await untilAllWrite(site);
-  await site.until(`${site.voters} voters, and no other members`, () => hasWantedMembers(site));
+  await site.until(`${site.voters} voters, and no other nodes`, () => hasWantedMembers(site));
 }
 
 /**

@@ -155,7 +155,7 @@ async function crashes(site: Site): Promise<void> {
   }
 }
 
-/** A volume returns after all members that it knows have been replaced. */
+/** A volume returns after all nodes that it knows have been replaced. */
 async function lateReturn(site: Site): Promise<void> {
   const crashed = await replaceCrashed(site);
   await site.untilReady();

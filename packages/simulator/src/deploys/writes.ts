@@ -59,7 +59,7 @@ export class Writes {
     const clustersBefore = this.#clusters.length;
     return ({ clusterId, value }) => {
       this.#count(value);
-      // A new member can receive a result before its first entry, and has no cluster id until then.
+      // A new node can receive a result before its first entry, and has no cluster id until then.
       if (clusterId === undefined) return;
       const history = this.#historyOf(clusterId);
       if (this.#clusters.indexOf(history) < clustersBefore - 1) {

@@ -95,7 +95,7 @@ export type Action =
    * store of a namesake.
    */
   | Readonly<{ fault: "foreignStore"; node: string; of: "namesake" | "earlierLife" }>
-  /** Restarts the process on a copy of the disk of the member `of`. The start must fail. */
+  /** Restarts the process on a copy of the disk of the node `of`. The start must fail. */
   | { readonly fault: "clonedStore"; readonly node: string; readonly of: string }
   /** Takes a snapshot of the machine with its memory, and reverts to it after `forMs`. */
   | { readonly fault: "revert"; readonly node: string; readonly forMs: number }
@@ -110,7 +110,7 @@ export type Action =
       forMs: number;
       remedy: "recover" | "form";
     }>
-  /** The node's data begins a new cluster of the same name, while the old members still run. */
+  /** The node's data begins a new cluster of the same name, while the old nodes still run. */
   | { readonly fault: "recover"; readonly node: string; readonly from: "log" | "snapshot" }
   /** Restarts the process with the name of another cluster. The start must fail. */
   | { readonly fault: "wrongCluster"; readonly node: string };

@@ -89,7 +89,7 @@ const kinds = {
   oldCopy: { usual: 4, max: 600 },
   /** Times a minute: a process restarts on a store of another cluster id. Limited like `bitRot`. */
   foreignStore: { usual: 3, max: 600 },
-  /** Times a minute: a process restarts on the store of another member. Limited like `bitRot`. */
+  /** Times a minute: a process restarts on the store of another node. Limited like `bitRot`. */
   clonedStore: { usual: 1, max: 600 },
   /** Times a minute: a machine is set back with its memory. Limited like `oldCopy`. */
   revert: { usual: 4, max: 600 },

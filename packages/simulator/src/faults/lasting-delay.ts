@@ -10,7 +10,7 @@ import type { LastingDelay } from "../options/lasting-delay.ts";
 /** The time in which a cluster must commit again while the delay lasts, in ms. */
 export const SLOW_ELECTION_MS = 60_000;
 
-/** Slows the members down and crashes the leader. Returns the function that ends the fault. */
+/** Slows the nodes down and crashes the leader. Returns the function that ends the fault. */
 export function beginLastingDelay(cluster: Cluster, delay: LastingDelay): () => void {
   const { machines, leader, world } = cluster;
   const voters = leader?.configuration.voters ?? [];

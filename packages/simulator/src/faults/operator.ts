@@ -20,7 +20,7 @@ export class Operator {
   readonly #cluster: Cluster;
   readonly #random: SeededRandom;
   readonly #later: Later;
-  /** The voters that are still to be added to a cluster that began with one member. */
+  /** The voters that are still to be added to a cluster that began with one node. */
   #toAdd: readonly NodeId[];
 
   constructor(cluster: Cluster, random: SeededRandom, later: Later) {
@@ -45,7 +45,7 @@ export class Operator {
     return true;
   }
 
-  /** Starts a machine on a copy of the disk of another member. */
+  /** Starts a machine on a copy of the disk of another node. */
   mountClone(machine: Machine, { of }: ActionOf<"clonedStore">): boolean {
     const original = this.#cluster.machines.find(({ id }) => id === of)?.durable;
     const owner = original?.identity?.nodeId ?? machine.id;
@@ -91,7 +91,7 @@ export class Operator {
     return true;
   }
 
-  /** Makes a machine the only member of a new cluster. The old members keep running. */
+  /** Makes a machine the only member of a new cluster. The old nodes keep running. */
   recover(machine: Machine, { from }: Pick<ActionOf<"recover">, "from">): boolean {
     const { lives, world, settings, report } = this.#cluster;
     if (!settings.mayLoseCluster || !this.#mayRecoverFrom(machine)) return false;
@@ -109,7 +109,7 @@ export class Operator {
     return true;
   }
 
-  /** Adds the other voters to a cluster that began with one member. Retries at the next call. */
+  /** Adds the other voters to a cluster that began with one node. Retries at the next call. */
   addVoters(): void {
     const { leader, lives, world } = this.#cluster;
     if (lives.current === undefined) return;

@@ -6,7 +6,7 @@ import { expandFaults, faultKinds, isRate } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { checkOption, invalidOption } from "./invalid-option.ts";
 import { drawLastingDelay, lastingDelaySchema } from "./lasting-delay.ts";
-import { drawTuning } from "./member-settings.ts";
+import { drawTuning } from "./node-settings.ts";
 import type { AnyOptions, Bootstrap, Settings } from "./options.ts";
 
 /** The smaller of the two message sizes. A snapshot chunk fills half of a message. */

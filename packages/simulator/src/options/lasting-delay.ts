@@ -9,9 +9,9 @@ export type LastingDelay = {
   readonly of: "disk" | "link" | "loop";
   /** In milliseconds, up to 10 000. */
   readonly delayMs: number;
-  /** The slow members: all of them, or one follower. */
+  /** The slow nodes: all of them, or one follower. */
   readonly members: "all" | "one";
-  /** The leader stays down if the others are a majority. After `all`, every member restarts. */
+  /** The leader stays down if the others are a majority. After `all`, every node restarts. */
   readonly crash: "leader" | "all";
 };
 

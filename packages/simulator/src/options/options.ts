@@ -47,7 +47,7 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    */
   readonly raft?: RaftTuning;
   /**
-   * Replaces `raft` by random timeouts, protections and limits for each member, which also change
+   * Replaces `raft` by random timeouts, protections and limits for each node, which also change
    * at restarts. Default: false if `raft` is given or `faults` is not `swarm`, else the seed
    * chooses.
    */

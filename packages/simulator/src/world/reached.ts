@@ -107,7 +107,7 @@ export const nothingReached = {
   settingsChanged: 0,
   /** The leader crashed while disks, links or event loops stayed slow. */
   lastingDelays: 0,
-  /** The leader stayed down until the other members had served their clients. */
+  /** The leader stayed down until the other nodes had served their clients. */
   leaderOutages: 0,
   /** The same for a follower. */
   followerOutages: 0,
@@ -119,17 +119,17 @@ export const nothingReached = {
   foreignStoresRejected: 0,
   /** A node was started on a store of an earlier life of the cluster. */
   storesOfEarlierLives: 0,
-  /** A node refused to start on the store of another member. */
+  /** A node refused to start on the store of another node. */
   clonesRejected: 0,
   /** A machine was reverted to a snapshot with its memory. */
   machinesReverted: 0,
-  /** All servers of a list lost their disks, and the other members still had a quorum. */
+  /** All servers of a list lost their disks, and the other nodes still had a quorum. */
   initialVotersOutlived: 0,
   /** All servers of a list lost their disks, and the cluster needed them. */
   clustersLost: 0,
   /** Empty nodes replaced a lost cluster, by themselves or on the operator's command. */
   clustersBootstrappedAgain: 0,
-  /** A new cluster began with the log or the snapshot of one member. */
+  /** A new cluster began with the log or the snapshot of one node. */
   clustersRestored: 0,
   /** A client met another cluster id, and ended its session. */
   callersOutlived: 0,

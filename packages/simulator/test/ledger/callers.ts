@@ -11,11 +11,11 @@ import {
   encodeRequest,
   markRetry,
 } from "@quorate/state/internal";
-import type { InstanceOf } from "../../src/index.ts";
+import type { NodeContextOf } from "../../src/index.ts";
 import type { Records, WriteRecord } from "./records.ts";
 import type { JournalEntry, releases } from "./releases.ts";
 
-export type Member = InstanceOf<typeof releases>;
+export type Member = NodeContextOf<typeof releases>;
 type Result = { readonly entry: JournalEntry };
 
 /** A request of the outside client. It has a sequence number or a key, so it may be retried. */

@@ -134,7 +134,7 @@ const mistakes: readonly Mutant[] = [
     name: "reports no effect for the calls that its close interrupts",
     edits: [
       inLayer(
-        "callers/member-calls.ts",
+        "callers/own-calls.ts",
         "call.reject(errorOfClose(call.withdraw()));",
         '{ call.attempts.reset(); call.reject(errorOfClose("none")); }',
       ),

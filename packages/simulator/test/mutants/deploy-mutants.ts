@@ -27,7 +27,7 @@ const mistakes: readonly Mutant[] = [
       inRaft(
         "members/identity/identity.ts",
         'if (deployment.isAlone) return "granted";',
-        'if (deployment.isAlone || deployment.instances?.usesBroker) return "granted";',
+        'if (deployment.isAlone || deployment.discovered?.usesBroker) return "granted";',
       ),
     ],
     deploys: { steps: ["splitBroker"], voters: 3, ephemeral: false, broker: true },
@@ -38,7 +38,7 @@ const mistakes: readonly Mutant[] = [
       inRaft(
         "members/bootstrap/initial-voters.ts",
         "return isDns &&",
-        "return isDns && !instances.usesBroker &&",
+        "return isDns && !discovered.usesBroker &&",
       ),
     ],
     deploys: { steps: [], voters: 1, broker: true },

@@ -1,4 +1,4 @@
-// Decides where statements run: reads on this member's file, and writes on the leader. It works
+// Decides where statements run: reads on this node's file, and writes on the leader. It works
 // with the exact values of SQLite. `Database` and the libsql client are thin layers on top of it.
 
 import { AsyncLocalStorage } from "node:async_hooks";
@@ -27,7 +27,7 @@ type Parts = {
   readonly runId: string;
 };
 
-/** Statements with these first words skip the attempt on this member's file. */
+/** Statements with these first words skip the attempt on this node's file. */
 const writingKeywords = new Set(
   "insert replace update delete create drop alter vacuum analyze reindex savepoint".split(" "),
 );
@@ -74,14 +74,14 @@ export class Driver {
     return this.#spans.around(statements, () => this.#read(statements, options));
   }
 
-  /** Reads this member's committed state, which includes its own writes. */
+  /** Reads this node's committed state, which includes its own writes. */
   readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
     return this.#spans.around(statements, () =>
       this.gate.pass(options, (remaining) => this.#readStale(statements, remaining)),
     );
   }
 
-  /** Resolves when this member has every write that was acknowledged before the call. */
+  /** Resolves when this node has every write that was acknowledged before the call. */
   catchUp(options: CallOptions = {}): Promise<void> {
     return this.gate.pass(options, (remaining) => this.#catchUp(remaining));
   }
@@ -116,7 +116,7 @@ export class Driver {
     return open;
   }
 
-  /** Returns a read-only transaction on this member's file. */
+  /** Returns a read-only transaction on this node's file. */
   beginRead(): ReadTransaction {
     return new ReadTransaction(this.#spans.begin(), async () => {
       await this.catchUp();
@@ -133,7 +133,7 @@ export class Driver {
   newLockSession(): LockSession {
     this.#checkOutsideOfCallback();
     this.#sessions += 1;
-    const owner = { member: this.link.node.id, runId: this.#runId };
+    const owner = { nodeId: this.link.node.id, runId: this.#runId };
     return new LockSession(this.link, ticketId(owner, this.#sessions));
   }
 

@@ -27,7 +27,7 @@ export class LeaderLink {
   readonly node: DatabaseNode;
   /** The most bytes of a payload or of a result in one message. */
   readonly chunkBytes: number;
-  /** The index of this member's latest write, while this member has not applied it. */
+  /** The index of this node's latest write, while this node has not applied it. */
   unappliedIndex: number | undefined;
   readonly #timeoutMs: number;
   readonly #statementHangMs: number;
@@ -73,7 +73,7 @@ export class LeaderLink {
     return unwrap(result);
   }
 
-  /** Resolves when this member has applied the log up to `minIndex`. */
+  /** Resolves when this node has applied the log up to `minIndex`. */
   untilApplied(minIndex: number, options: CallOptions): Promise<void> {
     return this.node.catchUp({ consistency: "stale", minIndex, ...this.boundsOf(options) });
   }
@@ -85,14 +85,14 @@ export class LeaderLink {
   }
 
   /**
-   * True if this member has run the request as its leader, and so has applied it. Leading is not
-   * enough: the result of the previous leader can arrive after this member's election.
+   * True if this node has run the request as its leader, and so has applied it. Leading is not
+   * enough: the result of the previous leader can arrive after this node's election.
    */
   #hasConfirmed({ term, replayed }: CallResult): boolean {
     return term === this.node.machine.layer.leadingTerm && !replayed;
   }
 
-  /** Waits until stale reads of this member include the write. */
+  /** Waits until stale reads of this node include the write. */
   async #awaitOwnWrite(minIndex: number, bounds: CallOptions): Promise<void> {
     try {
       await this.untilApplied(minIndex, bounds);

@@ -107,7 +107,7 @@ export class LockSession {
 
 /** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
 function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
-  // Callers retry a lost transaction. That is useless after their abort, or on a stopped member.
+  // Callers retry a lost transaction. That is useless after their abort, or on a stopped node.
   // It is harmful if a statement has cost a leader.
   const isPoison = codeOf(cause) === "QUORATE_POISON_COMMAND";
   const isFinal = ending.aborted || isPoison || codeOf(cause) === "QUORATE_ABORTED";

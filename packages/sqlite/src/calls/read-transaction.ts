@@ -1,4 +1,4 @@
-// A read-only transaction. It runs on this member's file and takes no lock, so writes continue.
+// A read-only transaction. It runs on this node's file and takes no lock, so writes continue.
 // All its statements see one version, with every write that ended before its first statement.
 
 import type { ReadView } from "../engine/read-views.ts";

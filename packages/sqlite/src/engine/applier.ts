@@ -1,4 +1,4 @@
-// Applies committed changes on a member that has not run them. Most changes are applied at once. A
+// Applies committed changes on a node that has not run them. Most changes are applied at once. A
 // change waits for a slow checkpoint, for a page from a peer, and for space on the disk.
 
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
@@ -116,6 +116,6 @@ export class Applier {
 }
 
 export function diskFull(directory: string): QuorateError {
-  const message = `the disk of ${directory} is full, so this member cannot apply further writes`;
+  const message = `the disk of ${directory} is full, so this node cannot apply further writes`;
   return new QuorateError({ code: "QUORATE_STORAGE_FULL", message });
 }

@@ -6,7 +6,7 @@ import { type Completion, encodeCompletion, rejectedWith } from "@quorate/state/
 
 type Fields = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
 
-/** SQLite quotes values of any size in its errors. The log and every member's memory get them. */
+/** SQLite quotes values of any size in its errors. The log and every node's memory get them. */
 const MAX_MESSAGE_LENGTH = 4096;
 
 export function ok(value: Data | undefined): Uint8Array {

@@ -2,7 +2,7 @@
 // pages take the same way through the log as the pages that SQL writes.
 //
 // Page 1 comes last, with the request `create`. Until then, SQLite sees an empty database, so a
-// member can start in the middle of an import.
+// node can start in the middle of an import.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";

@@ -1,4 +1,4 @@
-// One generation of a member's database files, with everything that has them open.
+// One generation of a node's database files, with everything that has them open.
 
 import type { QuorateError } from "@quorate/contracts";
 import type { FilesName } from "../pages/file-names.ts";
@@ -15,7 +15,7 @@ export type ReplicaSettings = RunnerSettings & {
   readonly limits: PageLimits;
   /** Called for the first corrupted page, or without a page if all pages need a check. */
   readonly onCorruption: (pageNumber?: number) => void;
-  /** Called if another program has removed or replaced a file. It must stop the member. */
+  /** Called if another program has removed or replaced a file. It must stop the node. */
   readonly onFileLost: (error: QuorateError) => void;
 };
 

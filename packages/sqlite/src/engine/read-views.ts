@@ -1,4 +1,4 @@
-// The views of a member's read-only transactions. Each view is a connection with an open read
+// The views of a node's read-only transactions. Each view is a connection with an open read
 // transaction of SQLite, so it keeps seeing the version that was committed when it opened.
 //
 // A view depends on the database file and on the numbers of its frames in the WAL. So the engine

@@ -1,4 +1,4 @@
-// Runs reading SQL on any member. It sees the committed version, and never a pending write.
+// Runs reading SQL on any node. It sees the committed version, and never a pending write.
 
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { Versions } from "../replication/versions.ts";

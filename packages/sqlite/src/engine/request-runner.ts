@@ -16,7 +16,7 @@ export type RunnerSettings = Hooks & {
   readonly admit: Admit;
   readonly random: Random;
   readonly clock: Clock;
-  /** Limits the results of a `write`, which the log carries and every member keeps in memory. */
+  /** Limits the results of a `write`, which the log carries and every node keeps in memory. */
   readonly maxResultBytes: number;
   /** Receives the code of each failed request. SQLite may have met a corrupted page. */
   readonly onSqlError: (code: string) => void;

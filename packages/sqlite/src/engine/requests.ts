@@ -1,4 +1,4 @@
-// The requests that members send to the engine on the leader, and their bytes.
+// The requests that nodes send to the engine on the leader, and their bytes.
 //
 //   request   type · [id · token · step, if the caller has or wants the write lock] · payload
 //
@@ -82,16 +82,16 @@ export const OVERHEAD_BYTES = 512;
 
 const writer = new Encoder();
 
-/** A process. Its `runId` is random, so that the tickets of a restarted member never repeat. */
-type TicketOwner = { readonly member: string; readonly runId: string };
+/** A process. Its `runId` is random, so that the tickets of a restarted node never repeat. */
+type TicketOwner = { readonly nodeId: string; readonly runId: string };
 
-export function ticketId({ member, runId }: TicketOwner, counter: number): string {
-  return `${member} ${runId}-${counter}`;
+export function ticketId({ nodeId, runId }: TicketOwner, counter: number): string {
+  return `${nodeId} ${runId}-${counter}`;
 }
 
 export function ownerOfTicket(id: string): TicketOwner {
   const space = id.lastIndexOf(" ");
-  return { member: id.slice(0, space), runId: id.slice(space + 1, id.lastIndexOf("-")) };
+  return { nodeId: id.slice(0, space), runId: id.slice(space + 1, id.lastIndexOf("-")) };
 }
 
 export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array {

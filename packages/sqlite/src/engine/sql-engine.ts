@@ -87,7 +87,7 @@ export class SqlEngine implements Engine {
    * Call it when the node has started. Opens the files, unless the log or a snapshot has done so.
    *
    * That step needs space on the disk. If it were left to the first use, even a background check
-   * could stop the member, on a disk that has filled since the start.
+   * could stop the node, on a disk that has filled since the start.
    */
   start(): void {
     if (!this.#isClosed) this.#replica ??= this.#openFiles(emptySummary());
@@ -130,7 +130,7 @@ export class SqlEngine implements Engine {
 
   /**
    * True while the cluster has only tables. Snapshots then omit the database. Otherwise the release
-   * that adds `openDatabase` could not be rolled back, and would stop the members that lack it.
+   * that adds `openDatabase` could not be rolled back, and would stop the nodes that lack it.
    */
   get isUnused(): boolean {
     return this.generation === 0 && this.#open.pages.isUnused;
@@ -176,7 +176,7 @@ export class SqlEngine implements Engine {
     return !isLockFree && runner.lock.isNeededBy(decodeRequest(request).ticket);
   }
 
-  /** Lets no further write run, because the member is about to stop. */
+  /** Lets no further write run, because the node is about to stop. */
   blockWrites(): void {
     this.#areWritesBlocked = true;
   }
@@ -255,7 +255,7 @@ export class SqlEngine implements Engine {
     replica.isTainted = false;
   }
 
-  // Every member
+  // Every node
 
   apply(effects: Uint8Array): Promise<void> | undefined {
     return this.#applier.apply(effects);
@@ -319,7 +319,7 @@ export class SqlEngine implements Engine {
     }
     // The cluster had only tables when this snapshot was taken.
     if (!hasSummary) await this.#switchFiles(emptySummary());
-    // Old copies of both files would match each other, but this member's hashes would be wrong. As
+    // Old copies of both files would match each other, but this node's hashes would be wrong. As
     // a leader, it would then stop every follower.
     this.corruption.verifyChecksums();
     const { outsideWrites } = this.corruption;

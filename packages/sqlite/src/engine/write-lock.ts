@@ -24,7 +24,7 @@ export type Holder = {
   /** The `elapsedMs` at which the holder loses the lock. */
   deadlineMs: number;
   idleLimitMs: number;
-  /** The time of the member's clock at which the last provisional request has ended. */
+  /** The time of the node's clock at which the last provisional request has ended. */
   idleSinceMs?: number;
   /** The last provisional request. A duplicate gets this completion. */
   last?: { readonly step: number; readonly completion: Uint8Array };

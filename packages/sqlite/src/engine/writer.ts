@@ -178,7 +178,7 @@ export class Writer {
       return;
     }
     throw rejected(
-      `the temporary object ${String(name)} would outlive its transaction, on only one member`,
+      `the temporary object ${String(name)} would outlive its transaction, on only one node`,
       "create, use and drop it in one batch or transaction",
     );
   }

@@ -14,18 +14,18 @@ const IDLE_LIMIT_MS = 10_000;
 const MAX_STREAMS_PER_CLIENT = 128;
 
 export class Batons {
-  readonly #memberId: string;
+  readonly #nodeId: string;
   /** Oldest first. */
   readonly #waiting = new Map<string, Waiting>();
 
-  constructor(memberId: string) {
-    this.#memberId = memberId;
+  constructor(nodeId: string) {
+    this.#nodeId = nodeId;
   }
 
   /** Returns the baton with which the stream can be continued once. */
   keep(stream: Stream, owner: Owner, nowMs: number): string {
     this.#makeRoom(owner.client);
-    const baton = `${randomBytes(32).toString("base64url")}@${this.#memberId}`;
+    const baton = `${randomBytes(32).toString("base64url")}@${this.#nodeId}`;
     this.#waiting.set(baton, { stream, owner, expiresMs: nowMs + IDLE_LIMIT_MS });
     return baton;
   }
@@ -33,7 +33,7 @@ export class Batons {
   /** Throws `BATON_INVALID` or `STREAM_EXPIRED`, the codes on which clients of Hrana act. */
   take(baton: string, owner: Owner): Stream {
     const issuer = /^[\w-]{43}@(.{1,256})$/.exec(baton)?.[1];
-    if (issuer !== this.#memberId) throw this.#foreignBaton(issuer);
+    if (issuer !== this.#nodeId) throw this.#foreignBaton(issuer);
     const waiting = this.#waiting.get(baton);
     if (waiting === undefined || !isSame(waiting.owner, owner)) throw streamExpired();
     this.#waiting.delete(baton);
@@ -66,15 +66,15 @@ export class Batons {
       const hint = "send the baton of the previous response, or null for a new stream";
       return new QuorateError({
         code,
-        message: "no member has issued this baton",
+        message: "no node has issued this baton",
         hint,
         outcome: "none",
       });
     }
     return new QuorateError({
       code,
-      message: `the stream is at the member ${issuer}, but the request reached ${this.#memberId}`,
-      hint: "send all requests of a transaction to one member: make the load balancer sticky",
+      message: `the stream is at the node ${issuer}, but the request reached ${this.#nodeId}`,
+      hint: "send all requests of a transaction to one node: make the load balancer sticky",
       outcome: "none",
     });
   }

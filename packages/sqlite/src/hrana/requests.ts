@@ -1,5 +1,5 @@
 // The requests of Hrana, the protocol of libsql, in JSON. See HRANA_3_SPEC.md in the repository of
-// libsql. Clients send null for an absent member, and the protocol ignores unknown members.
+// libsql. Clients send null for an absent field, and the protocol ignores unknown fields.
 
 import { messageOf, type QuorateError } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";

@@ -1,7 +1,7 @@
 // Runs an operator's SQL from the cluster page. Start reading here.
 //
 // `node:sqlite` cannot interrupt a statement, not even in a worker thread. An endless query would
-// stop the member, so each query runs in a process of its own, which can be killed.
+// stop the node, so each query runs in a process of its own, which can be killed.
 //
 //   protocol.ts       the task of that process, and its report
 //   main.ts           the process
@@ -34,7 +34,7 @@ export class Inspector {
 
   /** Rejects with `QUORATE_BUSY`, `QUORATE_SQL_REJECTED` or an error of SQLite. */
   async inspect(sql: string, signal: AbortSignal): Promise<Inspection> {
-    if (this.#isRunning) throw busy("another query of the cluster page is running on this member");
+    if (this.#isRunning) throw busy("another query of the cluster page is running on this node");
     this.#isRunning = true;
     try {
       for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
@@ -49,7 +49,7 @@ export class Inspector {
   }
 
   async #attempt(sql: string, signal: AbortSignal): Promise<Report> {
-    if (this.#engine.isSuspended) throw busy("this member repairs corrupted pages of its database");
+    if (this.#engine.isSuspended) throw busy("this node repairs corrupted pages of its database");
     const { versions, checkpoints } = this.#engine.pages;
     const { files, committed } = versions;
     if (committed.pages.size > MAX_COPIED_PAGES) throw busy("too many pages await a checkpoint");
@@ -108,7 +108,7 @@ function processFailed(cause: Error | null): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
     message: `the process of the query has ended without a result: ${cause?.message}`,
-    hint: "check that this member has free memory and may start processes, and retry the query",
+    hint: "check that this node has free memory and may start processes, and retry the query",
     cause,
   });
 }

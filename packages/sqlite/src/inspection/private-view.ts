@@ -1,6 +1,6 @@
-// Opens the committed version of a running member's database in another process.
+// Opens the committed version of a running node's database in another process.
 //
-// That process must not share the member's WAL. The member rewrites the index of that WAL without
+// That process must not share the node's WAL. The node rewrites the index of that WAL without
 // locks, and the WAL also has writes that are not committed. So the process shares only the
 // database file, and copies the committed pages to a WAL of its own.
 

@@ -1,4 +1,4 @@
-// The messages between a member and the process of one query. The task is JSON on the standard
+// The messages between a node and the process of one query. The task is JSON on the standard
 // input, and the report is one line of JSON on the standard output.
 
 import type { ErrorFields, Inspection } from "@quorate/contracts";
@@ -11,11 +11,11 @@ export const LINK_NAME = "scratch-inspection";
 export type Task = {
   readonly sql: string;
   readonly name: FilesName;
-  /** The WAL of the member. */
+  /** The WAL of the node. */
   readonly walPath: string;
   /** The size of the committed database. */
   readonly pageCount: number;
-  /** The committed pages that are in the WAL of the member. */
+  /** The committed pages that are in the WAL of the node. */
   readonly pages: readonly FrameVersion[];
 };
 

@@ -1,5 +1,5 @@
 // The thread that kills the process of a query when it exceeds a limit. The main thread cannot do
-// that while SQLite runs, and the member cannot do it after a crash.
+// that while SQLite runs, and the node cannot do it after a crash.
 
 import { writeSync } from "node:fs";
 import { parentPort } from "node:worker_threads";
@@ -34,7 +34,7 @@ function stop(limit: string): void {
   try {
     writeSync(STANDARD_OUTPUT, `${JSON.stringify(report)}\n`);
   } finally {
-    // The write fails if the member has ended.
+    // The write fails if the node has ended.
     process.kill(process.pid, "SIGKILL");
   }
 }

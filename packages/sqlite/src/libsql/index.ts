@@ -31,7 +31,7 @@ const optionsSchema = schema.exactObject<LibsqlOptions>({
 });
 
 /**
- * Returns a client with the interface of `@libsql/client`. It works on every member, with the
+ * Returns a client with the interface of `@libsql/client`. It works on every node, with the
  * guarantees of the database. Closing it does not close the database.
  *
  * @example

@@ -50,7 +50,7 @@ export type Client = {
   transaction(mode?: TransactionMode): Promise<Transaction>;
   /** Runs a script until a statement fails. A transaction that it leaves open is rolled back. */
   executeMultiple(sql: string): Promise<void>;
-  /** Resolves when this member has every write that ended before the call. */
+  /** Resolves when this node has every write that ended before the call. */
   sync(): Promise<undefined>;
   /** Rolls back the open transactions of this client. The database stays open. */
   close(): void;

@@ -1,7 +1,7 @@
 // The names of the files that the engine and the store share.
 //
-// A member that receives the database from its leader gets a new generation of these files. The
-// generation is the log index of that snapshot, and 0 for the files of a new member.
+// A node that receives the database from its leader gets a new generation of these files. The
+// generation is the log index of that snapshot, and 0 for the files of a new node.
 
 import { join } from "node:path";
 

@@ -5,7 +5,7 @@
 //   record     page number (4) · checksum (4) · page
 //
 // The engine writes the kind `changes` to its own store. The store returns the kind `whole`, which
-// is also what a member receives from its leader.
+// is also what a node receives from its leader.
 
 import { QuorateError } from "@quorate/contracts";
 import { PAGE_BYTES } from "./page.ts";

@@ -18,7 +18,7 @@ export function checksumOf(page: Uint8Array): number {
 }
 
 /**
- * Returns the only page of a new database in WAL mode. Every member begins with these bytes,
+ * Returns the only page of a new database in WAL mode. Every node begins with these bytes,
  * whichever version of SQLite it has. See "Database File Format", sections 1.3 and 1.6.
  */
 export function emptyDatabase(): Uint8Array {

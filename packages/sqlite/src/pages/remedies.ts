@@ -11,8 +11,8 @@ export function exportStep(file: string = ANY_FILE): string {
 
 export function rebuildOrExport(file?: string): string {
   return (
-    "check the disk. If other members have an intact database, move the data directory aside, " +
-    "and start with an empty data directory: this member copies the database. " +
+    "check the disk. If other nodes have an intact database, move the data directory aside, " +
+    "and start with an empty data directory: this node copies the database. " +
     `Otherwise ${exportStep(file)}`
   );
 }

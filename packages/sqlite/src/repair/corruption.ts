@@ -1,7 +1,7 @@
-// The corrupted pages of one member's committed version: finds, lists and overwrites them.
+// The corrupted pages of one node's committed version: finds, lists and overwrites them.
 //
 // The expected checksum of a page stays right while its bytes are wrong, because a follower stores
-// the leader's checksum with each change. So the member can always tell when a page is whole again.
+// the leader's checksum with each change. So the node can always tell when a page is whole again.
 
 import { type Clock, codeOf } from "@quorate/contracts";
 import { checksumsPath } from "../pages/file-names.ts";
@@ -97,7 +97,7 @@ export class Corruption {
   }
 
   /**
-   * True if a change must wait for the response of a peer. Otherwise this member could pass the
+   * True if a change must wait for the response of a peer. Otherwise this node could pass the
    * version in that response, and a page that changes all the time would never be repaired.
    */
   delays({ position, pages }: Part): boolean {

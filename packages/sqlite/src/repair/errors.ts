@@ -9,8 +9,8 @@ export type CorruptedPage = { readonly pageNumber: number; readonly path: string
 export function corruptionFound(page: CorruptedPage): Condition {
   return {
     code: "QUORATE_PAGE_CORRUPT",
-    detail: `${describe(page)}, so this member runs no SQL until the page is repaired`,
-    hint: "check the disk of this member. If there are other members, it fetches the page by itself",
+    detail: `${describe(page)}, so this node runs no SQL until the page is repaired`,
+    hint: "check the disk of this node. If there are other nodes, it fetches the page by itself",
   };
 }
 
@@ -18,7 +18,7 @@ export function corruptionRepaired(count: number, directory: string): Condition 
   return {
     code: "QUORATE_PAGE_REPAIRED",
     detail: `the database in ${directory} is in use again. Repaired pages: ${count}`,
-    hint: "check the disk of this member, and replace it if the corruption returns",
+    hint: "check the disk of this node, and replace it if the corruption returns",
   };
 }
 
@@ -26,11 +26,11 @@ export function corruptedAlone(page: CorruptedPage, salvaged: string): QuorateEr
   const restore = exportStep(salvaged);
   // A start deletes the WAL, and applies the log again.
   const remedy = page.path.endsWith("-wal") ? `start again. If that fails, ${restore}` : restore;
-  return corrupt(`${describe(page)}, and this member runs alone`, `check the disk, and ${remedy}`);
+  return corrupt(`${describe(page)}, and this node runs alone`, `check the disk, and ${remedy}`);
 }
 
 export function noCopy(page: CorruptedPage, waitedMs: number, salvaged: string): QuorateError {
-  const message = `${describe(page)}, and no other member has supplied a copy in ${waitedMs} ms`;
+  const message = `${describe(page)}, and no other node has supplied a copy in ${waitedMs} ms`;
   return corrupt(message, rebuildOrExport(salvaged));
 }
 
@@ -44,8 +44,8 @@ export function notRepairedYet(directory: string, timeoutMs: number): QuorateErr
     code: "QUORATE_STATE_CORRUPT",
     message: `the database in ${directory} is corrupted, and was not repaired in ${timeoutMs} ms`,
     hint:
-      "use another member, or try again. The repair needs a connection to the other members. " +
-      `If all members have the corruption, ${exportStep()}`,
+      "use another node, or try again. The repair needs a connection to the other nodes. " +
+      `If all nodes have the corruption, ${exportStep()}`,
     retryable: true,
   });
 }

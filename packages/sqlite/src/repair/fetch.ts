@@ -38,7 +38,7 @@ export async function fetchPages(parts: Parts, pageNumbers: readonly number[]): 
   return isObstructed ? "obstructed" : "fruitless";
 }
 
-/** Returns the other members. The leader is first, because no member has a later version. */
+/** Returns the other nodes. The leader is first, because no node has a later version. */
 export function peersOf(node: DatabaseNode): string[] {
   const { configuration, leaderId } = node.raft.currentStatus();
   const others = [...configuration.voters, ...configuration.learners].filter(
@@ -47,7 +47,7 @@ export function peersOf(node: DatabaseNode): string[] {
   return others.toSorted((one, other) => Number(other === leaderId) - Number(one === leaderId));
 }
 
-/** `behind`: this member has written copies, but may not have reached their version yet. */
+/** `behind`: this node has written copies, but may not have reached their version yet. */
 async function fetchFrom(
   { node, engine }: Parts,
   peer: string,
@@ -63,7 +63,7 @@ async function fetchFrom(
   if (copies === undefined || blocked?.length !== 0) return "obstructed";
   if (!copies.some(({ pageNumber }) => corruption.pages.has(pageNumber))) return "done";
   try {
-    // Each copy was committed before this call. So afterwards, this member has passed its version.
+    // Each copy was committed before this call. So afterwards, this node has passed its version.
     await node.catchUp({ timeoutMs: CATCH_UP_MS });
     return "done";
   } catch {

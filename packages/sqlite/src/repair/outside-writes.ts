@@ -43,7 +43,7 @@ export class OutsideWrites {
     return isNoticed;
   }
 
-  /** Attributes all writes to this member, until `endOwnWrite`. */
+  /** Attributes all writes to this node, until `endOwnWrite`. */
   beginOwnWrite(): void {
     this.#compare();
     this.#ownWriters += 1;

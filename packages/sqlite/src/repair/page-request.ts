@@ -1,4 +1,4 @@
-// The request with which a member asks a peer for intact copies of pages.
+// The request with which a node asks a peer for intact copies of pages.
 //
 //   request    type · page numbers (4 bytes each)
 //   response   the records of page-stream.ts, for those pages that the peer has intact
@@ -42,7 +42,7 @@ export async function askForPages(
   );
 }
 
-/** Returns this member's response. A page that it finds corrupted begins its own repair. */
+/** Returns this node's response. A page that it finds corrupted begins its own repair. */
 export function servePages(corruption: Corruption, request: Uint8Array): Uint8Array {
   const numbers = Buffer.from(request.subarray(1, 1 + NUMBER_BYTES * MAX_PAGES));
   const records: Uint8Array[] = [];

@@ -1,4 +1,4 @@
-// Repairs corrupted pages with copies from other members. Start reading here.
+// Repairs corrupted pages with copies from other nodes. Start reading here.
 //
 //   corruption.ts          which pages are corrupted, and how they are overwritten
 //   scrub.ts           looks for corruption in the background
@@ -7,7 +7,7 @@
 //   fetch.ts           one round of requests to the peers
 //   page-request.ts    the bytes of such a request
 //
-// A member with a corrupted page runs no SQL, but it continues to vote and to apply its log.
+// A node with a corrupted page runs no SQL, but it continues to vote and to apply its log.
 
 import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
@@ -48,7 +48,7 @@ const SAMPLE_MS = 400;
 /** A leader transfers its leadership after this time, and tries again at the longer interval. */
 const TRANSFER_AFTER_MS = 1000;
 const TRANSFER_EVERY_MS = 5000;
-/** The member stops if all peers respond for this long without a usable copy. */
+/** The node stops if all peers respond for this long without a usable copy. */
 const GIVE_UP_MS = 60_000;
 /**
  * After a fast pass without a finding, errors of SQLite begin no pass for this long. A database can
@@ -189,7 +189,7 @@ export class Repair {
     const isAlone = peersOf(node).length === 0;
     if (!isAlone && fruitlessMs < GIVE_UP_MS) return;
     const page = { pageNumber, path: engine.corruption.pathOf(pageNumber) };
-    // A member that has just started has not applied its log yet. On a full disk, it cannot.
+    // A node that has just started has not applied its log yet. On a full disk, it cannot.
     if (isAlone) await node.catchUp({ timeoutMs: GIVE_UP_MS }).catch(() => {});
     const salvaged = salvage(engine.pages);
     throw isAlone ? corruptedAlone(page, salvaged) : noCopy(page, GIVE_UP_MS, salvaged);

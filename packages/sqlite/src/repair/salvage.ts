@@ -1,4 +1,4 @@
-// Leaves an ordinary SQLite file with all intact data, before a member stops with corruption that
+// Leaves an ordinary SQLite file with all intact data, before a node stops with corruption that
 // no peer can repair. After a crash, the latest writes are only in the log, which no other tool
 // reads.
 //
@@ -15,7 +15,7 @@ import type { Versions } from "../replication/versions.ts";
 import { checkFits } from "../space/disk.ts";
 import { OpenFile } from "../wal/open-file.ts";
 
-/** Returns the path of the most complete file, for a hint. Never changes the member's own files. */
+/** Returns the path of the most complete file, for a hint. Never changes the node's own files. */
 export function salvage({ versions, checkpoints }: ReplicatedPages): string {
   const { name } = versions.files;
   if (checkpoints.unstoredFrames === 0) return databasePath(name);

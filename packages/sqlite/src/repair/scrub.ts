@@ -69,7 +69,7 @@ export class Scrub {
   #step(): void {
     const corruption = this.#parts.corruption();
     const { pageCount } = corruption;
-    // A member that restarts often would otherwise never reach its last pages.
+    // A node that restarts often would otherwise never reach its last pages.
     this.#pageNumber ??= Math.floor(this.#parts.random() * pageCount);
     for (let count = 0; count < STEP_PAGES && this.#passedPages < pageCount; count += 1) {
       this.#pageNumber = this.#pageNumber >= pageCount ? 1 : this.#pageNumber + 1;

@@ -64,6 +64,6 @@ function checksumsCorrupted({ files }: Versions): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `the checksums of the database in ${files.name.directory} differ from the leader's`,
-    hint: "check the disk, and move this member's directory aside: it then copies the database",
+    hint: "check the disk, and move this node's directory aside: it then copies the database",
   });
 }

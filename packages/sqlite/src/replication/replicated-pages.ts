@@ -1,4 +1,4 @@
-// The pages of one member's database, with the steps of the port `Engine`. No SQL runs here.
+// The pages of one node's database, with the steps of the port `Engine`. No SQL runs here.
 //
 //   versions.ts         where each version of each page is
 //   pending-writes.ts   on the leader: which transactions form an effect batch

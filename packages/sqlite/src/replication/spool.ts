@@ -1,5 +1,5 @@
 // The committed parts of a large transaction whose last part has not arrived. They wait in a
-// temporary file, so that the memory of a member does not grow with the size of a transaction.
+// temporary file, so that the memory of a node does not grow with the size of a transaction.
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";

@@ -6,7 +6,7 @@ import { checksumOf, emptyDatabase } from "../pages/page.ts";
 import { PageHash } from "../pages/page-hash.ts";
 
 export type Catalog = {
-  /** False until a member has created or imported the database. No SQL runs before that. */
+  /** False until a node has created or imported the database. No SQL runs before that. */
   readonly isCreated: boolean;
   /** Present if the database began with the file of the option `from`. */
   readonly isImported?: true;

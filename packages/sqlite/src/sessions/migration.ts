@@ -1,7 +1,7 @@
-// Runs the statements of a tool's migration, and makes Drizzle's migrator safe on several members.
+// Runs the statements of a tool's migration, and makes Drizzle's migrator safe on several nodes.
 //
 // That migrator reads its table of applied migrations outside of any transaction. It then sends all
-// missing migrations at once, each followed by the insert of its record. Members that start
+// missing migrations at once, each followed by the insert of its record. Nodes that start
 // together would send the same migrations. The later members would fail with "table already
 // exists", or would change the data a second time. So the leader checks the record again, under the
 // write lock.

@@ -2,7 +2,7 @@
 // its size is known, but no part of it is in the log yet.
 //
 // A committed transaction cannot be rejected. If its checkpoint did not fit, neither the WAL nor
-// the log could ever shrink, and members with equal disks would all stop writing together.
+// the log could ever shrink, and nodes with equal disks would all stop writing together.
 
 import { QuorateError } from "@quorate/contracts";
 import { describeShortage, type Shortage, type Space } from "./disk.ts";
@@ -52,6 +52,6 @@ function rejected(shortage: Shortage): QuorateError {
     message: describeShortage(shortage),
     hint: "change fewer rows in one transaction, or enlarge that disk. Nothing was written",
     outcome: "none",
-    details: { errcode: 13, member: shortage.place },
+    details: { errcode: 13, nodeId: shortage.place },
   });
 }

@@ -1,4 +1,4 @@
-// Tracks the free space of this member, and on the leader that of the other voters. admission.ts
+// Tracks the free space of this node, and on the leader that of the other voters. admission.ts
 // must decide at once, so the leader asks in advance.
 //
 //   request    type
@@ -27,7 +27,7 @@ const TIMEOUT_MS = 2000;
 const RESPONSE_BYTES = 16;
 
 export class ClusterSpace {
-  /** The free bytes of this member's disk at the last measurement. */
+  /** The free bytes of this node's disk at the last measurement. */
   freeBytes: number = Infinity;
   readonly #parts: Parts;
   readonly #reports = new Map<string, Space | undefined>();
@@ -58,7 +58,7 @@ export class ClusterSpace {
     if (transaction.isLarge) this.#deduct(transaction);
   }
 
-  /** Returns this member's response. */
+  /** Returns this node's response. */
   respond(): Uint8Array {
     const { freeBytes, reserveBytes } = this.#measure();
     const response = Buffer.alloc(RESPONSE_BYTES);

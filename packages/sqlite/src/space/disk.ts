@@ -41,7 +41,7 @@ export function checkFits({ work, directory, sizeBytes }: Need): void {
 }
 
 export type Shortage = Omit<Need, "directory"> & {
-  /** A directory or a member. */
+  /** A directory or a node. */
   readonly place: string;
   readonly freeBytes: number;
 };

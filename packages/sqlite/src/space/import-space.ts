@@ -18,7 +18,7 @@ export async function checkImportFits(from: string, parts: Parts): Promise<void>
   const fileBytes = sizeOf(from) + sizeOf(`${from}-wal`);
   // An interrupted import continues.
   const missingBytes = Math.max(0, fileBytes - engine.summary.pageCount * PAGE_BYTES);
-  // This member keeps a plain copy of the file until the end.
+  // This node keeps a plain copy of the file until the end.
   const ownBytes = fileBytes + missingBytes + spaceIn(directory).reserveBytes;
   checkFits({ work, directory, sizeBytes: ownBytes });
   for (const place of peersOf(node)) {

@@ -1,6 +1,6 @@
 // Decides which statements may run. SQLite calls the authorizer while it compiles a statement.
 //
-// A statement runs on one of several connections, on one of several members. So it must not change
+// A statement runs on one of several connections, on one of several nodes. So it must not change
 // the state of its connection, and must not touch files other than the database.
 
 import type { QuorateError } from "@quorate/contracts";
@@ -106,7 +106,7 @@ export class Authorizer {
     // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
     if (code !== SQLITE_ATTACH || first === "") return SQLITE_OK;
     this.#rejectionWhileRunning = rejected(
-      "VACUUM INTO is not supported, because it would write a file on whichever member leads",
+      "VACUUM INTO is not supported, because it would write a file on whichever node leads",
       "use backup",
     );
     return SQLITE_DENY;
@@ -192,7 +192,7 @@ export class Authorizer {
     if (name === "wal_checkpoint") {
       traits.rejection = rejected(
         "PRAGMA wal_checkpoint is not supported, because it would store uncommitted writes",
-        "remove the statement: each member makes its own checkpoints",
+        "remove the statement: each node makes its own checkpoints",
       );
       return SQLITE_DENY;
     }
@@ -250,7 +250,7 @@ function pragmaRejected(name: string): QuorateError {
     return rejected(message, "remove the statement: a write is durable when its call resolves");
   }
   return rejected(
-    `PRAGMA ${name} cannot be set, because it would change only one connection of one member`,
+    `PRAGMA ${name} cannot be set, because it would change only one connection of one node`,
     "set it in the option setup of openDatabase, which runs for every connection",
   );
 }

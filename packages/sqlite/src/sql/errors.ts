@@ -19,15 +19,15 @@ const constraintNames = (
 const INDEX_CANNOT_GROW = 4874;
 
 const fullHint =
-  "free space on the leader's disk, or on this member's disk if a read has failed; " +
+  "free space on the leader's disk, or on this node's disk if a read has failed; " +
   "a restart is not necessary. Sorts and VACUUM also need space in SQLITE_TMPDIR or /var/tmp";
 const corruptionHint =
-  "try again: the member that ran the statement checks its pages, and repairs corrupted ones. " +
+  "try again: the node that ran the statement checks its pages, and repairs corrupted ones. " +
   "If the error stays, run PRAGMA integrity_check";
 const hints: Readonly<Record<string, string>> = {
   SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
   SQLITE_FULL: fullHint,
-  SQLITE_IOERR: "check the disk of the member that ran the statement",
+  SQLITE_IOERR: "check the disk of the node that ran the statement",
   SQLITE_CORRUPT: corruptionHint,
   SQLITE_NOTADB: corruptionHint,
 };

@@ -4,7 +4,7 @@ import type { Traits } from "./authorizer.ts";
 import { rejected } from "./errors.ts";
 
 /**
- * - `read`: on the read-only connection of any member.
+ * - `read`: on the read-only connection of any node.
  * - `alone`: on the leader, as a transaction of its own.
  * - `transaction`: on the leader, in a batch or an open transaction.
  * - `migration`: like `transaction`, with foreign keys checked only at the end.

@@ -1,5 +1,5 @@
 // Limits the memory of the rows of one call. `all` of `node:sqlite` collects rows until the heap is
-// exhausted, which ends the process: a forgotten join condition would cost a member.
+// exhausted, which ends the process: a forgotten join condition would cost a node.
 
 import { QuorateError } from "@quorate/contracts";
 import { memoryOfProcess } from "@quorate/node/internal";

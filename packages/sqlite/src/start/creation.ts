@@ -1,8 +1,8 @@
 // Creates the database of a new cluster, once. After an import, the option `from` has no effect,
 // so it can stay in the configuration.
 //
-// If any member has that option, only a member that has the file creates the database. Otherwise
-// the fastest member would create an empty one, and the data would silently be missing.
+// If any node has that option, only a node that has the file creates the database. Otherwise
+// the fastest node would create an empty one, and the data would silently be missing.
 
 import { existsSync } from "node:fs";
 import {
@@ -22,7 +22,7 @@ import { type Origin, originOf } from "./origin.ts";
 type Parts = DatabaseSettings & { readonly driver: Driver; readonly engine: DatabaseEngine };
 
 const PAUSE_MS = 200;
-/** The members of a new cluster start at about the same time, so a short wait is normal. */
+/** The nodes of a new cluster start at about the same time, so a short wait is normal. */
 const WARN_AFTER_MS = 3000;
 
 const obstacles: Readonly<Partial<Record<Origin, string>>> = {
@@ -31,7 +31,7 @@ const obstacles: Readonly<Partial<Record<Origin, string>>> = {
   silent: "does not respond",
 };
 
-/** Resolves when the database exists, and this member has caught up with it. */
+/** Resolves when the database exists, and this node has caught up with it. */
 export async function untilCreated(parts: Parts, options: CallOptions): Promise<void> {
   const { driver, engine, clock } = parts;
   const warnAtMs = clock.now() + WARN_AFTER_MS;
@@ -54,18 +54,18 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
   }
 }
 
-/** Returns the reason for which this member cannot create the database now, if there is one. */
+/** Returns the reason for which this node cannot create the database now, if there is one. */
 async function tryToCreate(parts: Parts, options: CallOptions): Promise<string | undefined> {
   const { driver, from } = parts;
   const { node } = driver.link;
   if (from !== undefined && !existsSync(from)) {
     if (othersOf(node).length === 0) throw fileMissing(from);
-    return `${from} does not exist here, and no other member has imported it yet`;
+    return `${from} does not exist here, and no other node has imported it yet`;
   }
-  for (const member of othersOf(node)) {
-    const origin = await originOf(node, member);
+  for (const nodeId of othersOf(node)) {
+    const origin = await originOf(node, nodeId);
     const obstacle = origin === "file" && from !== undefined ? undefined : obstacles[origin];
-    if (obstacle !== undefined) return `${member} ${obstacle}`;
+    if (obstacle !== undefined) return `${nodeId} ${obstacle}`;
   }
   try {
     const empty = { type: "create", ticket: undefined, payload: new Uint8Array(0) } as const;
@@ -82,7 +82,7 @@ async function tryToCreate(parts: Parts, options: CallOptions): Promise<string |
 
 function othersOf(node: DatabaseNode): string[] {
   const { voters, learners } = node.raft.currentStatus().configuration;
-  return [...voters, ...learners].filter((member) => member !== node.id);
+  return [...voters, ...learners].filter((nodeId) => nodeId !== node.id);
 }
 
 function pause(clock: Clock): Promise<void> {
@@ -93,7 +93,7 @@ function notCreated(obstacle: string): Condition {
   return {
     code: "QUORATE_NOT_BOOTSTRAPPED",
     detail: `the database is not created yet: ${obstacle}`,
-    hint: "start every member with openDatabase. With from, one member needs that file",
+    hint: "start every node with openDatabase. With from, one node needs that file",
   };
 }
 

@@ -68,7 +68,7 @@ export class DatabaseEngine extends SqlEngine {
   readonly directory: string;
   readonly longWork: LongWork;
   readonly hangNotices: HangNotices;
-  /** Differs between the runs of a member. */
+  /** Differs between the runs of a node. */
   readonly runId: string;
   readonly #settings: DatabaseSettings;
   readonly #space: ClusterSpace;

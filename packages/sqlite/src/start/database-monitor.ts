@@ -47,7 +47,7 @@ export class DatabaseMonitor {
       checkpoints: this.#checkpoints,
       lastCheckpointMs: this.#lastCheckpointMs,
       transaction: lockHolder && {
-        member: ownerOfTicket(lockHolder.id).member,
+        nodeId: ownerOfTicket(lockHolder.id).nodeId,
         openMs: Math.max(0, layer.elapsedMs - lockHolder.sinceMs),
       },
       waitingWrites: layer.waitingWrites,
@@ -57,12 +57,12 @@ export class DatabaseMonitor {
   *conditions(): Generator<Condition> {
     if (this.#engine.isSuspended) {
       const detail =
-        "the database has corrupted pages, so this member runs no SQL until their repair";
+        "the database has corrupted pages, so this node runs no SQL until their repair";
       yield { code: "QUORATE_PAGE_CORRUPT", detail, rejectsWrites: true };
     }
     const code = "QUORATE_STORAGE_FULL";
     if (this.#engine.isWaitingForSpace) {
-      const detail = "the disk of the database is full, so this member applies no further writes";
+      const detail = "the disk of the database is full, so this node applies no further writes";
       yield { code, detail, rejectsWrites: true };
     }
     // A checkpoint that is not due is not repeated, so its failure would be reported forever.

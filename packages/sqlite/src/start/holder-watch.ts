@@ -14,7 +14,7 @@ import type { Holder } from "../engine/write-lock.ts";
 type Parts = { readonly node: DatabaseNode; readonly engine: SqlEngine; readonly clock: Clock };
 
 const CHECK_EVERY_MS = 100;
-/** A member is gone if its last response is this old, and a heartbeat is overdue. */
+/** A node is gone if its last response is this old, and a heartbeat is overdue. */
 const NO_CONTACT_MS = 1000;
 /** The age of the last response alone proves nothing: an idle leader requests few responses. */
 const OVERDUE_MS = 400;
@@ -36,8 +36,8 @@ export class HolderWatch {
   onDisconnected(peer: string): void {
     const { engine } = this.#parts;
     const holder = engine.lockHolder;
-    if (holder === undefined || ownerOfTicket(holder.id).member !== peer) return;
-    engine.abortTransaction(holder, "its member was disconnected from the leader");
+    if (holder === undefined || ownerOfTicket(holder.id).nodeId !== peer) return;
+    engine.abortTransaction(holder, "its node was disconnected from the leader");
   }
 
   close(): void {
@@ -50,16 +50,16 @@ export class HolderWatch {
     this.#cancelTimer = undefined;
     if (holder === undefined) return;
     this.start();
-    const { member } = ownerOfTicket(holder.id);
-    // A silent member may return, so its transaction continues while it delays no other write.
-    if (member === node.id || node.machine.layer.blockedCalls === 0) return;
+    const { nodeId } = ownerOfTicket(holder.id);
+    // A silent node may return, so its transaction continues while it delays no other write.
+    if (nodeId === node.id || node.machine.layer.blockedCalls === 0) return;
     const { role, peers } = node.raft.currentStatus();
     if (role !== "leader") return;
-    const peer = peers.find(({ id }) => id === member);
+    const peer = peers.find(({ id }) => id === nodeId);
     if (peer === undefined) {
-      engine.abortTransaction(holder, "its member was removed from the cluster");
+      engine.abortTransaction(holder, "its node was removed from the cluster");
     } else if (peer.lastContactMs >= NO_CONTACT_MS && peer.silentMs >= OVERDUE_MS) {
-      engine.abortTransaction(holder, "its member did not respond while other writes waited");
+      engine.abortTransaction(holder, "its node did not respond while other writes waited");
     } else {
       void this.#abortIfRestarted(holder);
     }
@@ -68,11 +68,11 @@ export class HolderWatch {
   /** After a quick restart, another process responds to the heartbeats. */
   async #abortIfRestarted(holder: Holder): Promise<void> {
     const { node, engine } = this.#parts;
-    const { member, runId } = ownerOfTicket(holder.id);
+    const { nodeId, runId } = ownerOfTicket(holder.id);
     const request = Uint8Array.of(callTypes.databaseRunId);
-    const asking = node.raft.peerCalls.call(member, request, { timeoutMs: NO_CONTACT_MS });
+    const asking = node.raft.peerCalls.call(nodeId, request, { timeoutMs: NO_CONTACT_MS });
     const response = await asking.catch(() => undefined);
     if (response === undefined || new TextDecoder().decode(response) === runId) return;
-    engine.abortTransaction(holder, "its member has restarted");
+    engine.abortTransaction(holder, "its node has restarted");
   }
 }

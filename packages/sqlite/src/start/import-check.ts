@@ -1,5 +1,5 @@
 // Checks the file of the option `from`. After the import, its corruption would have valid checksums
-// on every member. The numbers are those of "Database File Format", sections 1.3 and 4.
+// on every node. The numbers are those of "Database File Format", sections 1.3 and 4.
 
 import {
   closeSync,

@@ -29,7 +29,7 @@ const PAGES_PER_STEP_OF_COPY = 4096;
 const SQLITE_READONLY_ROLLBACK = 776;
 
 /**
- * Does nothing if another member has created the database meanwhile. It also returns early if the
+ * Does nothing if another node has created the database meanwhile. It also returns early if the
  * signal aborts or the node stops during the copy; the next call of the node reports that.
  */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {

@@ -1,4 +1,4 @@
-// Completes the database file when a member closes. People copy or open that file after a stop, and
+// Completes the database file when a node closes. People copy or open that file after a stop, and
 // would silently miss the writes that are only in the log.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
@@ -6,7 +6,7 @@ import { conditionOf } from "@quorate/contracts/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 
-/** The other members may have stopped already. */
+/** The other nodes may have stopped already. */
 const CATCH_UP_MS = 500;
 
 /** The first step. Without a majority, the hand-over leaves little time for the second step. */
@@ -47,7 +47,7 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
 function incomplete(cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_FAILED",
-    message: `the database file of this closing member lacks the last writes: ${messageOf(cause)}`,
+    message: `the database file of this closing node lacks the last writes: ${messageOf(cause)}`,
     hint: "keep the whole data directory: the next start takes those writes from the log",
   });
 }

@@ -1,27 +1,27 @@
-// The request that a member asks the others before it creates the database: do they run
+// The request that a node asks the others before it creates the database: do they run
 // `openDatabase`, and do they have the option `from`?
 
 import { callTypes } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 
 /**
- * - `empty`: the member has no option `from`.
- * - `file`: the member has the option `from`.
- * - `noDatabase`: the member runs only tables. A write to the database would stop it.
- * - `silent`: the member has not responded.
+ * - `empty`: the node has no option `from`.
+ * - `file`: the node has the option `from`.
+ * - `noDatabase`: the node runs only tables. A write to the database would stop it.
+ * - `silent`: the node has not responded.
  */
 export type Origin = "empty" | "file" | "noDatabase" | "silent";
 
 const TIMEOUT_MS = 1000;
 
-/** Returns this member's response. */
+/** Returns this node's response. */
 export function encodeOrigin(from: string | undefined): Uint8Array {
   return Uint8Array.of(from === undefined ? 0 : 1);
 }
 
-export async function originOf(node: DatabaseNode, member: string): Promise<Origin> {
+export async function originOf(node: DatabaseNode, nodeId: string): Promise<Origin> {
   const request = Uint8Array.of(callTypes.databaseOrigin);
-  const asked = node.raft.peerCalls.call(member, request, { timeoutMs: TIMEOUT_MS });
+  const asked = node.raft.peerCalls.call(nodeId, request, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return "silent";
   if (response.length === 0) return "noDatabase";

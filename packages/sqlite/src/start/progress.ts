@@ -1,4 +1,4 @@
-// Reports the progress of a member that catches up after its start. The copy of a large
+// Reports the progress of a node that catches up after its start. The copy of a large
 // database takes minutes, and a silent start looks like a hung process.
 
 import type { Clock, Condition } from "@quorate/contracts";
@@ -25,7 +25,7 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
     const isFarBehind =
       lastApplied - previous.lastApplied >= MANY_ENTRIES ||
       pageCount - previous.pageCount >= MANY_PAGES;
-    // A member that waits for a leader makes no progress. It has conditions of its own.
+    // A node that waits for a leader makes no progress. It has conditions of its own.
     if (incomingSnapshot !== undefined) {
       node.warn(behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`));
     } else if (isFarBehind) {
@@ -39,6 +39,6 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
 }
 
 function behind(detail: string): Condition {
-  const hint = "wait: the database is ready when this member has caught up";
+  const hint = "wait: the database is ready when this node has caught up";
   return { code: "QUORATE_MEMBER_BEHIND", detail, hint };
 }

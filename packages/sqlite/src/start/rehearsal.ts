@@ -1,6 +1,6 @@
 // Runs capture, undo and apply once on a scratch database. These steps depend on two file formats
 // of SQLite, and on a file system whose mapped memory shows the writes to a file at once. Where one
-// of those assumptions is false, a member would otherwise serve wrong rows.
+// of those assumptions is false, a node would otherwise serve wrong rows.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { Reader } from "../engine/reader.ts";

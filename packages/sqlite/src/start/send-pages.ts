@@ -23,7 +23,7 @@ const PAUSE_MS = 100;
 
 const noPages: ImportedPages = { firstPage: 2, bytes: new Uint8Array(0) };
 
-/** Resolves when the database is created, by this member or by another one. */
+/** Resolves when the database is created, by this node or by another one. */
 export async function sendPages(
   file: OpenFile,
   sender: Sender,
@@ -56,7 +56,7 @@ async function sendMissingPages(file: OpenFile, sender: Sender, options: CallOpt
 }
 
 function* missingPages(file: OpenFile, pageCount: number, engine: SqlEngine) {
-  // When this request gets a response, this member has all pages of the earlier holders of the
+  // When this request gets a response, this node has all pages of the earlier holders of the
   // lock.
   yield noPages;
   let skipped = 0;

@@ -1,4 +1,4 @@
-// Starts a member with a database. `openDatabase` calls this with a worker thread and real
+// Starts a node with a database. `openDatabase` calls this with a worker thread and real
 // adapters, and simulations call it with their own.
 
 import type { StateNode } from "@quorate/node";

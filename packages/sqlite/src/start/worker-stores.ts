@@ -1,4 +1,4 @@
-// The stores of a member with a database. The worker thread imports this file by its URL.
+// The stores of a node with a database. The worker thread imports this file by its URL.
 
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { databaseStore } from "../store/database-store.ts";

@@ -1,4 +1,4 @@
-// The snapshot store of a member with a database. It keeps the pages in an ordinary SQLite file, so
+// The snapshot store of a node with a database. It keeps the pages in an ordinary SQLite file, so
 // that a snapshot costs only the pages that have changed. All else goes to a wrapped store, whose
 // commit is the commit point. docs/understand/sqlite-format.md has the order of writes.
 //

@@ -1,4 +1,4 @@
-// A member without a snapshot, or whose snapshot is from a node without a database, has the empty
+// A node without a snapshot, or whose snapshot is from a node without a database, has the empty
 // database in the files of generation 0.
 
 import { QuorateError } from "@quorate/contracts";
@@ -49,11 +49,11 @@ export function beginWithoutDatabase({ place, generations }: DraftContext): Draf
 function databaseWithoutSnapshot(file: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: `${file} contains a database, but this member has no snapshot that includes it.`,
+    message: `${file} contains a database, but this node has no snapshot that includes it.`,
     hint:
       "If another program has written this file, move only the file aside. Otherwise " +
       "put back the log and the snapshots that belong to this file. Or move the whole data " +
-      "directory aside and start again: the member copies the database from the " +
+      "directory aside and start again: the node copies the database from the " +
       "leader. To begin a new cluster with this data, pass a copy of the file as `from`.",
     details: { file },
   });

@@ -93,7 +93,7 @@ export class StreamSplitter {
   }
 
   async #begin(start: Uint8Array): Promise<Draft> {
-    // Stored unchanged, these bytes would name files of this member at the next start.
+    // Stored unchanged, these bytes would name files of this node at the next start.
     if (isManifest(start)) {
       throw this.#corrupt({ expected: "the pages of a database", found: "only their manifest" });
     }

@@ -1,5 +1,5 @@
 // Unpacks a stream of the kind `whole` that a program without this package has put into the wrapped
-// store: `quorate restore`, or a member that has joined with `start`.
+// store: `quorate restore`, or a node that has joined with `start`.
 //
 // The stream stays in the wrapped store until the next checkpoint replaces it. So every start
 // before that checkpoint can repeat the work, and a crash loses nothing.

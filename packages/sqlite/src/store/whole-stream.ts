@@ -109,7 +109,7 @@ function verifyRepairable(records: Uint8Array, file: string): void {
     throw new QuorateError({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: messageOf(cause),
-      hint: "Check the disk. A running member fetches the page from another member by itself.",
+      hint: "Check the disk. A running node fetches the page from another node by itself.",
       details: { file },
       retryable: true,
       cause,

@@ -42,7 +42,7 @@ export class DatabaseFiles {
 
   /**
    * Begins with an empty WAL. The log of Raft has everything after the last checkpoint. `onLost`
-   * receives the error of `checkInPlace`, and must stop the member. Another process needs another
+   * receives the error of `checkInPlace`, and must stop the node. Another process needs another
    * `linkName`, because the WAL is named after it.
    */
   constructor(name: FilesName, onLost?: (error: QuorateError) => void, linkName = "open") {
@@ -228,7 +228,7 @@ function openWal(connection: DatabaseSync): void {
   connection.exec("pragma schema_version");
 }
 
-/** A member with a corrupted page 1 must start, so that it can fetch that page from a peer. */
+/** A node with a corrupted page 1 must start, so that it can fetch that page from a peer. */
 function openWalDespiteCorruption(connection: DatabaseSync): void {
   try {
     openWal(connection);
@@ -240,8 +240,8 @@ function openWalDespiteCorruption(connection: DatabaseSync): void {
 function fileLost(file: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_FAILED",
-    message: `${file} was removed or replaced while this member was running`,
-    hint: "keep other programs away from the data directory, and start this member again",
+    message: `${file} was removed or replaced while this node was running`,
+    hint: "keep other programs away from the data directory, and start this node again",
     details: { file },
   });
 }

@@ -3,7 +3,7 @@
 // SQLite writes to a database in WAL mode only if it can write the file `-shm` beside it. A
 // directory with that name prevents this, and still allows reads: see "Write-Ahead Logging",
 // section 5. Unlike a lock, it outlives a crash. Unlike permissions, it also applies to root, and
-// does not apply to a copy of the file. The member itself opens the file under another name.
+// does not apply to a copy of the file. The node itself opens the file under another name.
 
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -29,15 +29,15 @@ export function protectFromWrites(name: FilesName): void {
 /**
  * Returns an error if another connection has written despite the protection.
  *
- * A connection in the member's own process can do so, because SQLite gives it the member's WAL
+ * A connection in the node's own process can do so, because SQLite gives it the node's WAL
  * index. That index then names wrong frames, which a leader would replicate with valid checksums.
  */
 export function findForeignWriter(databaseFile: string): QuorateError | undefined {
   if (!hasContent(`${databaseFile}-wal`)) return undefined;
   return new QuorateError({
     code: "QUORATE_STORAGE_FAILED",
-    message: `another connection has written to ${databaseFile} while this member was running`,
-    hint: "start this member again, which sets that write aside. Write only through openDatabase",
+    message: `another connection has written to ${databaseFile} while this node was running`,
+    hint: "start this node again, which sets that write aside. Write only through openDatabase",
     details: { file: databaseFile },
   });
 }

@@ -201,7 +201,7 @@ describe("the file of from", () => {
     await expectEverywhere(cluster, count, [{ n: 1 }]);
   });
 
-  it("fails the start of a single member if it is missing", async () => {
+  it("fails the start of a single node if it is missing", async () => {
     const data = temporaryDirectory();
 
     const opened = openDatabase({ data, from: join(data, "missing.db") });
@@ -209,7 +209,7 @@ describe("the file of from", () => {
     await expect(opened).rejects.toThrow("missing.db of the option from is missing");
   });
 
-  it("is awaited with a warning if no member has it", async () => {
+  it("is awaited with a warning if no node has it", async () => {
     const cluster = new VirtualCluster({ from: join(temporaryDirectory(), "missing.db") });
     const started = watch(Promise.any(members.map((id) => cluster.start(id))));
 
@@ -221,9 +221,9 @@ describe("the file of from", () => {
   });
 });
 
-describe("a member that imports", () => {
+describe("a node that imports", () => {
   it.each(["no option from", "a from that is missing"])(
-    "is awaited by the members with %s, even if it starts late",
+    "is awaited by the nodes with %s, even if it starts late",
     async (others) => {
       const missing = join(temporaryDirectory(), "missing.db");
       const cluster = new VirtualCluster(others === "no option from" ? {} : { from: missing });
@@ -236,7 +236,7 @@ describe("a member that imports", () => {
     },
   );
 
-  it("never mixes its file with the file of another member", async () => {
+  it("never mixes its file with the file of another node", async () => {
     const cluster = new VirtualCluster();
 
     await cluster.settle(
@@ -314,7 +314,7 @@ describe("a member that imports", () => {
 });
 
 describe("`from` stays in the configuration", () => {
-  it("and has no effect at a restart, nor on a member with an empty disk", async () => {
+  it("and has no effect at a restart, nor on a node with an empty disk", async () => {
     const from = sqliteFile(oneRow);
     const cluster = await VirtualCluster.start([], { from });
     await cluster.settle(cluster.leader.sql`delete from t`);
@@ -342,7 +342,7 @@ describe("a cluster that had only tables", () => {
   });
   const state = { counters };
 
-  it("gets a database when its last member is upgraded, and keeps working meanwhile", async () => {
+  it("gets a database when its last node is upgraded, and keeps working meanwhile", async () => {
     const cluster = new VirtualCluster({ node: { state } });
     const old = await Promise.all(members.map((id) => cluster.startWithoutDatabase(id, state)));
     const starts: Promise<Database>[] = [];

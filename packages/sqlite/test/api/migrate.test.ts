@@ -12,7 +12,7 @@ const second = "insert into t values (2)";
 const bothRows = [{ a: 1 }, { a: 2 }];
 
 describe("migrate", () => {
-  it("runs each step once if all members call it at once", async () => {
+  it("runs each step once if all nodes call it at once", async () => {
     const cluster = await VirtualCluster.start();
     const databases = [...cluster.running.values()];
 

@@ -226,7 +226,7 @@ describe("transaction", () => {
 describe("the options of a call", () => {
   const insert = "insert into t (a) values (random() || ?) returning id";
 
-  it("idempotencyKey runs a write once on all members, and belongs to that write", async () => {
+  it("idempotencyKey runs a write once on all nodes, and belongs to that write", async () => {
     const cluster = await VirtualCluster.start(schema);
     const write = (db: Database, value: string) =>
       cluster.settle(db.execute(insert, [value], { idempotencyKey: "order-1" }));

@@ -160,7 +160,7 @@ describe("Corrupted page", () => {
 });
 
 describe("Corrupted page, in unusual places", () => {
-  test("two members repair different pages, and a third has both corrupted", async () => {
+  test("two nodes repair different pages, and a third has both corrupted", async () => {
     const { cluster, leader, follower, other } = await start();
     corruptPageOf(leader, HOT);
     corruptPageOf(follower, COLD);
@@ -211,7 +211,7 @@ describe("Corrupted page, in unusual places", () => {
     await expectIntact(cluster, 3);
   });
 
-  test("a copy of a later version becomes right when the member has caught up", async () => {
+  test("a copy of a later version becomes right when the node has caught up", async () => {
     const { cluster, leader, follower } = await start();
     corruptPageOf(follower, HOT);
     cluster.isLost = ({ to, type }) => to === follower.node.id && type === "appendRequest";
@@ -226,7 +226,7 @@ describe("Corrupted page, in unusual places", () => {
     await expectIntact(cluster, 3);
   });
 
-  test("a member that starts with it repairs it while it applies its log", async () => {
+  test("a node that starts with it repairs it while it applies its log", async () => {
     const { cluster, leader, follower } = await start();
     await cluster.crash(follower.node.id);
     corruptPageOf(follower, HOT);
@@ -235,7 +235,7 @@ describe("Corrupted page, in unusual places", () => {
     await expectIntact(cluster, 20);
   });
 
-  test("a member starts with zeros in page 1", async () => {
+  test("a node starts with zeros in page 1", async () => {
     const { cluster, follower } = await start();
     await cluster.crash(follower.node.id);
     zero(follower, 1);
@@ -290,7 +290,7 @@ describe("Corrupted page, in unusual places", () => {
     await expectIntact(cluster, 1);
   });
 
-  test("without peers in reach, reads and backups time out but the member waits", async () => {
+  test("without peers in reach, reads and backups time out but the node waits", async () => {
     const { cluster, leader, follower } = await start({ ...rareHeartbeats, timeoutMs: 9000 });
     corruptPageOf(follower, HOT);
     loseRequestsOf(cluster, follower);
@@ -307,7 +307,7 @@ describe("Corrupted page, in unusual places", () => {
     await expectIntact(cluster, 1);
   });
 
-  test("a member stops after a minute if no peer has an intact copy", async () => {
+  test("a node stops after a minute if no peer has an intact copy", async () => {
     const { cluster, follower } = await start(rareHeartbeats);
     for (const database of cluster.running.values()) corruptPageOf(database, COLD);
     follower.engine.corruption.check(COLD);
@@ -318,7 +318,7 @@ describe("Corrupted page, in unusual places", () => {
     expect(failuresOf(cluster)[0]).toMatchObject({ ...corrupt, hint });
   });
 
-  test("a member that runs alone stops, and advises a backup", async () => {
+  test("a node that runs alone stops, and advises a backup", async () => {
     const cluster = new VirtualCluster({ node: { members: { a: "a" } } });
     const database = await cluster.settle(cluster.start("a"));
     await cluster.settle(database.migrate(steps));
@@ -342,7 +342,7 @@ describe("Corrupted page, in unusual places", () => {
     expect(failuresOf(cluster)).toMatchObject([{ ...corrupt, member: leader.node.id, detail }]);
   });
 
-  test("a member does not start with old copies of its file and its checksums", async () => {
+  test("a node does not start with old copies of its file and its checksums", async () => {
     const { cluster, follower } = await start();
     const paths = [databasePath(nameOf(follower)), checksumsPath(nameOf(follower))];
     const copies = paths.map((path) => ({ path, bytes: readFileSync(path) }));

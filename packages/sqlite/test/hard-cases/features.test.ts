@@ -114,7 +114,7 @@ describe("random(), 'now', defaults, application functions and the other feature
     await expectEqualFiles(cluster);
   });
 
-  it.each(Object.entries(unrepeatable))("%s: equal on all members", async (_name, statements) => {
+  it.each(Object.entries(unrepeatable))("%s: equal on all nodes", async (_name, statements) => {
     let calls = 0;
     const setup = (connection: DatabaseSync) => connection.function("next", () => (calls += 1));
     const cluster = await VirtualCluster.start([], { setup });

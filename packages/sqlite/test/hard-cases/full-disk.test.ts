@@ -78,7 +78,7 @@ it("ends the repair of the old database while it waits for that space", async ()
   expect(rows).toEqual([{ item: "tea" }]);
 });
 
-it("keeps running if the disk fills before an empty member has received anything", async () => {
+it("keeps running if the disk fills before an empty node has received anything", async () => {
   const cluster = await VirtualCluster.start(["create table orders (item)"]);
   const { id } = cluster.follower.node;
   await cluster.settle(cluster.leader.sql`insert into orders values ('tea')`);

@@ -89,7 +89,7 @@ describe("The leader's application hangs", () => {
     expect(cluster.problems).toEqual([]);
   });
 
-  test("outside of a statement, another member leads after 5 s", async () => {
+  test("outside of a statement, another node leads after 5 s", async () => {
     const { slow, cluster, follower, id } = await SlowCluster.start();
     slow.block(id);
     const writing = follower.sql`insert into t values (1)`;
@@ -174,7 +174,7 @@ describe("A slow read on the leader", () => {
     ["stale", (db) => db.stale.execute(report)],
     ["a batch", (db) => db.batch(() => [{ sql: "select 1" }, { sql: report }])],
     ["a read transaction", async (db) => (await libsql(db).transaction("read")).execute(report)],
-  ])("in %s delays writes for 2 s, and every member names it", async (_, read) => {
+  ])("in %s delays writes for 2 s, and every node names it", async (_, read) => {
     const { slow, cluster, leader, follower, id } = await SlowCluster.start();
     const reading = read(leader);
     await cluster.clock.run(10);
@@ -264,7 +264,7 @@ describe("A long write", () => {
     ["a migration", (db) => db.migrate(steps)],
     ["a transaction", (db) => db.transaction((tx) => tx.execute(insert))],
     ["a write in chunks", (db) => db.execute(`${insert}, (?)`, [new Uint8Array(600_000)])],
-  ])("costs one leader although all members send it: %s", async (_, write) => {
+  ])("costs one leader although all nodes send it: %s", async (_, write) => {
     const { slow, cluster, leader, follower, other, id } = await SlowCluster.start(strict);
     const errors = Promise.all([leader, follower, other].map((db) => errorOf(write(db))));
     await cluster.clock.run(4000);

@@ -142,7 +142,7 @@ describe("Leader killed, paused or cut off", () => {
 });
 
 describe("Stale reads after a start", () => {
-  it("see the tables and rows that the member has missed", async () => {
+  it("see the tables and rows that the node has missed", async () => {
     const cluster = await VirtualCluster.start();
     const { id } = cluster.follower.node;
     await cluster.crash(id);
@@ -153,7 +153,7 @@ describe("Stale reads after a start", () => {
     expect(await cluster.settle(read)).toEqual([{ n: 0 }]);
   });
 
-  it("see the rows that are only in the log, after a restart of all members", async () => {
+  it("see the rows that are only in the log, after a restart of all nodes", async () => {
     const cluster = await VirtualCluster.start(schema);
     for (const id of members) await cluster.crash(id);
 

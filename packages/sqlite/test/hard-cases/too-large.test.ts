@@ -180,7 +180,7 @@ describe("a follower with a smaller disk", () => {
 
     const rejected = cluster.settle(leader.execute(backfill));
 
-    await expect(rejected).rejects.toMatchObject({ ...full, details: { member } });
+    await expect(rejected).rejects.toMatchObject({ ...full, details: { nodeId: member } });
     free.delete(member);
     await cluster.clock.run(1100);
     expect(await cluster.settle(leader.execute(backfill))).toMatchObject({ changes: 100 });

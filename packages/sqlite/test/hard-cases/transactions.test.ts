@@ -45,7 +45,7 @@ describe("Transaction with await", () => {
     await expectEverywhere(cluster, "select group_concat(a, '') as a from t", [{ a: "012345" }]);
   });
 
-  it("loses no update when all members read and then write at once", async () => {
+  it("loses no update when all nodes read and then write at once", async () => {
     const cluster = await VirtualCluster.start(schema);
     const increment = (db: Database) =>
       db.transaction(async (tx) => {
@@ -91,7 +91,7 @@ describe("Transaction with await", () => {
     await expectEverywhere(cluster, "select * from t", [{ a: 1 }]);
   });
 
-  it("is rolled back at once when its member disconnects", async () => {
+  it("is rolled back at once when its node disconnects", async () => {
     const cluster = await VirtualCluster.start(schema);
     const { leader, follower } = cluster;
     await hold(cluster, follower, "insert into t values (1)");

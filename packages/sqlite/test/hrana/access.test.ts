@@ -95,7 +95,7 @@ describe("a baton", () => {
   const expired = { code: "STREAM_EXPIRED" };
   const owner = { client: "shop", userId: "ada", mayWrite: true };
 
-  it("works once, for its caller, at its member", async () => {
+  it("works once, for its caller, at its node", async () => {
     const cluster = await VirtualCluster.start(schema);
     const service = await HranaService.start(cluster.follower);
     const other = await HranaService.start(cluster.leader);
@@ -106,7 +106,7 @@ describe("a baton", () => {
     expect(await service.post("admin", commit)).toMatchObject({ status: 400, ...expired });
     expect(await other.post("write", commit)).toMatchObject({
       code: "BATON_INVALID",
-      message: expect.stringContaining(`is at the member ${cluster.follower.node.id}`),
+      message: expect.stringContaining(`is at the node ${cluster.follower.node.id}`),
     });
     const committed = await cluster.settle(service.post("write", commit));
 

@@ -188,7 +188,7 @@ describe("the mode read", () => {
     expect((await tx.execute(total)).rows).toEqual([{ n: 1, digits: 20 * 8192 }]);
   });
 
-  it("loses its transaction when its member finds a corrupted page", async () => {
+  it("loses its transaction when its node finds a corrupted page", async () => {
     const { cluster, client } = await start();
     const tx = await client.transaction("read");
     await cluster.settle(tx.execute(total));

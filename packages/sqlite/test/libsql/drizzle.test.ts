@@ -110,7 +110,7 @@ describe.each(["in the process", "over Hrana"])("Drizzle %s", (way) => {
   it.each([
     ["the same release", [2, 2, 2]],
     ["different releases", [1, 2, 2]],
-  ])("applies each migration once if three members of %s start together", async (_name, counts) => {
+  ])("applies each migration once if three nodes of %s start together", async (_name, counts) => {
     const cluster = await VirtualCluster.start();
     const { leader } = cluster;
     const others = [...cluster.running.values()].filter((db) => db !== leader);

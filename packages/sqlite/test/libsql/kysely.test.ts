@@ -83,7 +83,7 @@ describe("Kysely", () => {
     expect(tables[0]?.columns.map(({ name }) => name)).toEqual(["id", "item", "n"]);
   });
 
-  it("applies each migration once if three members run its migrator in a transaction", async () => {
+  it("applies each migration once if three nodes run its migrator in a transaction", async () => {
     const cluster = await VirtualCluster.start();
 
     const migrating = [...cluster.running.values()].map((db) => {

@@ -67,7 +67,7 @@ async function tearCheckpoint(data: string): Promise<void> {
   const content = await (await store.openLatest())?.read(0, 2 ** 20);
   await store.close();
   const manifest = content && decodeManifest(content);
-  if (!latest || !content || !manifest) throw new Error("the member has no checkpoint");
+  if (!latest || !content || !manifest) throw new Error("the node has no checkpoint");
   rmSync(join(data, `snapshot-${String(latest.index).padStart(16, "0")}.bin`));
   const rewritten = fileSnapshotStore({ directory: data });
   await rewritten.load();

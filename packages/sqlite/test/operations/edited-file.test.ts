@@ -65,7 +65,7 @@ async function exportedOrders(error: unknown): Promise<unknown> {
 }
 
 describe("after a clean close", () => {
-  it.each([false, true])("the file of every member is complete (worker: %s)", async (hasWorker) => {
+  it.each([false, true])("the file of every node is complete (worker: %s)", async (hasWorker) => {
     const cluster = await VirtualCluster.start(steps, { hasWorker });
     const all = [...cluster.running.values()];
     await cluster.settle(cluster.leader.execute(order));
@@ -145,7 +145,7 @@ describe("after a clean close", () => {
 
 describe("another connection of SQLite", () => {
   it.each([correction, "vacuum", "pragma journal_mode = delete"])(
-    "cannot change the file of a stopped member: %s",
+    "cannot change the file of a stopped node: %s",
     async (sql) => {
       const { cluster, db } = await startAlone();
       await cluster.crash("a");
@@ -157,7 +157,7 @@ describe("another connection of SQLite", () => {
     },
   );
 
-  it("in another process can read the file of a running member, but not write it", async () => {
+  it("in another process can read the file of a running node, but not write it", async () => {
     const { db } = await startAlone();
     const program = `const db = new (require("node:sqlite").DatabaseSync)(process.argv[1]);
       console.log(db.prepare("select name from users").get().name); db.exec(process.argv[2])`;
@@ -168,7 +168,7 @@ describe("another connection of SQLite", () => {
     expect(String(ended.stderr)).toContain("attempt to write a readonly database");
   });
 
-  it("in the leader's own process stops only that member, until its next start", async () => {
+  it("in the leader's own process stops only that node, until its next start", async () => {
     const cluster = await startThree();
     const { leader, follower } = cluster;
     await leader.stale.execute(orders);
@@ -231,7 +231,7 @@ describe("an edited copy that is put back", () => {
     { timeoutMs: 10_000, sql: correction },
     { timeoutMs: 10_000, sql: insertBlobs("users", { count: 9, sizeBytes: 3000 }) },
     { timeoutMs: 0, sql: correction },
-  ])("stops a lone member with a hint that exports all orders: %#", async ({ timeoutMs, sql }) => {
+  ])("stops a lone node with a hint that exports all orders: %#", async ({ timeoutMs, sql }) => {
     const { cluster, db } = await startAlone();
     await cluster.settle(db.execute(order));
     await cluster.settle(db.close({ timeoutMs }));
@@ -242,7 +242,7 @@ describe("an edited copy that is put back", () => {
     expect(await exportedOrders(error)).toEqual(tea);
   });
 
-  it("on all running members leads to that hint too", async () => {
+  it("on all running nodes leads to that hint too", async () => {
     const raft = { heartbeatMs: 2000, electionTimeoutMs: [10_000, 20_000] } as const;
     const cluster = await startThree({ node: { raft } });
     await cluster.settle(cluster.leader.execute(order));

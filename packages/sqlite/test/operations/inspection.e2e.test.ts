@@ -30,7 +30,7 @@ async function served(options: ServeOptions = {}) {
 
 const endless = "with recursive n(i) as (select 1 union all select i + 1 from n)";
 
-test("a query sees the file and the committed WAL, and leaves the member as it was", async () => {
+test("a query sees the file and the committed WAL, and leaves the node as it was", async () => {
   const { db, data, send, run } = await served();
   await db.node.raft.takeSnapshot();
   await db.sql`insert into notes (body) values (9223372036854775807), (x'0aff'), (null)`;

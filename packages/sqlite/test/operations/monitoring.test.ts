@@ -48,7 +48,7 @@ describe("the status of a database", () => {
     expect(healthOf(follower.node).database).toMatchObject({ walBytes: 0, checkpoints: 1 });
   });
 
-  it("names the member whose transaction keeps writes waiting, until it ends", async () => {
+  it("names the node whose transaction keeps writes waiting, until it ends", async () => {
     const cluster = await VirtualCluster.start(steps);
     const { leader, follower } = cluster;
     await using service = await serve(leader.node, {});
@@ -120,7 +120,7 @@ describe("a full disk", () => {
   });
 });
 
-describe("an empty member", () => {
+describe("an empty node", () => {
   it("reports the progress of its copy until openDatabase resolves", async () => {
     const cluster = await VirtualCluster.start(steps, {
       node: { snapshots: { retainEntries: 0 } },

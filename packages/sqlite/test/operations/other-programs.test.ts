@@ -23,7 +23,7 @@ function failureOf({ node }: Database, name: string) {
   return { type: "failed", member: node.id, code: "QUORATE_STORAGE_FAILED", detail };
 }
 
-describe("a running member", () => {
+describe("a running node", () => {
   it.each(["open-wal", "open-shm", "database-0.sqlite"])(
     "stops before it writes as the leader without its file %s",
     async (name) => {

@@ -81,7 +81,7 @@ describe("tables", () => {
   });
 });
 
-describe("a member without openDatabase", () => {
+describe("a node without openDatabase", () => {
   it.each(["log", "snapshot"])("stops if it receives a database in the %s", async (place) => {
     const cluster = await VirtualCluster.start(steps, { node });
     const { id } = cluster.follower.node;

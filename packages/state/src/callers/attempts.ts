@@ -1,4 +1,4 @@
-// The attempts of one call under one identity, which is a sequence number or a key. Members and
+// The attempts of one call under one identity, which is a sequence number or a key. Nodes and
 // clients both derive the `outcome` of their errors from this record.
 //
 // An attempt may take effect from the moment at which it begins. Only a proof removes that doubt:

@@ -1,5 +1,5 @@
 // The caller's part of the guarantee that each call takes effect once. It numbers the calls of a
-// session, and acknowledges their results so that the members can discard them. Thesis 6.3.
+// session, and acknowledges their results so that the nodes can discard them. Thesis 6.3.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { RequestId, Request, SessionName } from "../protocol/request.ts";
@@ -37,7 +37,7 @@ export class CallerSession {
 
   /** Throws `QUORATE_RESPONSE_INVALID` unless `result` is an `OpenedSession`. */
   constructor(result: unknown) {
-    const hint = "use callers and servers of compatible versions";
+    const hint = "use callers and nodes of compatible versions";
     check(openedSchema, { name: "session", value: result, hint, code: "QUORATE_RESPONSE_INVALID" });
     this.#opened = result as OpenedSession; // checked above
     this.timeoutMs = this.#opened.timeoutMs;
@@ -68,7 +68,7 @@ export class CallerSession {
   }
 
   /**
-   * Lets the members discard the result of a call, because it has arrived or is no longer needed. A
+   * Lets the nodes discard the result of a call, because it has arrived or is no longer needed. A
    * second call for the same number has no effect.
    */
   settle(sequence: number): void {

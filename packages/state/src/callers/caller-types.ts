@@ -15,7 +15,7 @@ export type WatchOptions = {
    * How long the watch tries to become current, in ms, before it throws a retryable error. With
    * `Infinity` it waits through every outage.
    *
-   * Default on a member: 10,000 for the first result, then 4,000. Default on a client: `Infinity`.
+   * Default on a node: 10,000 for the first result, then 4,000. Default on a client: `Infinity`.
    */
   readonly timeoutMs?: number;
 };
@@ -89,7 +89,7 @@ export type ChangesOptions = WatchOptions & {
 
 /** The writes of one call to one table, or a part of the first copy of that table. */
 export type Change<Value> = {
-  /** Continues the feed after this item, on any member. Undefined until the copy is complete. */
+  /** Continues the feed after this item, on any node. Undefined until the copy is complete. */
   readonly cursor: string | undefined;
   /** Apply the writes in order. `value` is undefined if the key was deleted or has expired. */
   readonly writes: readonly { readonly key: string; readonly value: Value | undefined }[];

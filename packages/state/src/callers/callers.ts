@@ -9,7 +9,7 @@ import type { Call } from "../protocol/call.ts";
 import type { Calls, PlannedCalls, Reads, Watches, WatchOptions } from "./caller-types.ts";
 import { withOptionalInput } from "./query-arguments.ts";
 
-/** Runs a call, or sends it to the member that runs it. */
+/** Runs a call, or sends it to the node that runs it. */
 type Invoke<Options, Result = Promise<unknown>> = (
   call: Call,
   options: Options | undefined,

@@ -1,4 +1,4 @@
-// The member's side of the change feed. It serves the built-in query for the next page. `page.ts`
+// The node's side of the change feed. It serves the built-in query for the next page. `page.ts`
 // describes the protocol.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";

@@ -1,10 +1,10 @@
-// The pages in which the change feed travels from a member to a reader. Start reading here.
+// The pages in which the change feed travels from a node to a reader. Start reading here.
 //
-// The member has a built-in query that returns the page after a position, or undefined if there is
+// The node has a built-in query that returns the page after a position, or undefined if there is
 // no such page yet (change-pages.ts). The reader watches this query until it gets a page, and
 // starts a new watch when it needs the next page (follow.ts).
 //
-// So a feed has the time budget, the failover and the freshness of a watch, and a member buffers
+// So a feed has the time budget, the failover and the freshness of a watch, and a node buffers
 // nothing for a slow reader.
 
 import type { Change } from "../callers/caller-types.ts";
@@ -50,7 +50,7 @@ export type Page = {
   readonly next: Position & { readonly cursor: string };
 };
 
-/** A page on the member, with values that are still encoded. */
+/** A page on the node, with values that are still encoded. */
 export type StoredPage = Pick<Page, "next"> & {
   readonly items: readonly {
     readonly cursor: string | undefined;

@@ -13,7 +13,7 @@ export type Context = {
    * cluster is restored.
    */
   readonly revision: number;
-  /** The wall clock of the member that runs the function, in ms since 1970. It can go backwards. */
+  /** The wall clock of the node that runs the function, in ms since 1970. It can go backwards. */
   readonly now: number;
   /**
    * The time for which the cluster has had a leader, in ms. Use it for timeouts: it never runs
@@ -66,7 +66,7 @@ export type Migration<T extends Tables = Tables> = (
   | DropStep
 ) & {
   /**
-   * True if earlier releases must not use the migrated data. Once the step has begun, a member
+   * True if earlier releases must not use the migrated data. Once the step has begun, a node
    * that lacks it rejects commands and queries. So keep the step in all later releases.
    */
   readonly breaking?: boolean;
@@ -124,13 +124,13 @@ type NotOneDefinition = {
  * Defines replicated state: tables, commands that change them, and queries that read them. Commands
  * and queries are synchronous functions of tables, input and context.
  *
- * A command runs on the leader, and the other members copy its writes. It can run several times,
+ * A command runs on the leader, and the other nodes copy its writes. It can run several times,
  * and only one run takes effect, so it must change nothing but its tables. It may read the clock
  * and use random numbers. A command that returns a rejection or throws has no effect.
  *
  * `migrations` are steps that `migrate()` runs in the order of their declaration.
  *
- * `onRestore` runs once in a cluster that was restored from a backup or recovered from one member,
+ * `onRestore` runs once in a cluster that was restored from a backup or recovered from one node,
  * before the first command. `restoredAt` is the time of the restoring machine, in ms since 1970.
  * The hook may exceed the limits of the state. If it throws, the cluster rejects writes.
  *

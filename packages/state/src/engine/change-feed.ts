@@ -1,7 +1,7 @@
 // The latest committed writes, from which readers of the change feed get their pages. They are
 // stored outside of the heap, as chunks of items in the format of `effects.ts`.
 //
-// The items and the borders of the chunks depend only on the committed effects, so all members have
+// The items and the borders of the chunks depend only on the committed effects, so all nodes have
 // the same feed and write the same snapshots.
 
 import { QuorateError } from "@quorate/contracts";
@@ -170,8 +170,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Loads a chunk from a snapshot. The items keep their offsets, so this member begins its next
-   * chunk at the same item as the other members.
+   * Loads a chunk from a snapshot. The items keep their offsets, so this node begins its next
+   * chunk at the same item as the other nodes.
    */
   loadChunk({ start, lastRevision }: ChunkHeader, items: Uint8Array): void {
     const chunk = this.#addChunk(start + items.length);

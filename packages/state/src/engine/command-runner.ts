@@ -226,7 +226,7 @@ function completionOf(call: CheckedCall, transaction: Transaction, context: Cont
   });
   if (isRejection(returned)) {
     // The command may have copied a rejection and changed its code. If the code were not a string,
-    // the completion could not be decoded, and that would stop the caller's member.
+    // the completion could not be decoded, and that would stop the caller's node.
     const { code } = returned;
     checkArgument(schema.text, "the code of the rejection", code);
     return { type: "rejected", code, details: copyData(returned.details) };

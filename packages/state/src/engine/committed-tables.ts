@@ -1,4 +1,4 @@
-// The part of the engine that is equal on all members: the records and the change feed. Only
+// The part of the engine that is equal on all nodes: the records and the change feed. Only
 // committed effects and snapshots change it, and no code of the user runs here.
 
 import { Decoder } from "../data/decoder.ts";

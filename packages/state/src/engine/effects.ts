@@ -1,4 +1,4 @@
-// The bytes of effects. The leader writes them into the log, and every member commits them.
+// The bytes of effects. The leader writes them into the log, and every node commits them.
 //
 //   effects   item … · undefined · checksum of the state after the items · feedBytes
 //   item      revision · number of writes · write …
@@ -20,7 +20,7 @@ export type Write = {
 };
 
 /**
- * The end of the effects. It carries the leader's `feedBytes`, so all members keep the same feed.
+ * The end of the effects. It carries the leader's `feedBytes`, so all nodes keep the same feed.
  */
 export type Trailer = { readonly checksum: Checksum; readonly feedBytes: number };
 

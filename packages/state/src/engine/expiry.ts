@@ -1,5 +1,5 @@
 // Deletes the records whose time to live has ended. Only the leader does this, with ordinary
-// writes. So all members, watches and change feeds see a record disappear at the same revision.
+// writes. So all nodes, watches and change feeds see a record disappear at the same revision.
 
 import type { EngineContext } from "@quorate/contracts";
 import type { Deadline, PendingState } from "./pending-state.ts";
@@ -7,7 +7,7 @@ import type { Deadline, PendingState } from "./pending-state.ts";
 // A slice ends at the first of these three limits, so that it does not block the event loop.
 const SLICE_RECORDS = 1000;
 const SLICE_KEY_UNITS = 128 * 1024;
-/** Freeing a record takes time in proportion to its size, on every member. */
+/** Freeing a record takes time in proportion to its size, on every node. */
 const SLICE_BYTES = 8 * 1024 * 1024;
 
 /** Deletes one slice of the records that are due, as one call. Returns the revisions used. */

@@ -65,14 +65,14 @@ export function unknownName(
   const isRead = kind === "query";
   const reason = isRead ? "query" : "command";
   const names = Array.from(known).join(", ") || "none";
-  const owner = isRead ? "the member that responded" : "the leader";
+  const owner = isRead ? "the node that responded" : "the leader";
   const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason });
 }
 
 /** Does not list the known tables, because the application may hide their names from the caller. */
 export function unknownTable(name: string): RejectionError {
-  const message = `the release of the member that responded offers no table ${shortened(name)}`;
+  const message = `the release of the node that responded offers no table ${shortened(name)}`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason: "query" });
 }
 

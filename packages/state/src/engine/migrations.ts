@@ -14,7 +14,7 @@ import { Transaction, unlimited } from "./transaction.ts";
 /** The built-in command that runs one slice. Input: `table.step`. Result: `{ isDone }`. */
 export const migratePath = "quorate.migrate";
 
-/** The committed progress of migrations, compared with this member's release. */
+/** The committed progress of migrations, compared with this node's release. */
 export type MigrationStatus = {
   readonly steps: readonly {
     /** The stored name of the table, a dot, and the step. */

@@ -1,4 +1,4 @@
-// The hashes of the state after the latest commits. Under load, two members are rarely at the same
+// The hashes of the state after the latest commits. Under load, two nodes are rarely at the same
 // revision, so they compare an earlier one.
 
 import type { Checksum } from "../store/checksum.ts";

@@ -1,5 +1,5 @@
 // Checks the state that the user has passed, and indexes its functions by path. The result is
-// called the release, because during a rolling update other members run other versions of the same
+// called the release, because during a rolling update other nodes run other versions of the same
 // functions.
 
 import { QuorateError } from "@quorate/contracts";

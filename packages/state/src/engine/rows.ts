@@ -37,7 +37,7 @@ type RowsPage = {
 };
 
 const MAX_ROWS = 50;
-/** Decoding a value of many megabytes would delay the heartbeats of the member. */
+/** Decoding a value of many megabytes would delay the heartbeats of the node. */
 const MAX_DECODED_BYTES = 64 * 1024;
 /** A page ends with the row at which its keys and decoded values reach this size. */
 const MAX_PAGE_BYTES = 256 * 1024;

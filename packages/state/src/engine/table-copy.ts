@@ -1,5 +1,5 @@
 // The initial copy of a table for a reader of the change feed. The copy is read in parts while
-// writes continue, and the member stores nothing between two parts.
+// writes continue, and the node stores nothing between two parts.
 //
 // Each part begins with the new writes to the keys that the reader already has. So after the last
 // part, the reader has exactly the table of one revision.
@@ -38,7 +38,7 @@ export function copyPart({ store, feed }: CommittedTables, request: CopyRequest)
   const { items, revision } = feed.changesAfter({ table, revision: position.revision, maxBytes });
   const writes = items.flatMap((item) => item.writes.filter(({ key }) => key < nextKey));
   // The store has only its latest records, so they can be added only if the reader is at the same
-  // revision. The reader can be behind, or ahead if its previous part came from another member.
+  // revision. The reader can be behind, or ahead if its previous part came from another node.
   if (revision !== feed.lastRevision) return { writes, revision, next: { nextKey, revision } };
 
   let recordBytes = 0;

@@ -1,5 +1,5 @@
 // The port `Engine` for tables, and the entry to this folder. The leader runs commands on
-// `PendingState` and seals their writes into effects. Every member, including the leader, copies
+// `PendingState` and seals their writes into effects. Every node, including the leader, copies
 // the committed effects into `CommittedTables`.
 
 import {
@@ -181,7 +181,7 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * The condition `QUORATE_STATE_DIVERGED`, as long as this member's checksum differs from the
+   * The condition `QUORATE_STATE_DIVERGED`, as long as this node's checksum differs from the
    * leader's checksum in the latest effects.
    */
   get divergence(): Condition | undefined {

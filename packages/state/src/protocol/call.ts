@@ -13,7 +13,7 @@ export type Call = {
   readonly path: string;
   /** Must be plain data. */
   readonly input?: unknown;
-  /** Set for a query that a client retries, because it may have blocked another member. */
+  /** Set for a query that a client retries, because it may have blocked another node. */
   readonly isRetry?: true;
   /**
    * The span of the client that has sent this query.
@@ -29,7 +29,7 @@ export type PlainCall = { readonly path: string; readonly input: Data | undefine
 /** The most calls in a batch. The leader runs them without a pause. */
 export const maxBatchCalls = 1000;
 
-/** A query that reads nothing. Its result only shows how recent the state of a member is. */
+/** A query that reads nothing. Its result only shows how recent the state of a node is. */
 export const emptyQuery: Call = { path: "" };
 
 const SINGLE_CALL = 0;

@@ -75,7 +75,7 @@ export type CallRequest = CallIdentity & {
    */
   readonly travelsAlone?: boolean | undefined;
   /**
-   * True if the caller holds a lock of the engine. Its member accepts the request even if too many
+   * True if the caller holds a lock of the engine. Its node accepts the request even if too many
    * calls wait, because those calls wait for that lock. This field is not sent.
    */
   readonly holdsLock?: boolean | undefined;

@@ -109,7 +109,7 @@ function firstByteOf({ replayed, wasLeaseMissing }: CallResult): number {
 
 function unexpected(cause: unknown): QuorateError {
   const message = cause instanceof Error ? cause.message : String(cause);
-  const hint = "the log of the server that responded may explain it";
+  const hint = "the log of the node that responded may explain it";
   return new QuorateError({
     code: "QUORATE_INTERNAL",
     message,

@@ -9,7 +9,7 @@ import { type RecordContent, Records } from "./records.ts";
 import { type Order, Tree } from "./tree.ts";
 
 export type TableIndex = {
-  /** Valid only in this process, because members number their tables differently. */
+  /** Valid only in this process, because nodes number their tables differently. */
   readonly id: number;
   readonly name: string;
   readonly byKey: Tree;
@@ -160,7 +160,7 @@ export class IndexedRecords {
     if (position !== undefined) this.byDeadline.replace(to, position);
   }
 
-  /** Equal deadlines are ordered by table and key, so that all members have the same order. */
+  /** Equal deadlines are ordered by table and key, so that all nodes have the same order. */
   #atDeadlineOf(record: Address): Order | undefined {
     const deadlineMs = this.records.deadlineOf(record);
     if (deadlineMs === undefined) return undefined;

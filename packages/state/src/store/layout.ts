@@ -38,7 +38,7 @@ export function recordSlotBytes(key: string, valueBytes: number, hasDeadline: bo
 }
 
 /**
- * Returns the memory that a record takes, including its indexes. All members get the same result.
+ * Returns the memory that a record takes, including its indexes. All nodes get the same result.
  */
 export function recordSize(key: string, valueBytes: number, hasDeadline: boolean): number {
   return recordSlotBytes(key, valueBytes, hasDeadline) + chunkCount(valueBytes) * CHUNK_BYTES;

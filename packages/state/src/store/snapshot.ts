@@ -130,13 +130,13 @@ export class Snapshot implements IterableIterator<Uint8Array> {
 
 /**
  * Throws `QUORATE_STATE_CORRUPT` for a corrupted record. Otherwise a fault of the memory would
- * spread to the disk and to other members.
+ * spread to the disk and to other nodes.
  */
 function verify(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
   if (isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) return;
   throw new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `a record of the table ${JSON.stringify(table)} does not match its checksum in memory`,
-    hint: "restart this member; if the error returns, check the memory of its machine",
+    hint: "restart this node; if the error returns, check the memory of its machine",
   });
 }

@@ -1,4 +1,4 @@
-// The watches of one member, and the entry to this folder. A watched query runs again when a key
+// The watches of one node, and the entry to this folder. A watched query runs again when a key
 // that it has read is written.
 //
 //   read-set.ts      the keys that one run has read

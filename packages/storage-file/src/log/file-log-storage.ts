@@ -55,7 +55,7 @@ import {
 } from "./segment-files.ts";
 
 /**
- * Returns a durable log storage in a directory, for one server. `load` creates and locks the
+ * Returns a durable log storage in a directory, for one node. `load` creates and locks the
  * directory.
  *
  * A resolved `write` survives a crash of the process and a loss of power, provided that the disk
@@ -252,7 +252,7 @@ class FileLogStorage implements LogStorage {
    * Removes the remains of a crash, and makes the recovered log durable.
    *
    * Data that can be read may exist only in the page cache: the previous process may have crashed
-   * between a write and its sync. If this server acknowledged such entries and then lost power,
+   * between a write and its sync. If this node acknowledged such entries and then lost power,
    * they would be gone.
    *
    * A new sync is not enough. After a failed sync, Linux marks the pages as clean and never writes

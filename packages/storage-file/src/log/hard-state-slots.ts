@@ -1,7 +1,7 @@
 // A second copy of term and vote, in `hard-state.bin`.
 //
 // Suppose the last write of the log holds a vote, and the disk corrupts it. Recovery cannot tell
-// this from a write that a crash has torn. It would drop the vote, and the server could vote twice
+// this from a write that a crash has torn. It would drop the vote, and the node could vote twice
 // in one term. A slot prevents that: it is written after the vote is durable in the log and before
 // the write is acknowledged, so it proves that the log must contain the vote.
 //
@@ -148,7 +148,7 @@ export async function readHardStateSlots(
 
 /**
  * Throws `QUORATE_LOG_CORRUPT` if the log lacks the term and vote that the slot records, or if the
- * slots are missing or belong to another log. A server that forgot its vote could vote twice.
+ * slots are missing or belong to another log. A node that forgot its vote could vote twice.
  *
  * The log may be ahead of the slot: the process may have crashed between the two writes.
  */

@@ -57,7 +57,7 @@ export async function readIdentity(
 
 /**
  * Throws `QUORATE_LOG_CORRUPT` unless the directory holds the log that the identity names. With an
- * empty or foreign log, the server would rejoin under its old identity without its entries.
+ * empty or foreign log, the node would rejoin under its old identity without its entries.
  */
 export function checkLogAgainstIdentity(
   place: Place,

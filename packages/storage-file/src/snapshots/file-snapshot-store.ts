@@ -39,14 +39,14 @@ import {
 
 export type FileSnapshotStoreOptions = {
   /**
-   * The directory of the snapshots, created if it does not exist. Each server needs its own
-   * directory. It may be the directory of the server's log.
+   * The directory of the snapshots, created if it does not exist. Each node needs its own
+   * directory. It may be the directory of the node's log.
    */
   readonly directory: string;
 };
 
 /**
- * Returns a durable snapshot store in a directory, for one server. `load` creates and locks the
+ * Returns a durable snapshot store in a directory, for one node. `load` creates and locks the
  * directory.
  *
  * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power,
@@ -85,7 +85,7 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
     await checkLock(place);
     await fileSystem.rename({ from: finished.path, to: path });
     // Sync the rename before the older snapshot is deleted. Otherwise a loss of power could keep
-    // the deletion and undo the rename, and the server would have no snapshot.
+    // the deletion and undo the rename, and the node would have no snapshot.
     await fileSystem.syncDirectory(directory);
     latest = { ...finished, path };
     if (older !== undefined) await fileSystem.remove(older.path);

@@ -2,7 +2,7 @@
 // Runs in the worker thread.
 //
 // No other code in this process may open and close the database file. Closing any descriptor of a
-// file releases all of the process's locks on it, so a second server could then use the database.
+// file releases all of the process's locks on it, so a second node could then use the database.
 
 import { closeSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -68,7 +68,7 @@ export class Database {
       if (isFresh) this.#createTables(initialState);
       else this.#checkPages();
       // The previous process may have crashed between a write and its sync. That data is readable,
-      // but a loss of power would remove it after this server has relied on it. The directory is
+      // but a loss of power would remove it after this node has relied on it. The directory is
       // synced for the same reason: the database file may be new.
       this.moveWalIntoDatabase();
       withFile(directory, fsyncSync);

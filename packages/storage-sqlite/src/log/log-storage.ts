@@ -43,7 +43,7 @@ import type { WorkerStart } from "../worker.ts";
 /** The directory of the log, and its limits. All options except `directory` have a default. */
 export type SqliteLogStorageOptions = {
   /**
-   * The directory of the database, created if it does not exist. Each server needs its own
+   * The directory of the database, created if it does not exist. Each node needs its own
    * directory. It must be on a local disk, because SQLite's locks are unreliable over a network.
    */
   readonly directory: string;
@@ -74,7 +74,7 @@ const logOptions = schema.exactObject<SqliteLogStorageOptions>({
 });
 
 /**
- * Returns a durable log storage in a SQLite database, for one server. `load` creates and locks the
+ * Returns a durable log storage in a SQLite database, for one node. `load` creates and locks the
  * database.
  *
  * A resolved `write` survives a crash of the process and a loss of power, provided that the disk

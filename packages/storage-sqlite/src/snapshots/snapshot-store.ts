@@ -18,14 +18,14 @@ import { WorkerLink } from "../worker-link.ts";
 
 export type SqliteSnapshotStoreOptions = {
   /**
-   * The directory of the database, created if it does not exist. Each server needs its own
-   * directory. It may be the directory of the server's log.
+   * The directory of the database, created if it does not exist. Each node needs its own
+   * directory. It may be the directory of the node's log.
    */
   readonly directory: string;
 };
 
 /**
- * Returns a durable snapshot store in a SQLite database, for one server. `load` creates and locks
+ * Returns a durable snapshot store in a SQLite database, for one node. `load` creates and locks
  * the database.
  *
  * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power,

@@ -11,7 +11,7 @@ async function expectRecovery(cluster: Cluster): Promise<void> {
   expect(await cluster.member("a").ask("read", "all")).toMatchObject({ calls: 3 });
 }
 
-test("an endless loop stops one member, and its caller gets QUORATE_POISON_COMMAND", async () => {
+test("an endless loop stops one node, and its caller gets QUORATE_POISON_COMMAND", async () => {
   const cluster = await Cluster.start("faulty");
   await cluster.elect("a");
 
@@ -24,7 +24,7 @@ test("an endless loop stops one member, and its caller gets QUORATE_POISON_COMMA
   expect(cluster.deaths).toEqual([]);
 });
 
-test("a command that exhausts the heap stops at most two members, which restart", async () => {
+test("a command that exhausts the heap stops at most two nodes, which restart", async () => {
   const cluster = await Cluster.start("faulty", { flags: ["--max-old-space-size=64"] });
   await cluster.elect("a");
   const progress = { isOver: false };

@@ -63,7 +63,7 @@ test("three voters grow to five, and shrink to three", async () => {
   expect(await audit(fleet)).toEqual([]);
 });
 
-test("after a rotation, an instance with the old secret can neither read nor change the cluster", async () => {
+test("after a rotation, a node with the old secret can neither read nor change the cluster", async () => {
   const old = newSecret();
   const next = newSecret();
   const fleet = await emptyFleet();

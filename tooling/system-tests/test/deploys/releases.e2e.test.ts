@@ -42,7 +42,7 @@ test("edited, renamed and removed commands keep their old effects after a restar
   });
 });
 
-test("with one or two updated members, the release of the leader decides", async () => {
+test("with one or two updated nodes, the release of the leader decides", async () => {
   const cluster = await Cluster.start("first");
   await cluster.deploy("second", ["a"]);
   await cluster.elect("b");
@@ -80,7 +80,7 @@ test("a rollback keeps the effects of new commands, and a table that it does not
   expect(await cluster.member("a").ask("read", "review", "new")).toBe("good");
 });
 
-test("a breaking step waits for all members, and then excludes the earlier release", async () => {
+test("a breaking step waits for all nodes, and then excludes the earlier release", async () => {
   const cluster = await Cluster.start("first");
   await cluster.member("a").ask("call", "charge", "old");
   await cluster.deploy("breaking", ["a", "b"]);

@@ -50,7 +50,7 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
     expect(await cluster.problems(expectedCodes)).toEqual([]);
   });
 
-  test("for a database that the member receives", async () => {
+  test("for a database that the node receives", async () => {
     await using cluster = await DatabaseCluster.start({ diskMebibytes: 64, retainEntries: 10 });
     await cluster.execute("n1", growArchive(1500));
     const empty = await cluster.follower();

@@ -15,7 +15,7 @@ const all = Object.values(outages);
 const ofFollower = byDepth({ normal: [kill, close, pause, cut], deep: all });
 const ofLeader = byDepth({ normal: [kill, pause], deep: all });
 
-test.each(runs)("two members serve one serial history while any third is down (%i)", async () => {
+test.each(runs)("two nodes serve one serial history while any third is down (%i)", async () => {
   await using cluster = await DatabaseCluster.start({ hasImpatientClients: true });
 
   for (const outage of ofFollower) {

@@ -12,7 +12,7 @@ import {
 import type { MemberProcess } from "../../src/faults/database/member-process.ts";
 
 describe("a database keeps every acknowledged transfer, and shows no other", () => {
-  test("if the leader, a follower or all members are killed", async () => {
+  test("if the leader, a follower or all nodes are killed", async () => {
     await using cluster = await DatabaseCluster.start();
 
     for (let round = 0; round < rounds; round += 1) {
@@ -35,7 +35,7 @@ describe("a database keeps every acknowledged transfer, and shows no other", () 
     expect(await cluster.problems()).toEqual([]);
   });
 
-  test("if a transfer to an empty member loses its receiver, its link and its leader", async () => {
+  test("if a transfer to an empty node loses its receiver, its link and its leader", async () => {
     await using cluster = await DatabaseCluster.start({ retainEntries: 10 });
     // The leader sends 4 MiB ahead, and the transfer must not end with them.
     await cluster.execute("n1", growArchive(1500));

@@ -25,7 +25,7 @@ test("the translation has the same code", () => {
   expect(translated.map(({ code }) => code)).toEqual(blocks.map(({ code }) => code));
 });
 
-test("three instances count votes, and lose none when the leader is killed", async () => {
+test("three nodes count votes, and lose none when the leader is killed", async () => {
   const [install, a = "", b = "", c = "", firstVotes = "", lastVote = "", ...others] = scripts;
   expect(install).toContain("npm install quorate");
   expect(others).toEqual([]);

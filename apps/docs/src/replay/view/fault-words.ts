@@ -50,7 +50,7 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
     wipe: "lost",
     oldCopy: "older copy",
     foreignStore: "of another cluster",
-    clonedStore: "of another member",
+    clonedStore: "of another node",
     revert: "reverted with memory",
     wipeInitialVoters: "all initial voters lost",
     recover: "recovered as a new cluster",

@@ -7,7 +7,7 @@ import { type CodecOptions, createCodec, decodeFailed } from "@quorate/contracts
 const version = 1;
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
-/** Creates the codec. All members of a cluster must use the same one. */
+/** Creates the codec. All nodes of a cluster must use the same one. */
 export function textCodec(options: CodecOptions = {}): Codec {
   return createCodec({ name: "text", version, write, read }, options);
 }

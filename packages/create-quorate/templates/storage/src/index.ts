@@ -8,7 +8,7 @@ import { journalSnapshotStore } from "./snapshot-store.ts";
 export { journalLogStorage, journalSnapshotStore };
 
 /**
- * Returns both stores of one server, in one directory. Pass the result as the option `storage` of
+ * Returns both stores of one node, in one directory. Pass the result as the option `storage` of
  * `start`.
  */
 export function journal(directory: string): {

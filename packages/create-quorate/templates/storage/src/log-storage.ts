@@ -10,7 +10,7 @@ import { changeLog, createLogStorage, emptyLog } from "@quorate/contracts/adapte
 import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile, sync } from "./disk.ts";
 
-/** Keeps one server's log in the file at `path`. */
+/** Keeps one node's log in the file at `path`. */
 export function journalLogStorage(path: string): LogStorage {
   let file: FileHandle | undefined;
   return createLogStorage({

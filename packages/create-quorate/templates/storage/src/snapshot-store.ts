@@ -18,7 +18,7 @@ type Snapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8A
 
 const CHECKSUM_BYTES = 8;
 
-/** Keeps one server's latest snapshot in the file at `path`. */
+/** Keeps one node's latest snapshot in the file at `path`. */
 export function journalSnapshotStore(path: string): SnapshotStore {
   return createSnapshotStore(path, async () => {
     // A crash may have left an unfinished snapshot.

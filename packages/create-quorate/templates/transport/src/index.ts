@@ -24,7 +24,7 @@ const maxInFlightBytes = 1024 * 1024;
 export type UdpTransport = Transport & { readonly port: number | undefined };
 
 /**
- * Creates the transport. `portOf` returns the port at which another server on this machine listens.
+ * Creates the transport. `portOf` returns the port at which another node on this machine listens.
  */
 export function udpTransport(
   codec: Codec,
@@ -110,7 +110,7 @@ class PacketTransport implements UdpTransport {
     try {
       const { clusterName, incarnation, message } = this.#codec.decode(bytes);
       const { identity } = receiver;
-      // Accept senders that are not peers, because a joining server is not in the peer directory
+      // Accept senders that are not peers, because a joining node is not in the peer directory
       // yet.
       const isOurs = clusterName === identity.clusterName && message.to === identity.nodeId;
       if (isOurs) receiver.onMessage(message, incarnation);

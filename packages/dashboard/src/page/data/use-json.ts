@@ -6,7 +6,7 @@ import { request, ResponseError } from "../requests.ts";
 
 const MAX_ADDRESS_LENGTH = 4000;
 
-/** Both members are absent until the first response. */
+/** Both fields are absent until the first response. */
 export type Loaded<Body> = { readonly body?: Body | undefined; readonly error?: unknown };
 
 /**

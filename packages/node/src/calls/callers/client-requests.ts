@@ -1,5 +1,5 @@
 // The requests that a server submits for its clients. Each request is tried once, and only on this
-// member. After a failure, the client retries the request and follows the hint to the leader.
+// node. After a failure, the client retries the request and follows the hint to the leader.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";

@@ -45,7 +45,7 @@ type ForwardingLeader = {
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
   readonly callers: RemoteCallers;
   readonly limits: MessageLimits;
-  /** Returns the error for the requests of a term that this member does not lead now. */
+  /** Returns the error for the requests of a term that this node does not lead now. */
   readonly notLeading: (term: number) => QuorateError;
 };
 
@@ -186,7 +186,7 @@ export async function handleForwarded(
   });
   for (const submission of submissions) {
     submission.spans = leaderSpans(submission.request, node);
-    // A rejection promises that the request has no effect. Suppose that this member rejects the
+    // A rejection promises that the request has no effect. Suppose that this node rejects the
     // message, is elected again, and then receives a duplicate of it. Without this check of the
     // term, the duplicate would run.
     if (layer.leadingTerm !== term) submission.onFailure(notLeading(term));
@@ -255,7 +255,7 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
 function readReply(reader: Decoder): Reply {
   const kind = reader.byte();
   if (kind === kinds.failure) return readFailure(reader.block());
-  if (kind === kinds.readFromLog) return outcomeUnknown("this member has not received the result");
+  if (kind === kinds.readFromLog) return outcomeUnknown("this node has not received the result");
   return {
     index: reader.wholeNumber(0),
     term: reader.wholeNumber(1),

@@ -1,5 +1,5 @@
-// One call of this member. The record of its attempts decides the `outcome` of its error.
-// member-calls.ts decides when to retry it.
+// One call of this node. The record of its attempts decides the `outcome` of its error.
+// own-calls.ts decides when to retry it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted, copyError } from "@quorate/contracts/internal";
@@ -24,7 +24,7 @@ export type Task =
   | { readonly type: "openSession" }
   | { readonly type: "keepSession" };
 
-/** The part of `MemberCalls` that decides how a call continues. */
+/** The part of `OwnCalls` that decides how a call continues. */
 export type CallOwner = {
   send(call: OutgoingCall): void;
   onResult(call: OutgoingCall, result: EncodedResult, request: Request): void;
@@ -168,7 +168,7 @@ export class OutgoingCall implements Wakeable {
 /** One submission of a call, to the local leader or to a remote leader. */
 class Attempt implements ForwardedSubmission {
   readonly request: Request;
-  readonly isOfMember = true;
+  readonly isFromNode = true;
   readonly timeoutMs: number;
   readonly destination: Destination<ForwardedSubmission>;
   readonly #call: OutgoingCall;

@@ -85,10 +85,10 @@ export class RemoteCallers {
   }
 }
 
-/** A request that another member has forwarded. It replies exactly once. */
+/** A request that another node has forwarded. It replies exactly once. */
 export class RemoteRequest implements Submission {
   readonly request: Request;
-  readonly isOfMember = true;
+  readonly isFromNode = true;
   isCancelled = false;
   silentTicks = 0;
   spans: LeaderSpans | undefined;

@@ -1,5 +1,5 @@
-// The state that every member derives from the log: the engines, the cached results, the revision
-// and the time. No user code runs here. A member applies an effect batch by copying its bytes.
+// The state that every node derives from the log: the engines, the cached results, the revision
+// and the time. No user code runs here. A node applies an effect batch by copying its bytes.
 
 import type { Engine } from "@quorate/contracts";
 import type { Place } from "@quorate/state/internal";
@@ -28,20 +28,20 @@ export class CommittedState {
   }
 
   /**
-   * Returns false for a batch that every member must skip.
+   * Returns false for a batch that every node must skip.
    *
    * The calls of a batch have run on the writes of its predecessor. Suppose that the proposal of
    * batch 1 is rejected, and batch 2 commits. Applying batch 2 would publish values that were
    * computed from writes that never took effect.
    */
   accepts({ name, predecessor }: EffectBatch, entry: Place): boolean {
-    // A delayed proposal can reach Raft after its member was elected again. The `elapsedMs` of that
+    // A delayed proposal can reach Raft after its node was elected again. The `elapsedMs` of that
     // batch would be outdated.
     if (name.term !== entry.term) return false;
     return isSameName(predecessor, this.lastBatch);
   }
 
-  /** Commits a batch whose writes are pending in the engines of this member. */
+  /** Commits a batch whose writes are pending in the engines of this node. */
   confirm(batch: EffectBatch, place: Place): void {
     this.#advance(batch, place);
     for (const engine of this.engines) engine.confirm();

@@ -1,5 +1,5 @@
 // The part of the result cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
-// every member deletes a key at the same effect batch, and neither a wrong clock nor an outage
+// every node deletes a key at the same effect batch, and neither a wrong clock nor an outage
 // shortens its window.
 //
 // A key is deleted half a window after its window has ended, because a retry that began in time may
@@ -61,7 +61,7 @@ export class KeyCache {
     this.#queues = this.#queues.filter(({ keys }) => keys.length > 0);
   }
 
-  /** Returns the current keys for a snapshot, in the same order on all members. */
+  /** Returns the current keys for a snapshot, in the same order on all nodes. */
   view(): readonly CachedKey[] {
     const lists = this.#queues.map(({ keys }) =>
       keys.filter((kept): kept is CachedKey => kept?.isReplaced === false),
@@ -75,7 +75,7 @@ export class KeyCache {
       if (kept === undefined || elapsedMs <= storedUntilMs(kept)) break;
       queue.keys[queue.oldest] = undefined;
       queue.oldest += 1;
-      // A replaced key must not count towards the limit. Snapshots omit such keys, so a member that
+      // A replaced key must not count towards the limit. Snapshots omit such keys, so a node that
       // has started from a snapshot would otherwise delete more keys than the others.
       if (kept.isReplaced) continue;
       this.#byKey.delete(kept.key);

@@ -1,5 +1,5 @@
 // The sessions and the committed results, by sequence number and by idempotency key. This is the
-// servers' half of "each call takes effect once" (thesis 6.3): a duplicate call gets its first
+// nodes' half of "each call takes effect once" (thesis 6.3): a duplicate call gets its first
 // result from here.
 //
 // The cache is replicated state. A result leaves it only when its caller acknowledges it, its

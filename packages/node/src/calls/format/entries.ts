@@ -57,10 +57,10 @@ export function encodeEntry(entry: LayerEntry): Uint8Array {
 
 /**
  * Returns undefined for bytes that this layer has not written, such as a direct proposal to the
- * Raft node. Every member ignores such an entry.
+ * Raft node. Every node ignores such an entry.
  *
- * Throws `QUORATE_VERSION_MISMATCH/log` for an entry of a later version of Quorate. Newer members
- * apply that entry, so ignoring it would make this member's state diverge.
+ * Throws `QUORATE_VERSION_MISMATCH/log` for an entry of a later version of Quorate. Newer nodes
+ * apply that entry, so ignoring it would make this node's state diverge.
  */
 export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   try {
@@ -71,13 +71,13 @@ export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   }
 }
 
-/** The error that stops a member whose version of Quorate is too old for the log or a snapshot. */
+/** The error that stops a node whose version of Quorate is too old for the log or a snapshot. */
 export function versionUnknown(found: string): QuorateError {
   const message = `the data of the cluster has ${found}, which this version of Quorate cannot read`;
   return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 
-/** Returns the error of a member that finds data of `@quorate/sqlite`, but lacks its engine. */
+/** Returns the error of a node that finds data of `@quorate/sqlite`, but lacks its engine. */
 export function databaseFound(place: "log" | "snapshot"): QuorateError {
   const message = `the ${place} contains a SQLite database, but this node was started without it`;
   return new QuorateError({ code: "QUORATE_STORAGE_MISMATCH", reason: "database", message });

@@ -36,7 +36,7 @@ export class BlockedCalls {
    * attempt takes the place of the earlier one.
    *
    * In a place of its own, it could wait for the lock that the earlier attempt has taken. And
-   * pending attempts would fill the limit for calls between members, so that this leader would
+   * pending attempts would fill the limit for calls between nodes, so that this leader would
    * drop the calls of the lock's holder.
    */
   add(submission: Submission): void {

@@ -40,7 +40,7 @@ const done: Completion = { type: "ok", value: undefined };
 const MIN_EXPIRY_INTERVAL_MS = 1000;
 /**
  * The sessions beyond `maxSessions` that only members may open. If clients could take all sessions,
- * a member would never become ready, and could not renew its locks.
+ * a node would never become ready, and could not renew its locks.
  */
 const RESERVED_SESSIONS = 1000;
 

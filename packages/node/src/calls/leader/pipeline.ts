@@ -225,7 +225,7 @@ export class Pipeline {
     switch (request.type) {
       case "openSession": {
         const { random } = this.#dependencies;
-        const isForClient = submission.isOfMember !== true;
+        const isForClient = submission.isFromNode !== true;
         const completion = this.deduplicator.openSession(random, elapsedMs, isForClient);
         return this.#encodeAndHold(submission, completion);
       }

@@ -30,7 +30,7 @@ export function hashOfRequest({ engine, body, key }: CallRequest): number {
 }
 
 /**
- * An import would break the bundles for browsers. A member in a browser has no untrusted callers,
+ * An import would break the bundles for browsers. A node in a browser has no untrusted callers,
  * so the fast hash is enough there.
  */
 function findCrypto(): Crypto | undefined {

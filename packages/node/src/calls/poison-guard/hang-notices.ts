@@ -1,10 +1,10 @@
-// The notice that a worker sends to the other members while its application hangs, and its effect
+// The notice that a worker sends to the other nodes while its application hangs, and its effect
 // on them. Their applications respond to the notice, not their workers. It has three purposes:
 //
-// - A response proves that the member can lead. See watchdog.ts.
+// - A response proves that the node can lead. See watchdog.ts.
 // - The receivers log the condition. The sender's application may never be able to do so.
 // - The receivers do not run the write that blocks the sender. Its caller retries it, and every
-//   member of a release sends the same migration. It would otherwise block each leader in turn.
+//   node of a release sends the same migration. It would otherwise block each leader in turn.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -34,7 +34,7 @@ export function encodeNotice(notice: Notice): Uint8Array {
   return concatBytes([Uint8Array.of(callTypes.hangNotice), encodeJson(notice)]);
 }
 
-/** The latest notice of each other member. */
+/** The latest notice of each other node. */
 export class HangNotices {
   readonly #clock: Clock;
   readonly #latest = new Map<NodeId, Notice & { readonly untilMs: number }>();
@@ -64,9 +64,9 @@ export class HangNotices {
   }
 
   /**
-   * Returns the error for a write that must not run, because it blocks another member.
+   * Returns the error for a write that must not run, because it blocks another node.
    *
-   * A call with a higher limit gets `QUORATE_BUSY`, which its member retries. So that call runs
+   * A call with a higher limit gets `QUORATE_BUSY`, which its node retries. So that call runs
    * once the write has proved to end.
    */
   rejectionOf(write: Culprit): QuorateError | undefined {

@@ -1,7 +1,7 @@
 // Limits the harm of a slow query of tables.
 //
-// A client that gets no response sends its query or watch to the next member. An endless query
-// would so block all members. The client therefore marks those attempts as retries, and they run
+// A client that gets no response sends its query or watch to the next node. An endless query
+// would so block all nodes. The client therefore marks those attempts as retries, and they run
 // under the time limit of retried commands.
 
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
@@ -53,7 +53,7 @@ export class QueryGuard {
     throw new QuorateError({
       code: "QUORATE_POISON_COMMAND",
       message:
-        `the query ${call.path} was retried after a member did not respond, ` +
+        `the query ${call.path} was retried after a node did not respond, ` +
         `and did not end within ${TIME_LIMIT_MS} ms`,
       hint: "look for an endless loop in the query, or read fewer records",
     });
@@ -61,6 +61,6 @@ export class QueryGuard {
 
   #warn({ path }: Call, durationMs: number): void {
     const work = { kind: "read", name: path } as const;
-    this.#parts.onCondition(blockCondition("this member", { work, durationMs, isHang: false }));
+    this.#parts.onCondition(blockCondition("this node", { work, durationMs, isHang: false }));
   }
 }

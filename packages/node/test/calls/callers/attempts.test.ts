@@ -31,7 +31,7 @@ test("a first attempt carries the fields of its call, and no history", async () 
   const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
   const history = { isRetry: false, wasLostTwice: false, clearedStarts: 0 };
   expect(member.requests).toEqual([{ ...task, ...fields, requestId, beganMs: 0, ...history }]);
-  expect(member.attempts).toMatchObject([{ isOfMember: true, isCancelled: false }]);
+  expect(member.attempts).toMatchObject([{ isFromNode: true, isCancelled: false }]);
   await member.respond();
   expect(end).toEqual({ result: { ...done, index: 7, term: 2, replayed: false } });
 });

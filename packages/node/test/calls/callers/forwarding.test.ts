@@ -96,7 +96,7 @@ test("a turn's requests share a message, which waits as long as the most patient
   link.submit(task, { isCancelled: true, timeoutMs: 4000 });
   link.submit({ type: "openSession" }, { timeoutMs: 2000 });
   await link.clock.run(0);
-  const ofMember = { isOfMember: true, isCancelled: false };
+  const ofMember = { isFromNode: true, isCancelled: false };
   expect(link.messages).toMatchObject([
     {
       to: "b",
@@ -176,7 +176,7 @@ const sent = { term: 2 };
 const omitted = {
   failure: {
     code: "QUORATE_PROPOSAL_TIMEOUT",
-    message: "this member has not received the result; the outcome is unknown",
+    message: "this node has not received the result; the outcome is unknown",
   },
 };
 

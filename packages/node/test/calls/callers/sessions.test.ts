@@ -15,7 +15,7 @@ import {
 
 const opening = { type: "openSession" };
 const sessionUnknown = rejected("QUORATE_SESSION_UNKNOWN");
-const busy = { code: "QUORATE_BUSY", message: "too many calls of this member are waiting" };
+const busy = { code: "QUORATE_BUSY", message: "too many calls of this node are waiting" };
 
 function keep(acknowledgedBelow: number) {
   return { type: "keepSession", session: 1, secret: "s", acknowledgedBelow };
@@ -254,7 +254,7 @@ describe("a full window", () => {
     expect(member.attempts).toMatchObject([{ isCancelled: true }]);
   });
 
-  test("is not acknowledged by a member that is closed", async () => {
+  test("is not acknowledged by a node that is closed", async () => {
     const { member } = await holding(1);
     member.call();
     await member.open();
@@ -266,7 +266,7 @@ describe("a full window", () => {
   });
 });
 
-describe("the acknowledgement of an idle member", () => {
+describe("the acknowledgement of an idle node", () => {
   function resultOfLength(length: number): Completion {
     return { type: "ok", value: new Uint8Array(length) };
   }

@@ -16,7 +16,7 @@ test.each([
   ["that follows the last batch", batchOf(), true],
   ["with another predecessor", batchOf({ predecessor: { term: 0, counter: 1 } }), false],
   ["of another term than its entry", batchOf({ name: { term: 0, counter: 1 } }), false],
-])("a batch %s is accepted or skipped by all members alike", (_, batch, isAccepted) => {
+])("a batch %s is accepted or skipped by all nodes alike", (_, batch, isAccepted) => {
   expect(new CommittedState([]).accepts(batch, place)).toBe(isAccepted);
 });
 
@@ -64,7 +64,7 @@ describe("the effects of a batch", () => {
     expect(new CommittedState([]).apply(batch, place)).toBeUndefined();
   });
 
-  test("stop a member that lacks the database", () => {
+  test("stop a node that lacks the database", () => {
     const batch = batchOf({ sections: [noEffects, Uint8Array.of(1)] });
     expect(() => new CommittedState([]).apply(batch, place)).toThrow(
       expect.objectContaining({
@@ -75,7 +75,7 @@ describe("the effects of a batch", () => {
     );
   });
 
-  test("stop a member that does not know their engine", () => {
+  test("stop a node that does not know their engine", () => {
     const batch = batchOf({ sections: [noEffects, noEffects, Uint8Array.of(1)] });
     const message =
       "the data of the cluster has effects for the engine 2, " +

@@ -38,7 +38,7 @@ test.each([
   expect(decodeEntry(bytes)).toBeUndefined();
 });
 
-test.each([0x33, 0x3f])("the reserved kind %i stops a member that does not know it", (kind) => {
+test.each([0x33, 0x3f])("the reserved kind %i stops a node that does not know it", (kind) => {
   const message =
     `the data of the cluster has an entry of kind ${kind}, ` +
     "which this version of Quorate cannot read";

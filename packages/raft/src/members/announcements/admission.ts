@@ -51,7 +51,7 @@ export function admissionOf(
   ) {
     return identity.hasData ? "reject" : "needsAnnouncement";
   }
-  // A removed server must not disrupt elections (thesis 4.2.3). But a server with a later
+  // A removed node must not disrupt elections (thesis 4.2.3). But a node with a later
   // configuration may be a new member that this node's log does not contain yet (thesis 4.1).
   const mayBeMember =
     peers.isMember(sender.nodeId) || sender.announcement.configurationIndex > peers.committedIndex;

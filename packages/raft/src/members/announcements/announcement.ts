@@ -71,7 +71,7 @@ export type Announcement = Introduction & {
   readonly hasPromised: boolean;
   /** The mark of a generation of the receiver's store that another process claims to continue. */
   readonly contestedMark?: number | undefined;
-  /** The other members and instances, with the peer addresses that the sender uses. */
+  /** The other nodes, with the peer addresses that the sender uses. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
   /** The latest versions of the receiver's stores that the sender has seen. */
   readonly known: readonly StoreVersion[];

@@ -39,7 +39,7 @@ type Dependencies = {
   readonly succession: Succession;
   readonly suspension: Suspension;
   readonly peers: PeerRegistry;
-  /** True with the option `peers`. Nodes then also report the instances that are not members. */
+  /** True with the option `peers`. Nodes then also report the nodes that are not members. */
   readonly hasPeers: boolean;
   readonly changes: AutomaticChanges;
   /** Returns the highest term that the core has sent. The current term may not be durable yet. */
@@ -235,8 +235,8 @@ export class AnnouncementExchange {
   /**
    * Learns the addresses that a peer reports.
    *
-   * Unknown servers are added only if the peer has a newer configuration. An empty node with
-   * `peers` adds all of them, because its own DNS response may omit the instances that have data.
+   * Unknown nodes are added only if the peer has a newer configuration. An empty node with
+   * `peers` adds all of them, because its own DNS response may omit the nodes that have data.
    */
   #learnMembers(
     { configurationIndex, routes, excludedAtIndex }: Announcement,
@@ -245,9 +245,9 @@ export class AnnouncementExchange {
     const { loop, identity, peers, hasPeers } = this.#dependencies;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
     const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
-    const addsServers = isNewer || (hasPeers && !identity.hasData);
+    const addsNodes = isNewer || (hasPeers && !identity.hasData);
     for (const { id, address } of routes) {
-      const peer = addsServers ? peers.keep(id, nowMs) : peers.get(id);
+      const peer = addsNodes ? peers.keep(id, nowMs) : peers.get(id);
       peer?.route.learn("reported", address);
     }
   }

@@ -17,9 +17,9 @@ import { isRecent } from "../announcements/timer.ts";
 import type { Permission } from "./bootstrap-until.ts";
 import {
   chooseInitialVoters,
-  type Instances,
-  type InstancesWaitReason,
-  waitReasonOfInstances,
+  type DiscoveredNodes,
+  type DiscoveryWaitReason,
+  waitReasonOfDiscovery,
 } from "./initial-voters.ts";
 
 /**
@@ -31,7 +31,7 @@ export type EmptyNode = StorageKind & {
   /** The voters that the node's options list. With `peers`, its choice: see initial-voters.ts. */
   readonly initialVoters: readonly NodeId[];
   /** Undefined without `peers`. */
-  readonly instances: Instances | undefined;
+  readonly discovered: DiscoveredNodes | undefined;
   /** `missing` means that the node needs `bootstrapUntil` and does not have it. */
   readonly permission: Permission | "missing";
   /** The most recent contact of each node id. */
@@ -47,7 +47,7 @@ export type EmptyNode = StorageKind & {
 
 /** Why an empty node does not bootstrap a cluster. */
 export type WaitReason =
-  | InstancesWaitReason
+  | DiscoveryWaitReason
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
   | { readonly type: "otherStorage"; readonly peer: NodeId }
   | { readonly type: "dataExists"; readonly holder: Contact }
@@ -81,7 +81,7 @@ export function clusterIdToAdopt(node: EmptyNode): string | undefined {
   // With `peers`, the other initial voters may have abandoned the recording cluster and
   // bootstrapped a new one. The vote of this store would then give the abandoned cluster a majority
   // too.
-  const mayBeAbandoned = node.instances !== undefined && (!hasWaited || leaders.length > 0);
+  const mayBeAbandoned = node.discovered !== undefined && (!hasWaited || leaders.length > 0);
   if (recording.length > 0 && !mayBeAbandoned) return onlyClusterId(recording);
   return hasWaited ? onlyClusterId(leaders) : undefined;
 }
@@ -122,24 +122,24 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
   const holder = holders[0] ?? node.metHolder;
   if (holder !== undefined) return { type: "dataExists", holder };
-  if (node.instances !== undefined) return waitReasonWithPeers(node, node.instances);
+  if (node.discovered !== undefined) return waitReasonWithPeers(node, node.discovered);
   if (!node.initialVoters.includes(node.id)) return { type: "notAnInitialVoter" };
   return waitReasonOfPermission(node);
 }
 
 /** Returns the initial voters that a node with `peers` should change to, if there are any. */
 export function newInitialVoters(node: EmptyNode): readonly NodeId[] | undefined {
-  if (node.instances === undefined || holdersOf(node).length > 0) return undefined;
-  return chooseInitialVoters(node.instances);
+  if (node.discovered === undefined || holdersOf(node).length > 0) return undefined;
+  return chooseInitialVoters(node.discovered);
 }
 
-function waitReasonWithPeers(node: EmptyNode, instances: Instances): WaitReason | undefined {
-  // Report a gap first. The missing instance may have data, and the advice to set `bootstrapUntil`
+function waitReasonWithPeers(node: EmptyNode, discovered: DiscoveredNodes): WaitReason | undefined {
+  // Report a gap first. The missing node may have data, and the advice to set `bootstrapUntil`
   // would then be dangerous.
-  if (instances.gap !== undefined) return { type: "gap", gap: instances.gap };
-  const reason = waitReasonOfPermission(node) ?? waitReasonOfInstances(instances);
+  if (discovered.gap !== undefined) return { type: "gap", gap: discovered.gap };
+  const reason = waitReasonOfPermission(node) ?? waitReasonOfDiscovery(discovered);
   if (reason !== undefined) return reason;
-  return isSameList(chooseInitialVoters(instances), node.initialVoters)
+  return isSameList(chooseInitialVoters(discovered), node.initialVoters)
     ? undefined
     : { type: "hasVoted" };
 }
@@ -152,10 +152,10 @@ function waitReasonOfPermission(node: EmptyNode): WaitReason | undefined {
 export function waitReasonOfInitialVoters(node: EmptyNode): WaitReason | undefined {
   for (const contact of node.contacts) {
     const { nodeId: peer, announcement } = contact;
-    // With `peers`, every instance counts. An instance that is not an initial voter in this node's
-    // choice may be an initial voter in the choice of another instance.
-    const isOtherInstance = node.instances !== undefined && isCurrent(contact, node);
-    if (!node.initialVoters.includes(peer) && !isOtherInstance) continue;
+    // With `peers`, every node counts. A node that is not an initial voter in this node's
+    // choice may be an initial voter in the choice of another node.
+    const isOtherNode = node.discovered !== undefined && isCurrent(contact, node);
+    if (!node.initialVoters.includes(peer) && !isOtherNode) continue;
     if (announcement.stage !== "bootstrap") return { type: "peerWaits", peer };
     // With different lists, one initial voter could vote in the first elections of two clusters.
     const initialVoters = initialVotersOf(announcement);
@@ -188,14 +188,14 @@ function leadersOf(node: EmptyNode): readonly Contact[] {
 }
 
 function haveAllReplied(node: EmptyNode): boolean {
-  return node.instances?.gap === undefined && silentInitialVoters(node).length === 0;
+  return node.discovered?.gap === undefined && silentInitialVoters(node).length === 0;
 }
 
-/** Returns the initial voters without a recent reply. With `peers`, all instances must reply. */
+/** Returns the initial voters without a recent reply. With `peers`, all nodes must reply. */
 function silentInitialVoters(node: EmptyNode): readonly NodeId[] {
   const replied = node.contacts.filter((contact) => isCurrent(contact, node));
   const isSilent = (id: NodeId) => id !== node.id && !replied.some(({ nodeId }) => nodeId === id);
-  return (node.instances?.ids ?? node.initialVoters).filter(isSilent);
+  return (node.discovered?.ids ?? node.initialVoters).filter(isSilent);
 }
 
 function isCurrent({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean {

@@ -1,6 +1,6 @@
 // Chooses the initial voters of a cluster whose nodes have random ids. They are the lowest `voters`
-// ids among the instances that `peers` leads to. Every instance announces its choice, and the first
-// election begins only if all choices are equal. So six new instances bootstrap one cluster, not
+// ids among the nodes that `peers` leads to. Every node announces its choice, and the first
+// election begins only if all choices are equal. So six new nodes bootstrap one cluster, not
 // two.
 //
 // An initial voter that has voted keeps its choice. The election may have a winner that it has not
@@ -10,14 +10,14 @@
 import type { NodeId, RaftStatus } from "@quorate/core";
 import type { DiscoveryResult, Gap } from "../peers/peer-discovery.ts";
 
-/** The instances that `peers` leads to, and the number of initial voters to choose among them. */
-export type Instances = DiscoveryResult & {
+/** The nodes that `peers` leads to, and the number of initial voters to choose among them. */
+export type DiscoveredNodes = DiscoveryResult & {
   readonly voters: number;
   readonly usesBroker?: boolean;
 };
 
-/** Why the instances are not ready to choose initial voters. */
-export type InstancesWaitReason =
+/** Why the nodes are not ready to choose initial voters. */
+export type DiscoveryWaitReason =
   | { readonly type: "gap"; readonly gap: Gap }
   | { readonly type: "tooFew"; readonly found: number; readonly voters: number }
   | { readonly type: "dnsChanges" }
@@ -25,24 +25,26 @@ export type InstancesWaitReason =
 
 /**
  * DNS responses must stay the same for this long. A stale or partial response may omit exactly the
- * instances that have the data.
+ * nodes that have the data.
  */
 export const STABLE_DNS_MS = 5000;
 /** How long the initial voters of an interrupted first start may still complete it. */
 export const FIRST_START_MS = 20_000;
 
-/** Returns undefined unless all instances have replied and there are at least `voters` of them. */
+/** Returns undefined unless all nodes have replied and there are at least `voters` of them. */
 export function chooseInitialVoters({
   ids,
   gap,
   voters,
-}: Instances): readonly NodeId[] | undefined {
+}: DiscoveredNodes): readonly NodeId[] | undefined {
   return gap === undefined && ids.length >= voters ? ids.slice(0, voters) : undefined;
 }
 
-/** Returns why the instances that have replied must not bootstrap a cluster yet. */
-export function waitReasonOfInstances(instances: Instances): InstancesWaitReason | undefined {
-  const { ids, voters, isDns, unchangedMs } = instances;
+/** Returns why the nodes that have replied must not bootstrap a cluster yet. */
+export function waitReasonOfDiscovery(
+  discovered: DiscoveredNodes,
+): DiscoveryWaitReason | undefined {
+  const { ids, voters, isDns, unchangedMs } = discovered;
   if (ids.length < voters) return { type: "tooFew", found: ids.length, voters };
   return isDns && unchangedMs < STABLE_DNS_MS ? { type: "dnsChanges" } : undefined;
 }

@@ -134,8 +134,8 @@ export class AutomaticChanges {
       : undefined;
     const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
     this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
-    // A blocked change counts as complete. It is unblocked by restarting a member with a longer
-    // list, and a deploy restarts that member only after the learners are ready.
+    // A blocked change counts as complete. It is unblocked by restarting a node with a longer
+    // list, and a deploy restarts that node only after the learners are ready.
     const isComplete = isBlocked || (!hasVoteChanges && !lacksVoters(view));
     if (isComplete && areVotersHealthy(view)) {
       this.#readyLearners.update(view, nowMs);

@@ -117,7 +117,7 @@ export class Departure {
       return mustStay;
     }
     // Choose the voter that was promoted last, which the core lists last. A deploy stops the oldest
-    // instance next, and a second transfer would pause the writes again.
+    // node next, and a second transfer would pause the writes again.
     const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
     const successor = status.configuration.voters.findLast((id) => caughtUp.includes(id));
     if (successor !== undefined) {

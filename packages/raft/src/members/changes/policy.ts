@@ -53,7 +53,7 @@ export function voteChanges(view: ClusterView): readonly MembershipChange[] {
   const learners = followers.filter(({ isVoter }) => !isVoter);
   const unfit = voters.filter((voter) => !stays(voter, view));
   // A leaving or silent voter ranks last, but keeps its vote until a learner can take it. Otherwise
-  // a shutdown of all members would leave a single voter, and the loss of that one disk would end
+  // a shutdown of all nodes would leave a single voter, and the loss of that one disk would end
   // the cluster.
   const ranking = [
     leader,
@@ -110,7 +110,7 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
 }
 
 /**
- * True if all voters respond and none is leaving. Only then may a deploy stop its next instance.
+ * True if all voters respond and none is leaving. Only then may a deploy stop its next node.
  *
  * This is stricter than `stays`, because a voter that has been silent for less than 2 s may have
  * crashed too.
@@ -130,7 +130,7 @@ export function lacksVoters(view: ClusterView): boolean {
  * or all want fewer.
  *
  * Suppose that a rolling deploy changes `voters` from 3 to 5. If only the leader's value counted,
- * each election between old and new instances would reverse the previous change.
+ * each election between old and new nodes would reverse the previous change.
  */
 function voterTarget(view: ClusterView): number {
   const staying = membersOf(view).filter((member) => stays(member, view));

@@ -1,5 +1,5 @@
-// Decides when a member is ready, and waits for that. A rolling update stops the next member as
-// soon as this member is ready. If this member's vote did not count yet, the cluster would then
+// Decides when a node is ready, and waits for that. A rolling update stops the next node as
+// soon as this node is ready. If this node's vote did not count yet, the cluster would then
 // lose its majority.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
@@ -13,7 +13,7 @@ type Wait = {
   /** The signal of the node. It has the cause of a failure. */
   readonly ending: AbortSignal;
   /**
-   * The member must have applied this index. While it catches up, it passes through earlier
+   * The node must have applied this index. While it catches up, it passes through earlier
    * configurations, which must not count.
    */
   readonly minIndex: number;
@@ -59,7 +59,7 @@ export async function untilInPlace(wait: Wait): Promise<void> {
 async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Waiting<void>) {
   for await (const status of statuses()) {
     if (caller.isSettled) return;
-    // The commit index is not enough, because the member may still be installing a snapshot.
+    // The commit index is not enough, because the node may still be installing a snapshot.
     if (status.lastApplied >= minIndex && isInPlace(status)) {
       caller.resolve();
       return;

@@ -1,6 +1,6 @@
 // Decides on a leader which learners may report that they are ready.
 //
-// A deploy stops its next instance when a learner is ready, so all voters must be running then. The
+// A deploy stops its next node when a learner is ready, so all voters must be running then. The
 // last response to an idle leader can be seconds old, and its voter may have crashed since. So a
 // learner is ready only when every voter has responded after that learner caught up.
 

@@ -38,7 +38,7 @@ const WRONG_DISK_MS = 1000;
 const NO_LEADER_MS = 5000;
 /**
  * How long a list may be too short before a node with `peers` warns. The members need a moment to
- * find a new instance at an address of their lists.
+ * find a new node at an address of their lists.
  */
 const SHORT_LIST_MS = 3000;
 const MAX_REMEMBERED = 64;
@@ -107,9 +107,9 @@ export class Conditions {
     if (!identity.hasData || isRemoved) return [];
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
-    const { instances, isAlone } = deployment;
+    const { discovered, isAlone } = deployment;
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
-    const { gap, usesBroker } = instances ?? {};
+    const { gap, usesBroker } = discovered ?? {};
     return [noLeader({ id, voters, silent, replaced, gap, usesBroker, isAlone, peers })];
   }
 
@@ -168,16 +168,16 @@ export class Conditions {
    * Returns the nodes whose majority decides whether this node is on the wrong disk.
    *
    * With `peers`, there are none if this node has met a node of its own cluster. Otherwise many new
-   * instances that have bootstrapped a cluster by mistake could stop the cluster that has the data.
+   * nodes that have bootstrapped a cluster by mistake could stop the cluster that has the data.
    */
   #referenceNodes(clusterId: string): readonly NodeId[] {
     const { identity, contacts, deployment } = this.#dependencies;
-    const { instances } = deployment;
-    if (instances === undefined) return identity.listed;
+    const { discovered } = deployment;
+    if (discovered === undefined) return identity.listed;
     const ofOwnCluster = contacts.filter(
       ({ announcement }) => announcement.clusterId === clusterId,
     );
-    return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
+    return ofOwnCluster.length > 0 || discovered.gap !== undefined ? [] : discovered.ids;
   }
 
   /**

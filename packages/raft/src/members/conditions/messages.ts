@@ -92,7 +92,7 @@ export function forked(id: NodeId, rivals: readonly Contact[]): Condition {
     rejectsWrites: true,
     detail: `${id} rejects writes, because another cluster could serve the same callers: ${others}`,
     hint:
-      "choose the cluster whose data you keep. Stop all other instances, move their data " +
+      "choose the cluster whose data you keep. Stop all other nodes, move their data " +
       `directories aside, and start them again. If they are gone for good, restart ${id}`,
   };
 }

@@ -27,7 +27,7 @@ export function notBootstrapped(
   cause: WaitReason,
   around: Surroundings,
 ): Condition {
-  const ofBroker = node.instances?.usesBroker === true ? describeWithBroker(cause) : undefined;
+  const ofBroker = node.discovered?.usesBroker === true ? describeWithBroker(cause) : undefined;
   const [reason, hint] = ofBroker ?? describeWaitReason(node, cause, around);
   const detail = `${node.id} has no data and bootstraps no cluster: ${reason}`;
   const condition = { code: "QUORATE_NOT_BOOTSTRAPPED", detail, hint };
@@ -59,7 +59,7 @@ export function noLeader(node: Leaderless): Condition {
     ? ["see the conditions of the other voters, and check that they reach each other"]
     : hintsWithoutMajority({ ...node, silent });
   if (isAlone) {
-    // The other members probably run, and a recovery would create a second cluster.
+    // The other nodes probably run, and a recovery would create a second cluster.
     const hint =
       "this data belongs to a cluster of several members, so set peers, or its transport";
     return { code: "QUORATE_NO_LEADER", detail: details.join(". "), hint };
@@ -123,13 +123,13 @@ function describeWaitReason(
     case "tooFew":
       return [
         `voters is ${cause.voters}, but peers leads to only ` +
-          (cause.found === 1 ? "1 instance" : `${cause.found} instances`),
-        "start more instances, or lower voters. DNS must also list instances that are not ready",
+          (cause.found === 1 ? "1 node" : `${cause.found} nodes`),
+        "start more nodes, or lower voters. DNS must also list nodes that are not ready",
       ];
     case "dnsChanges":
       return [
         `the addresses of peers must stay the same for ${STABLE_DNS_MS / 1000} s`,
-        "wait until all instances run. DNS must return all of them in every response",
+        "wait until all nodes run. DNS must return all of them in every response",
       ];
     case "hasVoted":
       return [
@@ -178,7 +178,7 @@ function describeOtherInitialVoters(
 ): ReasonAndHint {
   const own = list(node.initialVoters);
   const other = list(initialVoters);
-  if (node.instances === undefined) {
+  if (node.discovered === undefined) {
     return [
       `it lists ${own}, but ${peer} lists ${other}`,
       "give all initial voters the same members",
@@ -186,7 +186,7 @@ function describeOtherInitialVoters(
   }
   return [
     `it has chosen the initial voters ${own}, but ${peer} has chosen ${other}`,
-    "give all instances the same peers and voters, and check that they get the same DNS responses",
+    "give all nodes the same peers and voters, and check that they get the same DNS responses",
   ];
 }
 
@@ -197,23 +197,23 @@ function describeGap(gap: Gap): readonly [reason: string, hint: string] {
     case "unresolved":
       return [
         `${gap.name} does not resolve (${printable(gap.cause)})`,
-        "check the name. DNS must also list instances that are not ready",
+        "check the name. DNS must also list nodes that are not ready",
       ];
     case "silent":
       return [
-        `no instance responds at ${list(gap.addresses)} (${printable(gap.cause)})`,
-        "start an instance at each address of peers, and check the option listen and the " +
-          "firewall. If one instance has a secret, all need it",
+        `no node responds at ${list(gap.addresses)} (${printable(gap.cause)})`,
+        "start a node at each address of peers, and check the option listen and the " +
+          "firewall. If one node has a secret, all need it",
       ];
     case "rejected":
       return [
         `the handshake with ${list(gap.addresses)} fails (${printable(gap.cause)})`,
-        "give all instances the same secret and the same cluster name",
+        "give all nodes the same secret and the same cluster name",
       ];
   }
 }
 
-/** Servers that reject a connection run. A recovery would drop their writes for no reason. */
+/** Nodes that reject a connection run. A recovery would drop their writes for no reason. */
 function hintsWithoutMajority({ voters, silent, replaced, gap, peers }: Leaderless): string[] {
   // A rejecting address has no id. It may belong to a voter that is counted already.
   const rejectingAddresses = gap?.type === "rejected" ? gap.addresses.length : 0;

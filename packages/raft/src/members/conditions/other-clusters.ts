@@ -1,4 +1,4 @@
-// Finds foreign nodes: servers that have this cluster's name, but the data of another cluster.
+// Finds foreign nodes, which have this cluster's name, but the data of another cluster.
 // Examples are staging and production from one manifest, or a cluster and its restored backup.
 //
 // Their logs can match by index and term although the entries differ. Raft would not notice that,
@@ -30,7 +30,7 @@ export function foreignNodesOf({ clusterId, contacts, nowMs }: NodeWithData): re
 }
 
 /**
- * Returns the listed servers of one other cluster, if they are a majority of the list. That means
+ * Returns the listed nodes of one other cluster, if they are a majority of the list. That means
  * that this node was started on the wrong disk, and must not serve clients from it.
  *
  * Only replies count, so that a foreign node that dials this node by mistake cannot stop it.

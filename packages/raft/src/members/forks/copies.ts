@@ -10,7 +10,7 @@
 //
 // If a whole cluster is copied, two processes can be the member. See `#meetsCopiedCluster`.
 
-import type { FoundServer } from "@quorate/contracts";
+import type { FoundNode } from "@quorate/contracts";
 import { addressOf, votersOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
 import { isRecent, RETRY_MS } from "../announcements/timer.ts";
@@ -129,8 +129,8 @@ export class Copies {
     onChange();
   }
 
-  /** Resolves with undefined if no server of this cluster responds. */
-  async #identify(address: string): Promise<FoundServer | undefined> {
+  /** Resolves with undefined if no node of this cluster responds. */
+  async #identify(address: string): Promise<FoundNode | undefined> {
     return this.#dependencies.loop.transport.discovery?.identify(address).catch(() => undefined);
   }
 }

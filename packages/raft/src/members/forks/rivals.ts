@@ -1,8 +1,8 @@
 // Finds "rivals": other clusters that could serve the same callers as this node's cluster. Three
-// instances that have each run alone are an example. All three would grant the same lock.
+// nodes that have each run alone are an example. All three would grant the same lock.
 //
 // A cluster is a rival if this node's own options lead to a majority of its voters. So neither a
-// leftover member nor a node that dials this cluster by mistake can suspend it.
+// leftover node nor a node that dials this cluster by mistake can suspend it.
 
 import type { NodeId } from "@quorate/core";
 import { hasSameStorage } from "../ephemeral.ts";

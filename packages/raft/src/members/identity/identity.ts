@@ -131,10 +131,10 @@ export class Identity {
   }
 
   /**
-   * True if empty instances with the options of this node may bootstrap a cluster through DNS now.
+   * True if empty nodes with the options of this node may bootstrap a cluster through DNS now.
    */
   get mayBootstrapThroughDns(): boolean {
-    const isDns = this.#dependencies.deployment.instances?.isDns === true;
+    const isDns = this.#dependencies.deployment.discovered?.isDns === true;
     return isDns && this.#permission() === "granted";
   }
 
@@ -247,7 +247,7 @@ export class Identity {
       incarnation,
       isEphemeral: this.isEphemeral,
       initialVoters: this.listed,
-      instances: deployment.instances,
+      discovered: deployment.discovered,
       permission: this.#permission(),
       contacts: this.#rememberedContacts(nowMs),
       metHolder: this.#metHolder,
@@ -265,7 +265,7 @@ export class Identity {
     const waitReason = own ?? waitReasonOfInitialVoters(node);
     this.#stage = isBootstrapping ? "bootstrap" : "waiting";
     this.#noteWaitReason(node, adopted === undefined ? waitReason : undefined);
-    if (isBootstrapping && node.instances !== undefined) this.#passInitialVotersToCore();
+    if (isBootstrapping && node.discovered !== undefined) this.#passInitialVotersToCore();
     this.#allowBootstrap(isBootstrapping && waitReason === undefined, nowMs);
   }
 
@@ -365,7 +365,7 @@ export class Identity {
     const permission = this.#permission();
     const mayEverBootstrap = permission === "granted" || permission === "later";
     if (deployment.isAlone || !mayEverBootstrap) return undefined;
-    if (deployment.peerDiscovery !== undefined) return deployment.listedInstances;
+    if (deployment.peerDiscovery !== undefined) return deployment.listedNodes;
     return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
   }
 

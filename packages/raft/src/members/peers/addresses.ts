@@ -8,7 +8,7 @@ import type { Configuration, NodeId } from "@quorate/core";
 /** The addresses of one member. */
 export type MemberAddress = {
   /**
-   * For the other members, as `HOST:PORT`, or `PROCESS@HOST` through a broker. Missing where the
+   * For the other nodes, as `HOST:PORT`, or `PROCESS@HOST` through a broker. Missing where the
    * transport needs no addresses.
    */
   readonly peer?: string;
@@ -85,7 +85,7 @@ export function advertisedAt(host: string, { http, client }: Advertised = {}): A
   return addresses;
 }
 
-/** Returns this node's addresses for the log. `peer` is undefined for a member that runs alone. */
+/** Returns this node's addresses for the log. `peer` is undefined for a node that runs alone. */
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
   const host = hostOf(peer ?? "") ?? "127.0.0.1";
   const advertised = advertisedAt(formatHost(host), advertise);
@@ -143,7 +143,7 @@ export class AddressBook {
     return "AddressBook";
   }
 
-  /** Returns the addresses of a member or of a server in the options; undefined if unknown. */
+  /** Returns the addresses of a member or of a node in the options; undefined if unknown. */
   of(id: NodeId): MemberAddress | undefined {
     const given = this.#known.members.get(id);
     // After this node has moved, the log has its old address until the leader updates it.

@@ -1,5 +1,5 @@
 // How this node is deployed: with named members, with `peers`, or alone. From that follow its own
-// address and, with `peers`, the instances that it has discovered.
+// address and, with `peers`, the nodes that it has discovered.
 //
 // A broker takes the place of `peers`. It cannot report which nodes are missing, so all rules treat
 // it like a DNS name with partial responses.
@@ -9,7 +9,7 @@ import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
 import type { RaftNodeOptions } from "../../driver/options.ts";
-import type { Instances } from "../bootstrap/initial-voters.ts";
+import type { DiscoveredNodes } from "../bootstrap/initial-voters.ts";
 import { decodeAddress, encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
@@ -56,7 +56,7 @@ export class Deployment {
     const names = usesBroker ? BROKER : options.peers;
     const address = usesBroker ? undefined : options.address;
     const onResult = (): void => {
-      // Keep the last known address. An instance disappears from DNS some time before it stops.
+      // Keep the last known address. A node disappears from DNS some time before it stops.
       const own = address ?? this.peerDiscovery?.ownAddress;
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
@@ -103,8 +103,8 @@ export class Deployment {
     return isRemote === false && this.#listsRemoteHttp;
   }
 
-  /** The instances that `peers` leads to; undefined without `peers`. */
-  get instances(): Instances | undefined {
+  /** The nodes that `peers` leads to; undefined without `peers`. */
+  get discovered(): DiscoveredNodes | undefined {
     if (this.peerDiscovery === undefined) return undefined;
     return {
       ...this.peerDiscovery.result,
@@ -120,10 +120,10 @@ export class Deployment {
    * Undefined for DNS, which follows the cluster as it changes, and for a list that is too short to
    * bootstrap any cluster.
    */
-  get listedInstances(): readonly NodeId[] | undefined {
-    const { instances } = this;
-    if (instances === undefined || instances.isDns) return undefined;
+  get listedNodes(): readonly NodeId[] | undefined {
+    const { discovered } = this;
+    if (discovered === undefined || discovered.isDns) return undefined;
     const { peers = [] } = this.#options;
-    return peers.length >= instances.voters ? instances.ids : undefined;
+    return peers.length >= discovered.voters ? discovered.ids : undefined;
   }
 }

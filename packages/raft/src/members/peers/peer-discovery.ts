@@ -1,20 +1,14 @@
-// Finds the instances behind the option `peers`. In each round, it resolves the names, and probes
-// each address for its node id. All other code identifies a peer by that id. So a new instance at a
+// Finds the nodes behind the option `peers`. In each round, it resolves the names, and probes
+// each address for its node id. All other code identifies a peer by that id. So a new node at a
 // reused address is not mistaken for the old one.
 
-import {
-  type Clock,
-  codeOf,
-  type Discovery,
-  type FoundServer,
-  messageOf,
-} from "@quorate/contracts";
+import { type Clock, codeOf, type Discovery, type FoundNode, messageOf } from "@quorate/contracts";
 import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { RETRY_MS } from "../announcements/timer.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
 
-/** The reason why an instance may exist that this node has not found. */
+/** The reason why a node may exist that this node has not found. */
 export type Gap =
   /** A lookup or a probe has not ended yet. */
   | { readonly type: "pending" }
@@ -55,7 +49,7 @@ type Lookup = {
 /** The result of probing one resolved address. */
 type Probe = {
   /** The node that was last found here, even if the address is silent now. */
-  found?: FoundServer;
+  found?: FoundNode;
   failure?: { readonly isSilent: boolean; readonly cause: string } | undefined;
   isProbing: boolean;
 };
@@ -67,18 +61,18 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
   /** The node has no leader, or has met another cluster or a copy of itself. */
   searching: RETRY_MS,
   /**
-   * The node leads, and `bootstrapUntil` still lets new instances bootstrap a cluster. If their DNS
+   * The node leads, and `bootstrapUntil` still lets new nodes bootstrap a cluster. If their DNS
    * responses omit this cluster, the leader must reach them before those responses count as stable.
    */
   guarding: 2000,
   /**
-   * The node has a leader. New instances announce themselves, so it only looks for a second
+   * The node has a leader. New nodes announce themselves, so it only looks for a second
    * cluster.
    */
   idle: 30_000,
 };
 
-/** The pause before a round that the announcement of an unknown instance has caused. */
+/** The pause before a round that the announcement of an unknown node has caused. */
 const MIN_PAUSE_MS = 100;
 const MAX_ADDRESSES = 256;
 
@@ -119,14 +113,14 @@ export class PeerDiscovery {
 
   /** The addresses at which another process runs with this node's store. */
   get addressesOfCopies(): readonly string[] {
-    return [...this.#probes.keys()].filter((address) => this.#serverAt(address)?.isCopy === true);
+    return [...this.#probes.keys()].filter((address) => this.#nodeAt(address)?.isCopy === true);
   }
 
   /** True if two processes seem to run with this id. */
   isFoundTwice(id: NodeId): boolean {
     if (id === this.#dependencies.id) return this.addressesOfCopies.length > 0;
     const addresses = [...this.#probes.keys()];
-    return !fitOneHost(addresses.filter((address) => this.#serverAt(address)?.nodeId === id));
+    return !fitOneHost(addresses.filter((address) => this.#nodeAt(address)?.nodeId === id));
   }
 
   /** True once every address has responded or failed. */
@@ -200,7 +194,7 @@ export class PeerDiscovery {
     const { peers, clock } = this.#dependencies;
     const probe = this.#probes.get(address) ?? { isProbing: false };
     this.#probes.set(address, probe);
-    const found = this.#serverAt(address);
+    const found = this.#nodeAt(address);
     if (this.#isSelf(found) || probe.isProbing) return;
     const nodeId = found?.nodeId;
     const isInUse = nodeId !== undefined && peers.get(nodeId)?.route.address === address;
@@ -235,16 +229,16 @@ export class PeerDiscovery {
    */
   #addressToUse(id: NodeId, foundAt: string): string {
     const inUse = this.#dependencies.peers.get(id)?.route.address ?? foundAt;
-    return this.#serverAt(inUse)?.nodeId === id ? inUse : foundAt;
+    return this.#nodeAt(inUse)?.nodeId === id ? inUse : foundAt;
   }
 
-  /** Returns the server that has responded to the latest probe of an address. */
-  #serverAt(address: string): FoundServer | undefined {
+  /** Returns the node that has responded to the latest probe of an address. */
+  #nodeAt(address: string): FoundNode | undefined {
     const probe = this.#probes.get(address);
     return probe?.failure === undefined ? probe?.found : undefined;
   }
 
-  #isSelf(found: FoundServer | undefined): boolean {
+  #isSelf(found: FoundNode | undefined): boolean {
     return found?.nodeId === this.#dependencies.id && !found.isCopy;
   }
 
@@ -253,7 +247,7 @@ export class PeerDiscovery {
     this.#dependencies.onChange();
   }
 
-  #found(): readonly FoundServer[] {
+  #found(): readonly FoundNode[] {
     return [...this.#probes.values()].flatMap(({ found }) => found ?? []);
   }
 

@@ -16,11 +16,11 @@ import {
 /** The options of a node with a random id. They cannot be combined with named members. */
 export type PeersOptions = {
   /**
-   * Where the instances of this cluster are, this one included:
+   * Where the nodes of this cluster are, this one included:
    *
-   * - a DNS name with a port, `"app.internal:7100"`, that has an address for each instance;
+   * - a DNS name with a port, `"app.internal:7100"`, that has an address for each node;
    * - the name of an SRV record, `"_quorate._tcp.app.internal"`;
-   * - a list with one `host:port` for each instance.
+   * - a list with one `host:port` for each node.
    *
    * Requires a transport with `discovery`. With DNS, empty nodes bootstrap a cluster
    * only with `bootstrapUntil`. Without `peers` and named members, the node is a cluster of its
@@ -28,7 +28,7 @@ export type PeersOptions = {
    */
   readonly peers?: string | readonly string[] | undefined;
   /**
-   * The `host:port` at which the other members reach this node. Default: the address among `peers`
+   * The `host:port` at which the other nodes reach this node. Default: the address among `peers`
    * at which this node responds, or else the address from which it connects.
    */
   readonly address?: string | undefined;

@@ -1,7 +1,7 @@
-// The servers that a node sends to, and their addresses.
+// The peers that a node sends to, and their addresses.
 //
-// These are the members of the configurations in use, the servers in the node's options, and for a
-// while every server that sends an announcement. Those senders are needed because a lagging node's
+// These are the members of the configurations in use, the nodes listed in the options, and for a
+// while every node that sends an announcement. Those senders are needed because a lagging node's
 // log may lack the newest members, and one of them may be the leader (thesis 4.1).
 
 import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
@@ -21,13 +21,13 @@ export type Peer = {
   readonly id: NodeId;
   readonly route: Route;
   readonly announcementTimer: AnnouncementTimer;
-  /** When the server is removed from the registry, unless it is a member. */
+  /** When the node is removed from the registry, unless it is a member. */
   keptUntilMs: number;
-  /** Why the transport could not reach the server, if it has not connected since. */
+  /** Why the transport could not reach the node, if it has not connected since. */
   failure?: PeerFailure | undefined;
 };
 
-/** How long a server that is not a member stays after the last reason to keep it. */
+/** How long a node that is not a member stays after the last reason to keep it. */
 const KEEP_MS = 10_000;
 /** Remote hosts choose their own ids, so the registry needs a bound. */
 const MAX_NON_MEMBERS = 64;
@@ -68,7 +68,7 @@ export class PeerRegistry {
   }
 
   /**
-   * Adds a server, or extends its stay. Returns undefined for this node, or if the registry is
+   * Adds a node, or extends its stay. Returns undefined for this node, or if the registry is
    * full.
    */
   keep(id: NodeId, nowMs: number): Peer | undefined {
@@ -79,14 +79,14 @@ export class PeerRegistry {
     return peer;
   }
 
-  /** True if a server has replied at the address in use, and no reply is overdue. */
+  /** True if a node has replied at the address in use, and no reply is overdue. */
   isReplying(id: NodeId, nowMs: number): boolean {
     const peer = this.#peers.get(id);
     return peer !== undefined && peer.route.isConfirmed && !peer.announcementTimer.isOverdue(nowMs);
   }
 
   /**
-   * Records that the discovery has found a server at an address. A working address stays in use.
+   * Records that the discovery has found a node at an address. A working address stays in use.
    */
   onFound(id: NodeId, address: string, nowMs: number): void {
     const peer = this.keep(id, nowMs);
@@ -102,7 +102,7 @@ export class PeerRegistry {
     if (peer !== undefined) peer.failure = "detail" in event ? event : undefined;
   }
 
-  /** Keeps the servers that the options of this node list, even if they are not members. */
+  /** Keeps the nodes that the options of this node list, even if they are not members. */
   keepListed(nowMs: number): void {
     const { id: ownId, configuration } = this.#loop.raft.options;
     for (const id of membersOf(configuration)) {

@@ -27,7 +27,7 @@ type PlacementOptions = PeersOptions &
 
 export const DEFAULT_CLUSTER = "quorate";
 export const DEFAULT_VOTERS = 3;
-/** Limits the entries of a member that runs alone, so that a later transport can send them. */
+/** Limits the entries of a node that runs alone, so that a later transport can send them. */
 const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 
 /** Throws `QUORATE_OPTIONS_INVALID` if the options mix fixed names with random ids. */
@@ -123,8 +123,8 @@ export function listenAddress(placement: Placement, { listen, address }: Placeme
   const port = shared ?? portOf(address ?? "");
   if (port !== undefined) return `[::]:${port}`;
   throw invalid("listen", {
-    message: "peers has no single port, so the port of this instance is unknown",
-    hint: 'set listen to the port of this instance, such as 7101 or "127.0.0.1:7101"',
+    message: "peers has no single port, so the port of this node is unknown",
+    hint: 'set listen to the port of this node, such as 7101 or "127.0.0.1:7101"',
   });
 }
 
@@ -139,7 +139,7 @@ export function checkDiscovery({ peers }: PlacementOptions, transport: Transport
   });
 }
 
-/** Returns a transport that sends nothing, for a member that runs alone. It closes `unused`. */
+/** Returns a transport that sends nothing, for a node that runs alone. It closes `unused`. */
 export function noTransport(unused?: Transport): Transport {
   return {
     maxMessageBytes: unused?.maxMessageBytes ?? ALONE_MESSAGE_BYTES,

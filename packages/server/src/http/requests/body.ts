@@ -23,7 +23,7 @@ const decoder = new TextDecoder("utf-8", { fatal: true });
 const jsonType = /^application\/json[ \t]*(?:;[ \t]*charset="?utf-8"?[ \t]*)?;?$/i;
 let latestTurn: Promise<void> = Promise.resolve();
 
-/** The schema of a member that may be any JSON value that the state can store. */
+/** The schema of a field that may be any JSON value that the state can store. */
 export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
   v.custom<JsonValue>((value) => value !== undefined),
   v.check(

@@ -1,4 +1,4 @@
-// Building blocks for the valibot schemas of query parameters, headers and body members.
+// Building blocks for the valibot schemas of query parameters, headers and body fields.
 
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { QuorateError } from "@quorate/contracts";

@@ -41,8 +41,8 @@ export function validateHeaders<F extends Fields>(fields: F): Validator<"header"
 }
 
 /**
- * Checks a JSON object of at most 1 MiB for `c.req.valid("json")`. Unknown members are rejected.
- * The body may be empty if all members are optional.
+ * Checks a JSON object of at most 1 MiB for `c.req.valid("json")`. Unknown fields are rejected.
+ * The body may be empty if all fields are optional.
  */
 export function validateJson<F extends Fields>(fields: F): Validator<"json", F> {
   checkSchemas(fields);
@@ -52,7 +52,7 @@ export function validateJson<F extends Fields>(fields: F): Validator<"json", F> 
   return declaring<MiddlewareHandler>({ body: fields }, async (c, next) => {
     const members = membersOf(await readBody(c, { mayBeEmpty }), names);
     const valueOf = (name: string) => (Object.hasOwn(members, name) ? members[name] : undefined);
-    c.req.addValidatedData("json", checkFields(fields, "member", valueOf));
+    c.req.addValidatedData("json", checkFields(fields, "field", valueOf));
     await next();
   });
 }
@@ -81,7 +81,7 @@ export function rejectHeaders(c: Context, names: readonly string[]): void {
 }
 
 export function invalidMember(field: string, problem: string): Error {
-  return requestError("QUORATE_REQUEST_INVALID", `The member "${field}" ${problem}.`, { field });
+  return requestError("QUORATE_REQUEST_INVALID", `The field "${field}" ${problem}.`, { field });
 }
 
 export function isOptional(schema: StandardSchema): boolean {
@@ -101,7 +101,7 @@ function membersOf(body: JsonValue | undefined, allowed: readonly string[]): Jso
 
 function checkFields<F extends Fields>(
   fields: F,
-  place: "parameter" | "header" | "member",
+  place: "parameter" | "header" | "field",
   valueOf: (name: string) => unknown,
 ): ValuesOf<F> {
   const values: Record<string, unknown> = {};

@@ -163,7 +163,7 @@ export function describeProblem(fullCode: string): ProblemDescription {
   return { status: 500, title: described.title, hint: described.hint, ...own };
 }
 
-/** Returns the URI for the member `type` of RFC 9457. */
+/** Returns the URI for the field `type` of RFC 9457. */
 export function problemType(code: string): string {
   const name = code.replace(/^QUORATE_/, "");
   return `urn:quorate:error:${name.toLowerCase().replaceAll("_", "-")}`;

@@ -1,4 +1,4 @@
-// Turns errors into problem details (RFC 9457), with the members that every Quorate error has.
+// Turns errors into problem details (RFC 9457), with the fields that every Quorate error has.
 
 import { clientPath } from "@quorate/client/internal";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
@@ -86,8 +86,8 @@ export function impliesNoEffect(c: Context, status: number): boolean {
   return retriedStatuses.has(status);
 }
 
-/** Returns the members of a problem that describe one rejected command of a batch. */
-export function rejectionMembers(error: QuorateError): object {
+/** Returns the fields of a problem that describe one rejected command of a batch. */
+export function rejectionFields(error: QuorateError): object {
   checkArgument(schema.object({ code: schema.string, details: schema.anyObject }), "error", error);
   const { code, details } = error;
   const { status } = describeProblem(fullCodeOf(error));
@@ -108,7 +108,7 @@ function publicMessageOf({ code, message, details }: QuorateError): string {
 
 /**
  * Returns an error for a handler to throw. Its code determines the status, and its `details` become
- * members of the problem.
+ * fields of the problem.
  */
 export function requestError(
   code: string,
@@ -132,7 +132,7 @@ export function isRequestError(error: unknown): error is QuorateError {
   return asQuorateError(error) !== undefined;
 }
 
-/** Returns a member of the `details` of a QuorateError; undefined if it is absent. */
+/** Returns a field of the `details` of a QuorateError; undefined if it is absent. */
 export function detailOf(error: unknown, name: string): unknown {
   return asQuorateError(error)?.details[name];
 }
@@ -159,7 +159,7 @@ function asQuorateError(error: unknown): QuorateError | undefined {
     error.name === "QuorateError" &&
     "code" in error &&
     "outcome" in error;
-  return isCopy ? (error as QuorateError) : undefined; // same name and members
+  return isCopy ? (error as QuorateError) : undefined; // same name and fields
 }
 
 /** The outcome `none` promises that the whole request has had no effect. */

@@ -1,4 +1,4 @@
-// The schemas of the built-in responses, for the OpenAPI document. Later versions may add members.
+// The schemas of the built-in responses, for the OpenAPI document. Later versions may add fields.
 
 import * as v from "valibot";
 import { checkSchemas, optional } from "../requests/schemas.ts";
@@ -7,7 +7,7 @@ const text = v.string();
 export const whole: v.GenericSchema = v.pipe(v.number(), v.integer());
 export const leader: v.GenericSchema = v.object({ id: text, http: text });
 const address = v.nullable(text);
-/** The members that only a leader reports about a member of the cluster. */
+/** The fields that only a leader reports about a member of the cluster. */
 export const progress: Record<"matchIndex" | "lastContactMs", v.GenericSchema> = {
   matchIndex: v.optional(whole),
   lastContactMs: v.optional(whole),
@@ -19,8 +19,8 @@ export function responseSchema(fields: v.ObjectEntries): v.GenericSchema {
   return v.object({ ...fields, index: whole, term: whole });
 }
 
-/** The members of an event of `streamChanges`, besides `writes`. */
-export const changeMembers: v.ObjectEntries = {
+/** The fields of an event of `streamChanges`, besides `writes`. */
+export const changeFields: v.ObjectEntries = {
   beginsCopy: optional(v.literal(true), "The first part of a copy: discard all earlier records."),
   cursor: optional(v.string(), "Continues after this event. Absent until a copy is complete."),
 };
@@ -77,7 +77,7 @@ export const members: v.GenericSchema = v.object({
   conditions: v.array(v.object({ code: text, detail: text, hint: text, peer: v.optional(text) })),
 });
 
-/** Further members depend on the type. */
+/** Further fields depend on the type. */
 export const event: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["id", "node", "type", "level", "text"], text),
   timeMs: v.number(),

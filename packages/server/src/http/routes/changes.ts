@@ -8,7 +8,7 @@ import { nameParam } from "../requests/names.ts";
 import { changesQuery } from "../requests/parameters.ts";
 import { optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
-import { changeMembers } from "../responses/schemas.ts";
+import { changeFields } from "../responses/schemas.ts";
 import { streamChanges } from "../state.ts";
 
 const write = v.object({
@@ -22,7 +22,7 @@ export function changeRoutes(): Hono {
     operation({
       summary: "Follow every write of any table, without a gap",
       kind: "changes",
-      responses: { 200: v.object({ ...changeMembers, writes: v.array(write) }) },
+      responses: { 200: v.object({ ...changeFields, writes: v.array(write) }) },
     }),
     validateQuery(changesQuery),
     (c) => {

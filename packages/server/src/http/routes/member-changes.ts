@@ -18,7 +18,7 @@ import type { Service } from "../service.ts";
 import { memberListEtag, memberListResponse } from "./member-list.ts";
 
 /**
- * Commits changes through any member, and responds with the new list of members. A follower
+ * Commits changes through any node, and responds with the new list of members. A follower
  * forwards the changes to the leader. `planChanges` runs once this node is up to date.
  */
 export async function commitChanges(

@@ -1,7 +1,7 @@
 // `GET /v1/status`: one node's view of itself and of the cluster. Every node responds, even without
 // a leader.
 
-import type { ServerStatus } from "@quorate/client";
+import type { StatusReport } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
 import {
@@ -17,7 +17,7 @@ import * as v from "valibot";
 import { operation } from "../operation.ts";
 import { leader, progress, whole } from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
-import { serverStatus } from "../../node/status.ts";
+import { statusReport } from "../../node/status.ts";
 import { jsonResponse } from "../responses/success.ts";
 import { leaderOf } from "../responses/problem.ts";
 
@@ -32,7 +32,7 @@ export type MemberStatus = MemberHealth & {
 };
 
 /** The body of `GET /v1/status`. */
-export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
+export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   /** Only from a node of `openDatabase`. */
   readonly database?: DatabaseStatus;
   /** The display name of this node. */
@@ -108,7 +108,7 @@ const database = v.object({
   hash: text,
   lastCheckpointMs: v.optional(whole),
   repairedPages: v.optional(whole),
-  transaction: v.optional(v.object({ member: text, openMs: whole })),
+  transaction: v.optional(v.object({ nodeId: text, openMs: whole })),
 });
 
 /** The schema for the OpenAPI document. The compiler requires an entry for each field. */
@@ -162,7 +162,7 @@ function statusOf(service: Service): NodeStatus {
   const { role } = status;
   const { members, ...health } = healthOf(service.node);
   return {
-    ...serverStatus(service.node),
+    ...statusReport(service.node),
     name: monitor.names.of(status.id),
     votedFor: status.votedFor ?? null,
     leaderId: status.leaderId,

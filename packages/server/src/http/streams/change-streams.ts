@@ -27,7 +27,7 @@ export type ChangesView = {
   readonly after?: string | undefined;
   /** Only keys that begin with this string. */
   readonly prefix?: string | undefined;
-  /** Returns the JSON members of a write besides `key`. It is not called for a deletion. */
+  /** Returns the JSON fields of a write besides `key`. It is not called for a deletion. */
   readonly membersOf: (value: unknown) => object;
 };
 

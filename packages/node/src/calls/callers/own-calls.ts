@@ -1,7 +1,7 @@
-// The calls that a member makes itself, such as `node.call`. This is the caller's half of "each
+// The calls that a node makes itself, such as `node.call`. This is the caller's half of "each
 // call takes effect once" (thesis 6.3).
 //
-// Each call gets a sequence number in the member's session. It is submitted locally if this member
+// Each call gets a sequence number in the node's session. It is submitted locally if this node
 // leads, and forwarded otherwise. It is retried under the same sequence number until it has a
 // result or its deadline has passed.
 
@@ -34,12 +34,12 @@ import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
 import { pauseMsAfter } from "../../retry.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
-export type MemberCallOptions = CallOptions & {
+export type OwnCallOptions = CallOptions & {
   /** When a call with an idempotency key began, if it may have waited since. */
   readonly start?: CallStart;
 };
 
-type MemberCallsDependencies = {
+type OwnCallsDependencies = {
   readonly layer: Pick<
     CallLayer,
     "leadingTerm" | "submit" | "withdraw" | "committedResult" | "noteStart"
@@ -54,14 +54,14 @@ type MemberCallsDependencies = {
 };
 
 /**
- * Each call acknowledges the earlier results, which frees them in the cache of every member. An
- * idle member sends a separate acknowledgement once its results have this size.
+ * Each call acknowledges the earlier results, which frees them in the cache of every node. An
+ * idle node sends a separate acknowledgement once its results have this size.
  */
 const UNACKNOWLEDGED_BYTES = 64 * 1024;
 const ACKNOWLEDGE_AFTER_MS = 1000;
 
-export class MemberCalls implements CallOwner {
-  readonly #dependencies: MemberCallsDependencies;
+export class OwnCalls implements CallOwner {
+  readonly #dependencies: OwnCallsDependencies;
   readonly #calls: SharedTimer<OutgoingCall>;
   #sizeBytes = 0;
   #session: CallerSession | undefined;
@@ -72,22 +72,22 @@ export class MemberCalls implements CallOwner {
   #cancelAcknowledgement: (() => void) | undefined;
   #errorOfClose: ((outcome: Outcome) => QuorateError) | undefined;
 
-  constructor(dependencies: MemberCallsDependencies) {
+  constructor(dependencies: OwnCallsDependencies) {
     this.#dependencies = dependencies;
     this.#calls = new SharedTimer(dependencies.clock);
   }
 
   /**
-   * Resolves with the committed result, which may be a rejection. Throws if the member is closed or
+   * Resolves with the committed result, which may be a rejection. Throws if the node is closed or
    * busy, or if the signal is already aborted.
    */
-  submit(task: Task, options: MemberCallOptions): Promise<CallResult> {
+  submit(task: Task, options: OwnCallOptions): Promise<CallResult> {
     const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, start } = options;
     if (this.#errorOfClose !== undefined) throw this.#errorOfClose("none");
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
     const { maxCalls, maxBytes } = this.#dependencies;
     const isFull = this.#calls.size >= maxCalls || this.#sizeBytes >= maxBytes;
-    if (isFull && !holdsLock(task)) throw busy("calls of this member");
+    if (isFull && !holdsLock(task)) throw busy("calls of this node");
     const startMs = this.#dependencies.clock.now();
     // Replace a session that was idle for half of its timeout. If it expired while this call is in
     // flight, the outcome of the call would be unknown.
@@ -244,7 +244,7 @@ export class MemberCalls implements CallOwner {
   #onWindowFull(call: OutgoingCall, full: CallerSession): void {
     call.dropNumber();
     if (this.#calls.size > full.maxInFlight / 2 && !holdsLock(call.task)) {
-      call.reject(busy("calls of this member"));
+      call.reject(busy("calls of this node"));
       return;
     }
     this.#session = undefined;

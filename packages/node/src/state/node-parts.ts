@@ -1,4 +1,4 @@
-// The parts of a running member, which `startNode` creates. `StateNode`, the migrations and the
+// The parts of a running node, which `startNode` creates. `StateNode`, the migrations and the
 // leader's report all work on them.
 
 import type { Clock, SnapshotStore } from "@quorate/contracts";
@@ -7,7 +7,7 @@ import type { AddressBook, NodeMonitor, ConditionEvent } from "@quorate/raft";
 import type { ReplicatedState } from "./replicated-state.ts";
 import type { StateRaft } from "./state-raft.ts";
 
-export type Member = {
+export type NodeParts = {
   readonly id: NodeId;
   readonly cluster: string;
   readonly raft: StateRaft;

@@ -1,54 +1,54 @@
-// Handles an outdated member: its release lacks a breaking migration that has begun. Such a member
+// Handles an outdated node: its release lacks a breaking migration that has begun. Such a node
 // still replicates and votes. But as the leader it would reject the writes of the whole cluster, so
 // it transfers its leadership whenever it is elected.
 
 import type { NodeId } from "@quorate/core";
 import type { LeaderChanges } from "../leader-changes.ts";
-import type { Member } from "../state/member.ts";
+import type { NodeParts } from "../state/node-parts.ts";
 import { stepsOf } from "./releases.ts";
 
 /** The pause between two searches for a successor. */
 const PAUSE_MS = 1000;
 
-/** Warns once when this member becomes outdated, and from then on transfers its leadership. */
-export function stepAsideIfOutdated(member: Member, leaderChanges: LeaderChanges): void {
-  const { id, machine, onCondition } = member;
+/** Warns once when this node becomes outdated, and from then on transfers its leadership. */
+export function stepAsideIfOutdated(parts: NodeParts, leaderChanges: LeaderChanges): void {
+  const { id, machine, onCondition } = parts;
   const check = (): void => {
     if (machine.outdated === undefined) return;
     unsubscribe();
     const { code, message, hint } = machine.outdated;
     const detail = `${id} rejects commands and queries: ${message}`;
     onCondition({ type: "condition", code, detail, hint });
-    void avoidLeading(member, leaderChanges);
+    void avoidLeading(parts, leaderChanges);
   };
   const unsubscribe = machine.tables.subscribe({ onReplaced: check });
   check();
 }
 
-async function avoidLeading(member: Member, leaderChanges: LeaderChanges): Promise<void> {
-  const { raft, clock } = member;
-  const { signal } = member.ending;
+async function avoidLeading(parts: NodeParts, leaderChanges: LeaderChanges): Promise<void> {
+  const { raft, clock } = parts;
+  const { signal } = parts.ending;
   // Even the first search waits for a pause, because the caller is in the middle of a commit.
   let pauseMs = 0;
   while (!signal.aborted) {
     await leaderChanges.pause(clock, pauseMs, signal);
     const leadersBefore = leaderChanges.count;
-    if (raft.currentStatus().role === "leader") await transferLeadership(member);
+    if (raft.currentStatus().role === "leader") await transferLeadership(parts);
     pauseMs = leaderChanges.count === leadersBefore ? PAUSE_MS : 0;
   }
 }
 
-async function transferLeadership(member: Member): Promise<void> {
-  const { id, raft, machine } = member;
+async function transferLeadership(parts: NodeParts): Promise<void> {
+  const { id, raft, machine } = parts;
   const { steps, missing } = machine.tables.migrations;
   // The successor needs every breaking step that has begun. Otherwise it would be outdated too, and
   // would transfer the leadership back.
   const begun = steps.filter(({ isBreaking, status }) => isBreaking && status !== "pending");
   const required = [...missing, ...begun.map(({ name }) => name)];
   const offer = async (voter: NodeId): Promise<void> => {
-    const known = await stepsOf(member, voter);
+    const known = await stepsOf(parts, voter);
     if (!required.every((step) => known?.includes(step))) return;
-    // Another voter may have replied first and taken over. This member is a follower then, and its
+    // Another voter may have replied first and taken over. This node is a follower then, and its
     // request would be forwarded and cause a second transfer.
     if (raft.currentStatus().role !== "leader") return;
     await raft.transferLeadership(voter).catch(() => undefined);

@@ -1,14 +1,14 @@
-// Chooses the settings of single members. Operators change a setting member by member, so a cluster
-// must be safe and make progress while its members have different settings.
+// Chooses the settings of single nodes. Operators change a setting node by node, so a cluster
+// must be safe and make progress while its nodes have different settings.
 
 import type { NodeLimits, RaftTuning } from "@quorate/raft";
 import type { FaultOptions } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";
 
-/** The options of a node that may differ between members, and between two starts of a member. */
-export type MemberSettings = { readonly raft: RaftTuning; readonly limits?: NodeLimits };
+/** The options of a node that may differ between nodes, and between two starts of a node. */
+export type NodeSettings = { readonly raft: RaftTuning; readonly limits?: NodeLimits };
 
-/** The share of clusters, or of members, that use adaptive timing, which is a node's default. */
+/** The share of clusters, or of nodes, that use adaptive timing, which is a node's default. */
 const ADAPTIVE_SHARE = 0.75;
 
 const timeouts: readonly RaftTuning[] = [
@@ -25,12 +25,12 @@ type ClusterSettings = {
   readonly faults: FaultOptions;
 };
 
-/** Returns the settings for the next start of a member. It may keep its `previous` settings. */
+/** Returns the settings for the next start of a node. It may keep its `previous` settings. */
 export function settingsOfNextStart(
   { raft, mixedSettings, faults }: ClusterSettings,
   random: SeededRandom,
-  previous: MemberSettings | undefined,
-): MemberSettings {
+  previous: NodeSettings | undefined,
+): NodeSettings {
   if (!mixedSettings) return { raft: { adaptive: false, ...raft } };
   if (previous !== undefined && random.chance(0.5)) return previous;
   const tuning = {

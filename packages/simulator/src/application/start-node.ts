@@ -18,7 +18,7 @@ import { withSeededGlobals } from "./seeded-globals.ts";
 const TIMER_STEP_MS = 40;
 const MAX_COMMAND_MS = 20;
 
-export type MemberParts = {
+export type ApplicationNodeParts = {
   readonly options: AnyApplication;
   readonly machine: Machine;
   readonly ports: RaftNodeOptions<unknown, unknown, unknown>;
@@ -29,7 +29,10 @@ export type MemberParts = {
   readonly isClosed: () => boolean;
 };
 
-export function startMember(state: State, parts: MemberParts): Promise<StateNode<State>> {
+export function startApplicationNode(
+  state: State,
+  parts: ApplicationNodeParts,
+): Promise<StateNode<State>> {
   const { options, ports, host, random, faults } = parts;
   const { process, clock, report } = host;
   const store = ports.snapshots?.store;
@@ -71,7 +74,7 @@ export function startMember(state: State, parts: MemberParts): Promise<StateNode
   });
 }
 
-async function startRaft({ machine: state, ...setup }: RaftSetup, parts: MemberParts) {
+async function startRaft({ machine: state, ...setup }: RaftSetup, parts: ApplicationNodeParts) {
   const { options, machine, ports, host, batches } = parts;
   const { process } = host;
   const checked = host.watch<Call, unknown, undefined>({
@@ -97,7 +100,7 @@ async function startRaft({ machine: state, ...setup }: RaftSetup, parts: MemberP
 }
 
 /** If commands took no time, no deadline, abort or close could fall between two of them. */
-function slowDownCommands({ tables }: RaftSetup["machine"], parts: MemberParts): void {
+function slowDownCommands({ tables }: RaftSetup["machine"], parts: ApplicationNodeParts): void {
   const { faults, random, host } = parts;
   const run = tables.run.bind(tables);
   tables.run = (body, context) => {
@@ -107,7 +110,7 @@ function slowDownCommands({ tables }: RaftSetup["machine"], parts: MemberParts):
   };
 }
 
-function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {
+function onEvent(event: NodeEvent, { ports, host }: ApplicationNodeParts): void {
   if (event.type === "condition" && event.code === "QUORATE_STATE_DIVERGED") {
     host.report("equal replicas", `${ports.id} reports ${event.code}: ${event.detail}`);
   }
@@ -118,7 +121,7 @@ function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {
  * Returns a clock whose timers fire late in proportion to `stretch`. Otherwise the fixed intervals
  * of a node, such as its retries, would make up most events of a stretched run.
  */
-function coarseClock({ options, host }: MemberParts): Clock {
+function coarseClock({ options, host }: ApplicationNodeParts): Clock {
   const { clock } = host;
   const minDelayMs = TIMER_STEP_MS * ((options.stretch ?? 1) - 1);
   return {
