@@ -1,5 +1,5 @@
 // `localState`, which runs a state without a cluster, for tests and for demonstrations in a
-// browser. It uses the same engine as a member, with a log that commits at once.
+// browser. It uses the same engine as a node, with a log that commits at once.
 
 import { codeOf, type EngineContext } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";

@@ -49,8 +49,8 @@ export const listOptions = {
 };
 
 /** Returns the schema of an object with these fields. */
-export function inputSchema<T>(members: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
-  const findMismatch = schema.object<T>(members);
+export function inputSchema<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
+  const findMismatch = schema.object<T>(fields);
   const validate = (value: unknown) => {
     const mismatch = findMismatch(value, "");
     if (mismatch === undefined) return { value: value as T }; // the check above has passed

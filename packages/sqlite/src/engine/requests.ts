@@ -125,6 +125,6 @@ export function decodePayload<Type extends keyof Payloads>(
   _type: Type,
   bytes: Uint8Array,
 ): Payloads[Type] {
-  // Only members send requests, so the value has the type that the type of the request implies.
+  // Only nodes send requests, so the value has the type that the type of the request implies.
   return new Decoder(bytes).data() as Payloads[Type];
 }

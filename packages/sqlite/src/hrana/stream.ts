@@ -59,8 +59,8 @@ export class Stream {
     const room = new RoomForRows();
     for (const request of requests) {
       try {
-        const members = await this.#run(request, room);
-        results.push({ type: "ok", response: { type: request.type, ...members } });
+        const fields = await this.#run(request, room);
+        results.push({ type: "ok", response: { type: request.type, ...fields } });
       } catch (error) {
         results.push({ type: "error", error: this.#encodeError(error) });
       }

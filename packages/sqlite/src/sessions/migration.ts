@@ -2,7 +2,7 @@
 //
 // That migrator reads its table of applied migrations outside of any transaction. It then sends all
 // missing migrations at once, each followed by the insert of its record. Nodes that start
-// together would send the same migrations. The later members would fail with "table already
+// together would send the same migrations. The later nodes would fail with "table already
 // exists", or would change the data a second time. So the leader checks the record again, under the
 // write lock.
 

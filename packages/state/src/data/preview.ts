@@ -26,7 +26,7 @@ function* piecesOf(value: Data | undefined): Generator<string> {
   else if (typeof value !== "object" || value === null) yield String(value);
   else if (value instanceof Uint8Array) yield `<${hexOf(value)}>`;
   else if (Array.isArray(value)) yield* elementsOf(value);
-  else yield* membersOf(Object.entries(value));
+  else yield* fieldsOf(Object.entries(value));
 }
 
 function* elementsOf(elements: readonly Data[]): Generator<string> {
@@ -38,13 +38,13 @@ function* elementsOf(elements: readonly Data[]): Generator<string> {
   yield "]";
 }
 
-function* membersOf(members: readonly [string, Data | undefined][]): Generator<string> {
+function* fieldsOf(fields: readonly [string, Data | undefined][]): Generator<string> {
   yield "{";
-  for (const [position, [name, member]] of members.entries()) {
+  for (const [position, [name, field]] of fields.entries()) {
     yield `${position > 0 ? "," : ""} ${quote(name)}: `;
-    yield* piecesOf(member);
+    yield* piecesOf(field);
   }
-  yield members.length > 0 ? " }" : "}";
+  yield fields.length > 0 ? " }" : "}";
 }
 
 function quote(text: string): string {

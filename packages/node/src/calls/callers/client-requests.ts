@@ -77,7 +77,7 @@ export class ClientRequests {
     if (this.#errorOfClose !== undefined) return this.#errorOfClose("none");
     if (signal?.aborted === true) return aborted(signal.reason, "none");
     if (request.type !== "call" || request.engine === TABLES) return undefined;
-    // Other engines trust their requests, because only members make them.
+    // Other engines trust their requests, because only nodes make them.
     const { engine } = request;
     const message = `clients can call only tables, but the request is for the engine ${engine}`;
     return new QuorateError({ code: "QUORATE_INPUT_INVALID", reason: "malformedBytes", message });

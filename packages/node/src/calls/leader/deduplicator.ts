@@ -39,7 +39,7 @@ const done: Completion = { type: "ok", value: undefined };
 /** The shortest time between two searches for expired sessions. Each search visits all sessions. */
 const MIN_EXPIRY_INTERVAL_MS = 1000;
 /**
- * The sessions beyond `maxSessions` that only members may open. If clients could take all sessions,
+ * The sessions beyond `maxSessions` that only nodes may open. If clients could take all sessions,
  * a node would never become ready, and could not renew its locks.
  */
 const RESERVED_SESSIONS = 1000;
