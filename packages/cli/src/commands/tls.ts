@@ -98,7 +98,7 @@ function addRotateCommand(cli: Cli, tls: Command): void {
         if (copy !== undefined) await runCopy(copy);
         await waitUntilLoaded(cli, step);
         steps += 1;
-        cli.io.stderr(`Step ${steps} of 3: every member ${step.result}.\n`);
+        cli.io.stderr(`Step ${steps} of 3: every node ${step.result}.\n`);
         if (String(steps) === until) break;
       }
       const text =
@@ -194,7 +194,7 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
     if (performance.now() >= deadlineMs) {
       throw new QuorateError({
         code: "QUORATE_MEMBER_BEHIND",
-        message: `Not every member ${step.result} after ${timeoutMs} ms. ${obstacles}`,
+        message: `Not every node ${step.result} after ${timeoutMs} ms. ${obstacles}`,
         hint:
           "The cluster keeps working. Check that each node runs and gets the files " +
           "of the folder, then run this command again.",

@@ -130,11 +130,11 @@ test("each step waits for every member, and a repeated command continues with th
   expect(read("tls/n1.pem")).toBe(read("old/n1.pem"));
   keep("first");
   expect(await stuckAt("first")).toContain(
-    "Not every member presents a certificate of the new authority",
+    "Not every node presents a certificate of the new authority",
   );
   expect(read("tls/ca.pem")).toBe(read("first/ca.pem"));
   keep("second");
-  expect(await stuckAt("second")).toContain("Not every member rejects the old authority");
+  expect(await stuckAt("second")).toContain("Not every node rejects the old authority");
   expect((await rotate(everywhere("tls"), "--until", "1")).stdout).toContain(
     "run this command again",
   );

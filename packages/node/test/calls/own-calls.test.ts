@@ -94,7 +94,7 @@ test("large forwarded results need no response that is too large for the transpo
   expect(largest).toBeLessThanOrEqual(4096);
 });
 
-test("an idle member acknowledges large results, so that they do not fill the memory", async () => {
+test("an idle node acknowledges large results, so that they do not fill the memory", async () => {
   const { leader, follower } = await started(wordy);
   await cluster.settle(follower.call.counters.add({ name: "", by: 100_000 }));
   await cluster.clock.run(1500);
@@ -257,7 +257,7 @@ test("a call that is aborted while its command runs has the outcome unknown", as
   expect(await cluster.settle(leader.call.counters.add(hit))).toBe(2);
 });
 
-test("a member rejects calls while its pending calls exceed their memory limit", async () => {
+test("a node rejects calls while its pending calls exceed their memory limit", async () => {
   const { follower } = await started(wordy, { limits: { maxUncommittedBytes: 2 * 1024 * 1024 } });
   const call = () => follower.call.counters.add({ name: "x".repeat(1_000_000), by: 0 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 12 }, call)));
@@ -283,7 +283,7 @@ test("the oldest call of a session runs even if later results fill the cache", a
   expect(await cluster.settle(oldest)).toBe("x");
 });
 
-test("a member starts and calls although clients have opened all sessions", async () => {
+test("a node starts and calls although clients have opened all sessions", async () => {
   const options = { stateLimits: { maxSessions: 4 } };
   const { leader, follower } = await started(counters, options);
   const open = () => cluster.settle(leader.runRequest(encodeRequest({ type: "openSession" })));
@@ -295,7 +295,7 @@ test("a member starts and calls although clients have opened all sessions", asyn
   expect(await cluster.settle(restarted.call.counters.add(hit))).toBe(1);
 });
 
-test("an idle member repeats its acknowledgement until a leader has it", async () => {
+test("an idle node repeats its acknowledgement until a leader has it", async () => {
   const { leader, follower } = await started(wordy);
   await cluster.settle(follower.call.counters.add({ name: "", by: 100_000 }));
   cluster.isLost = ({ type }) => type === "callRequest";
