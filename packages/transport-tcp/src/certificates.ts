@@ -127,8 +127,7 @@ function checkOwnName(identities: readonly string[], expected: string): void {
   throw new QuorateError({
     code: codes.tls,
     reason: "certificateMismatch",
-    message:
-      `The certificate of tls.cert names ${listed(identities)}, ` + `but this node is ${expected}.`,
+    message: `The certificate of tls.cert names ${listed(identities)}, but this node is ${expected}.`,
     hint: "Give each node its own certificate, of its own cluster.",
   });
 }

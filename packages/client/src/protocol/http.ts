@@ -62,8 +62,9 @@ export class StreamReader {
     for (let rest = concatBytes(this.#parts); ; ) {
       const responseBytes =
         rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
-      if (responseBytes > this.#maxBytes)
+      if (responseBytes > this.#maxBytes) {
         throw notUnderstood(`a response of ${responseBytes} bytes`);
+      }
       const end = lengthBytes + responseBytes;
       this.#parts = [rest];
       this.#missingBytes = end - rest.length;

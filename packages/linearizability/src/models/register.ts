@@ -29,8 +29,9 @@ export function register(initial: Json = null): Model<Json> {
 }
 
 function step(state: Json, { f, input, completion }: Action): Json | undefined {
-  if (f === "read")
+  if (f === "read") {
     return completion.kind === "ok" && equal(state, completion.value) ? state : undefined;
+  }
   if (f === "write") return input;
   const { expected, next } = comparison(input);
   const matches = equal(state, expected);

@@ -13,8 +13,9 @@ export function stringMap(): Model<string> {
     name: "string-map",
     initial: "",
     step: (state, { f, input, completion }) => {
-      if (f === "get")
+      if (f === "get") {
         return completion.kind === "ok" && completion.value === state ? state : undefined;
+      }
       return f === "put" ? text(input) : state + text(input);
     },
     ignores: ({ f, completion }) =>
@@ -88,7 +89,8 @@ function problemWithResult(
 }
 
 function describeAction({ f, input, completion }: Action): string {
-  if (f === "get")
+  if (f === "get") {
     return completion.kind === "ok" ? `get -> ${canonicalText(completion.value)}` : "get";
+  }
   return `${f} ${canonicalText(input)}${completion.kind === "unknown" ? " -> unknown" : ""}`;
 }

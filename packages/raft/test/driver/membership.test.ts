@@ -11,8 +11,9 @@ const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
 async function withSpareNode(): Promise<{ readonly leaderId: string; readonly machine: WordList }> {
   cluster = new TestCluster(4);
   const machine = new WordList();
-  for (const id of ["n1", "n2", "n3"])
+  for (const id of ["n1", "n2", "n3"]) {
     await cluster.start(id, { members: membersOf(initialVoters.voters) });
+  }
   await cluster.start("n4", { members: membersOf(initialVoters.voters), stateMachine: machine });
   const leaderId = await cluster.elect();
   await cluster.clock.run(60);
@@ -55,8 +56,9 @@ test("all nodes restart with the members of the log, whatever the cluster was bo
   await cluster.clock.run(100);
   await changed;
   for (const id of cluster.ids) await cluster.node(id).close();
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     await cluster.start(id, { members: membersOf(initialVoters.voters) });
+  }
   for (const id of cluster.ids) {
     expect(cluster.node(id).currentStatus().configuration).toMatchObject({
       ...initialVoters,

@@ -83,8 +83,9 @@ test.each([
 test("an added node that is promised a vote gets it without being asked for", async () => {
   cluster = new TestCluster(4);
   const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     await cluster.start(id, { members: membersOf(initialVoters.voters) });
+  }
   const leader = cluster.node(await cluster.elect());
   const added = leader.changeMembership([
     { type: "addLearner", id: "n4", address: "host:1", promotes: true },

@@ -111,8 +111,9 @@ async function runAtomic(
   const completions: StepCompletion[] = Array.from({ length: commit + 2 }, () => done);
   try {
     const results = await session.runAtomically(statements, mode);
-    for (const [at, result] of results.entries())
+    for (const [at, result] of results.entries()) {
       completions[begin + 1 + at] = { type: "ok", result };
+    }
     completions[commit + 1] = skipped;
   } catch (error) {
     // The steps before the failure were rolled back, and their results stay empty.

@@ -70,8 +70,9 @@ export function decodeCompletions(value: unknown, minCount: number): Completion[
     }
     const reader = new Decoder(value);
     const completions: Completion[] = [];
-    while (!reader.isAtEnd || completions.length < minCount)
+    while (!reader.isAtEnd || completions.length < minCount) {
       completions.push(readCompletion(reader));
+    }
     return completions;
   } catch (cause) {
     const message = "the result of several calls cannot be read";
