@@ -38,8 +38,8 @@ export {
   type ErrorFields,
 } from "./errors.ts";
 export type {
-  CallRequest,
-  CallResponse,
+  PeerCallRequest,
+  PeerCallResponse,
   Envelope,
   Announcement,
   Message,

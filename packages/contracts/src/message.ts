@@ -7,15 +7,15 @@ import type { Message as RaftMessage } from "@quorate/core";
 export type Header = Pick<RaftMessage, "from" | "to" | "term">;
 
 /** A call that the sender forwards to the node that it takes for the leader. */
-export type CallRequest = Header & {
+export type PeerCallRequest = Header & {
   readonly type: "callRequest";
   /** Chosen by the sender. The response carries the same id. */
   readonly requestId: number;
   readonly data: Uint8Array;
 };
 
-/** The response to a `CallRequest`. Like every message, it may be lost. */
-export type CallResponse = Header & {
+/** The response to a `PeerCallRequest`. Like every message, it may be lost. */
+export type PeerCallResponse = Header & {
   readonly type: "callResponse";
   readonly requestId: number;
   /** The index and the term of the last entry that the sender knows to be committed. */
@@ -42,7 +42,7 @@ export type Stamped = {
   readonly stamp?: number | undefined;
 };
 
-export type UnstampedMessage = RaftMessage | CallRequest | CallResponse | Announcement;
+export type UnstampedMessage = RaftMessage | PeerCallRequest | PeerCallResponse | Announcement;
 
 /** Any message that a node can receive from another node. */
 export type Message = UnstampedMessage & Stamped;

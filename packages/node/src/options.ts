@@ -34,7 +34,7 @@ export type StartNodeOptions<S extends State> = Pick<
 > & {
   /**
    * The name of this node on the page, in logs and in commands: up to 64 letters, digits, `.`, `_`
-   * and `-`. Default of `start`: the host name. One of named `members` is always called by its id.
+   * and `-`. Default of `start`: the host name. With `members`, the name is the id.
    */
   readonly name?: string | undefined;
   /**
@@ -92,8 +92,10 @@ export type NodeHost = {
 
 const { callback, duration, object, optional } = schema;
 
+type FieldName = Exclude<keyof StartNodeOptions<State>, "state" | "worker">;
+
 /** The schemas of the options of `startNode` without a worker. The state checks itself. */
-export const startFields: typeof sharedFields & Readonly<Record<string, schema.Schema>> = {
+export const startFields: Readonly<Record<FieldName, schema.Schema>> = {
   ...labelFields,
   ...sharedFields,
   stateLimits: optional(object({})),

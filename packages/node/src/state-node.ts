@@ -1,6 +1,6 @@
 // The object that `startNode` returns: typed calls, reads and watches that work on every node,
 // whichever node leads. It checks the arguments and passes the work to the layers below: calls to
-// calls/, reads to raft/, watches and closing to state/.
+// calls/, reads to @quorate/raft, watches and closing to state/.
 
 import {
   type ChecksummedSnapshot,
@@ -311,7 +311,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Like `call`, for a request of the database's engine. A rejection is a result too.
+   * Like `call`, for a request of the database's engine. It also resolves with a rejection.
    *
    * @internal
    */
@@ -324,7 +324,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Reports a condition of the database as the event `condition`.
+   * Reports a condition as the event `condition`.
    *
    * @internal
    */

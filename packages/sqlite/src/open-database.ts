@@ -1,4 +1,4 @@
-// `openDatabase`, which calls `start` of the package `quorate` with a worker thread and the engine
+// `openDatabase`, which calls `launch` of the package `quorate` with a worker thread and the engine
 // for SQLite.
 
 import { existsSync, rmSync, statSync } from "node:fs";

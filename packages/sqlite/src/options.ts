@@ -21,7 +21,7 @@ type OwnOptions<S extends State> = {
    * keep the connection.
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
-  /** The time after which a call is rejected, in milliseconds. Default 30 000. */
+  /** The time after which a SQL call is rejected, in milliseconds. Default 30 000. */
   readonly timeoutMs?: number | undefined;
   /**
    * The most milliseconds for which a write of this node may block the leader, unless its call

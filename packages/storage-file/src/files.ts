@@ -16,7 +16,7 @@ export type Files = {
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.
  * @example
- * await startNode({ ...files("./data"), … });
+ * await RaftNode.start({ storage: files("./data"), … });
  */
 export function files(directory: string): Files {
   return {

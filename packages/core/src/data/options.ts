@@ -1,7 +1,8 @@
 // The options of the core. Each group has a type, and below it a table with the default and the
 // bounds of each option. To add an option, add a field and a row: the compiler requires both. Nodes
-// and `start` then accept it, unless `hiddenLimits` in the node's core-options.ts lists it. The
-// compiler also requires its key for the configuration file, in packages/cli/src/config/schema.ts.
+// and `start` then accept it, unless `hiddenLimits` in core-options.ts of @quorate/raft lists it.
+// The compiler also requires its key for the configuration file, in
+// packages/cli/src/config/schema.ts.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";

@@ -1,8 +1,8 @@
 // Connects the call layer to a Raft node. Requests enter in three ways:
 //
-//   call      a call of this node, retried until it completes      callers/own-calls.ts
+//   call      a call of this node, retried until it completes        callers/own-calls.ts
 //   clients   a request of a client, tried once                      callers/client-requests.ts
-//   respond   to the requests that a follower has forwarded             callers/forwarding.ts
+//   respond   the requests that a follower has forwarded             callers/forwarding.ts
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";

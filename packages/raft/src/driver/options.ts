@@ -120,8 +120,8 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly measuresProposals?: boolean;
     /**
-     * True if a follower sends `changeMembership` and `transferLeadership` to its leader. Calls of
-     * `peerCalls` must then not begin with the byte 4. Default false; `startNode` sets it.
+     * True if a follower sends `changeMembership` and `transferLeadership` to its leader.
+     * Default false; `startNode` sets it.
      */
     readonly forwardsChanges?: boolean;
     readonly raft?: RaftTuning;

@@ -2,7 +2,7 @@
 // leader can do. They travel through the transport like the messages of Raft, so they may be lost
 // or duplicated.
 
-import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
+import type { PeerCallRequest, PeerCallResponse, Clock, Random } from "@quorate/contracts";
 import type { schema } from "@quorate/contracts/adapter-kit";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { NodeId, Raft } from "@quorate/core";
@@ -14,7 +14,7 @@ import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
   readonly nodeId: NodeId;
-  readonly send: (message: CallRequest | CallResponse) => void;
+  readonly send: (message: PeerCallRequest | PeerCallResponse) => void;
   readonly raft: Pick<Raft, "lastCommitted" | "reportCommitted">;
   readonly clock: Clock;
   readonly random: Random;
@@ -101,7 +101,7 @@ export class PeerCalls {
   }
 
   /** Serves a request, or resolves the call to which a response belongs. The node calls it. */
-  receive(message: CallRequest | CallResponse): void {
+  receive(message: PeerCallRequest | PeerCallResponse): void {
     if (message.type === "callRequest") {
       void this.#serve(message);
       return;
@@ -119,7 +119,7 @@ export class PeerCalls {
     for (const caller of this.#waiting.values()) caller.reject(stopped(nodeId, "unknown"));
   }
 
-  async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
+  async #serve({ from, requestId, data: request }: PeerCallRequest): Promise<void> {
     const { nodeId, raft, send, onCall } = this.#parts;
     // The call is dropped like a message in a full queue. The caller retries it.
     if (this.#serving >= MAX_CALLS) return;

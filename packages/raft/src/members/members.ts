@@ -25,7 +25,12 @@
 //   changes/        adding, promoting and removing members; readiness and departure
 //   conditions/     the reports for operators
 
-import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
+import type {
+  PeerCallRequest,
+  PeerCallResponse,
+  Message,
+  TransportEvent,
+} from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
 import type { Condition } from "../api.ts";
 import { lostEntries } from "../errors.ts";
@@ -60,7 +65,7 @@ export type MembersOptions = IdentityOptions & {
 };
 
 /** A message for the core, or for the calls between nodes. */
-export type Admitted = RaftMessage | CallRequest | CallResponse;
+export type Admitted = RaftMessage | PeerCallRequest | PeerCallResponse;
 
 /**
  * The time between two reviews while there is no leader, a condition lasts, or an address in the

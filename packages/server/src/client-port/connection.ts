@@ -1,7 +1,7 @@
 // One connection to the client port: its handshake, its requests and their responses.
 //
 // A write passes `onData`, `#processSlice` and `#onRequest`, which gives it to
-// `request-handler.ts`. Its response returns through `#onResult`, `#send` and `#flush`.
+// `request-handler.ts`. Its response returns through `#onResponse`, `#send` and `#flush`.
 //
 // Requests are processed in slices, so that a large frame does not block the node. The socket is
 // paused while too many requests are in flight. Responses that are ready together share one frame.

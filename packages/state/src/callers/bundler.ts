@@ -1,4 +1,4 @@
-// Sends the calls of one turn of the event loop as one request, called a bundle. Otherwise each
+// Sends the calls that precede one microtask as one request, called a bundle. Otherwise each
 // call would need its own sequence number, timer, message and stored result, which together cost
 // more than running its command.
 //

@@ -40,7 +40,7 @@ type ForwarderDependencies = {
   readonly findLeader: () => { readonly id: NodeId; readonly term: number } | QuorateError;
 };
 
-type ForwardingLeader = {
+type ReceivingLeader = {
   readonly node: TracedNode;
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
   readonly callers: RemoteCallers;
@@ -166,7 +166,7 @@ export class Forwarder {
 /** Submits forwarded requests on the leader. Resolves with the response when all have ended. */
 export async function handleForwarded(
   message: Uint8Array,
-  { node, layer, callers, limits, notLeading }: ForwardingLeader,
+  { node, layer, callers, limits, notLeading }: ReceivingLeader,
 ): Promise<Uint8Array> {
   const reader = new Decoder(message);
   reader.byte(); // the type of the message

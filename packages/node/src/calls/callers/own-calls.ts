@@ -78,7 +78,7 @@ export class OwnCalls implements CallOwner {
   }
 
   /**
-   * Resolves with the committed result, which may be a rejection. Throws if the node is closed or
+   * Resolves with the committed result or rejection. Throws if the node is closed or
    * busy, or if the signal is already aborted.
    */
   submit(task: Task, options: OwnCallOptions): Promise<CallResult> {

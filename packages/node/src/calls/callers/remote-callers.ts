@@ -48,7 +48,9 @@ export class RemoteCallers {
     }
   }
 
-  /** Saves the wait for the silence. A follower that is alive sends its calls again. */
+  /**
+   * Cancels without waiting for missed keep-alives. A follower that is alive sends its calls again.
+   */
   onDisconnected(peer: NodeId): void {
     for (const [requests, from] of this.#messages) {
       if (from !== peer) continue;
