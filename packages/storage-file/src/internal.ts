@@ -19,3 +19,4 @@ export type {
   SnapshotReport,
   SnapshotsReport,
 } from "./inspect.ts";
+export { checkNoWalIsMissing } from "./missing-wal.ts";

@@ -5,9 +5,16 @@
 
 import { createReadStream, realpathSync, statSync } from "node:fs";
 import { open, writeFile } from "node:fs/promises";
+import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { messageOf, QuorateError } from "@quorate/contracts";
-import { markDatabaseIn, restoredFileIn } from "../service/compose.ts";
+import {
+  checkNoWalIsMissing,
+  DATABASE_FOLDER,
+  hasDatabaseMark,
+  markDatabaseIn,
+  restoredFileIn,
+} from "../service/compose.ts";
 
 /** "Database File Format", section 1.3. */
 const MAGIC = "SQLite format 3\0";
@@ -22,6 +29,7 @@ export async function isSqliteFile(path: string): Promise<boolean> {
 
 /** Returns the size of an intact file. Throws `QUORATE_SNAPSHOT_CORRUPT` for a corrupted file. */
 export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
+  rejectFileOfNode(realpathSync(file));
   rejectJournal(realpathSync(file));
   const sizeBytes = statSync(file).size;
   const problem = findProblem(file, sizeBytes);
@@ -39,6 +47,18 @@ export async function copySqliteFile({ file, to }: { file: string; to: string })
   await writeFile(restoredFileIn(to), createReadStream(file), { mode: 0o600, flush: true });
 }
 
+/** The latest writes of a node are only in its log. */
+function rejectFileOfNode(file: string): void {
+  const folder = dirname(file);
+  const data = dirname(folder);
+  if (basename(folder) !== DATABASE_FOLDER || !hasDatabaseMark(data)) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${file} is not a backup: it belongs to a node, and may lack the latest writes`,
+    hint: `Use the whole directory: quorate recover --data ${data} --into NEW_DIRECTORY`,
+  });
+}
+
 /** A copy of the file alone would lack commits, or contain a part of a transaction. */
 function rejectJournal(file: string): void {
   for (const journal of [`${file}-wal`, `${file}-journal`]) {
@@ -54,8 +74,10 @@ function rejectJournal(file: string): void {
 function findProblem(file: string, sizeBytes: number): string | undefined {
   // An import would make older versions of Node print a warning for every backup.
   const sqlite = process.getBuiltinModule("node:sqlite");
-  const database = new sqlite.DatabaseSync(file, { readOnly: true });
+  let database: DatabaseSync | undefined;
   try {
+    checkNoWalIsMissing(file);
+    database = new sqlite.DatabaseSync(file, { readOnly: true });
     // SQLite fills the missing end of a page with zeros, and no check notices that inside a value.
     if (sizeBytes % Number(pragma(database, "page_size")) !== 0) return "it is cut short";
     const result = checkIntegrity(database);
@@ -63,7 +85,7 @@ function findProblem(file: string, sizeBytes: number): string | undefined {
   } catch (error) {
     return messageOf(error);
   } finally {
-    database.close();
+    database?.close();
   }
 }
 

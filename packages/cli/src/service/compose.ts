@@ -13,6 +13,7 @@ import type { Config } from "../config/types.ts";
 // For commands that inspect a data directory.
 export {
   checkNoDatabaseIn,
+  checkNoWalIsMissing,
   DATABASE_FOLDER,
   hasDatabaseMark,
   inspectFileLog,

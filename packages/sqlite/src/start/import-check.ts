@@ -1,15 +1,7 @@
 // Checks the file of the option `from`. After the import, its corruption would have valid checksums
 // on every node. The numbers are those of "Database File Format", sections 1.3 and 4.
 
-import {
-  closeSync,
-  existsSync,
-  openSync,
-  readFileSync,
-  readSync,
-  realpathSync,
-  statSync,
-} from "node:fs";
+import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 
 const SQLITE_ERROR = 1;
@@ -30,21 +22,6 @@ export function checkImport(path: string, source: DatabaseSync): void {
   if (existsSync(walPath)) checkWal(walPath, pageBytes);
   const problem = firstProblemOf(source);
   if (problem !== "ok") throw new Error(`it is corrupted: ${problem.replaceAll("\n", " ")}`);
-}
-
-/**
- * Throws if the WAL is gone, and its index counts commits that the file lacks. Call it before
- * SQLite opens the file, which resets that index. See "WAL-mode File Format", section 2.1.
- */
-export function checkNoWalIsMissing(path: string): void {
-  const realPath = realpathSync(path);
-  const hasIndex = statSync(`${realPath}-shm`, { throwIfNoEntry: false })?.isFile() === true;
-  if (!hasIndex || existsSync(`${realPath}-wal`)) return;
-  const index = readFileSync(`${realPath}-shm`);
-  const committedFrames = index.subarray(16, 20);
-  const storedFrames = index.subarray(96, 100);
-  if (committedFrames.equals(storedFrames)) return;
-  throw new Error(`${realPath}-wal is missing, and the -shm file shows that it had commits`);
 }
 
 function firstProblemOf(source: DatabaseSync): string {

@@ -7,13 +7,14 @@ import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
+import { checkNoWalIsMissing } from "@quorate/storage-file/internal";
 import { PAGE_BYTES } from "../pages/page.ts";
 import { checkImportFits } from "../space/import-space.ts";
 import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { DatabaseSettings } from "./database-engine.ts";
-import { checkImport, checkNoWalIsMissing } from "./import-check.ts";
+import { checkImport } from "./import-check.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
 type Parts = DatabaseSettings & Sender;
