@@ -258,8 +258,16 @@ function readUrl(text: string, position: number): URL {
 
 function loginOf(url: URL): Pick<BrokerOptions, "user" | "pass" | "token"> {
   if (url.username === "") return {};
-  const user = decodeURIComponent(url.username);
-  return url.password === "" ? { token: user } : { user, pass: decodeURIComponent(url.password) };
+  const user = decodeLogin(url.username);
+  return url.password === "" ? { token: user } : { user, pass: decodeLogin(url.password) };
+}
+
+function decodeLogin(encoded: string): string {
+  try {
+    return decodeURIComponent(encoded);
+  } catch {
+    throw invalid('a login in servers is not URL-encoded: write "%" as "%25".');
+  }
 }
 
 function invalid(message: string): QuorateError {

@@ -222,6 +222,8 @@ function hasMethods(value: unknown, methods: readonly string[]): value is object
 /** Describes a value briefly. Omits the contents of objects, which may be large or secret. */
 function describeValue(value: unknown): string {
   if (typeof value === "string") {
+    // A URL in the wrong place may contain a password or a token.
+    if (value.includes("@") && value.includes(":")) return "a string that may contain a login";
     return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
   }
   if (typeof value === "function") return "a function";
