@@ -3,7 +3,7 @@
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { check, isLoopback, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
-import { formatHost } from "@quorate/contracts/internal";
+import { aborted, formatHost } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { addressesOf } from "./addresses.ts";
@@ -94,14 +94,42 @@ export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising):
   return { members: { ...members, [id]: { http: http.replace("{host}", ownHost), ...own } } };
 }
 
-/** Opens the port. Every `close()` of the node closes it. */
-export async function serveAdmin<S extends State>(node: StateNode<S>, admin: Admin): Promise<void> {
+/** Opens the port. Every `close()` of the node closes it. `signal` aborts the start. */
+export async function serveAdmin<S extends State>(
+  node: StateNode<S>,
+  admin: Admin,
+  signal: AbortSignal | undefined,
+): Promise<void> {
   const { serve } = await import("@quorate/server");
   const { host, port, hosts = [], limits = {}, tls, ...others } = admin;
   const http = { host, port, hosts, limits, ...(tls !== undefined && { tls }) };
-  const service = await serve(node, { ...others, http });
+  const service = await closingOnAbort(node, signal, () => serve(node, { ...others, http }));
+  if (signal?.aborted === true) {
+    // The node has closed while the port opened, so it would never run the hooks below.
+    await service.stopServing();
+    throw aborted(signal.reason, "none");
+  }
   // Requests in flight still need the node. But a node that stops at once runs no hooks.
   node.beforeClose(() => service.stopServing());
   node.afterClose(() => service.stopServing());
   node.adminUrl = service.url;
+}
+
+/** `serve` waits up to 30 s for a port that is in use, unless its node stops. */
+async function closingOnAbort<S extends State, Service>(
+  node: StateNode<S>,
+  signal: AbortSignal | undefined,
+  open: () => Promise<Service>,
+): Promise<Service> {
+  // `launch` awaits the same close, and reports its failure.
+  const close = (): void => void node.close({ timeoutMs: 0 }).catch(() => {});
+  signal?.addEventListener("abort", close);
+  try {
+    signal?.throwIfAborted();
+    return await open();
+  } catch (error) {
+    throw signal?.aborted === true ? aborted(signal.reason, "none") : error;
+  } finally {
+    signal?.removeEventListener("abort", close);
+  }
 }

@@ -29,7 +29,7 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   // here. `startNode` checks them.
   const node = await startNode(composed as StartNodeOptions<S>);
   try {
-    if (admin !== undefined) await serveAdmin(node, admin);
+    if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);
     if (data === IN_MEMORY) {
       // A virtual clock does not move while its test awaits the start.
       if (options.clock === undefined) await node.ready();

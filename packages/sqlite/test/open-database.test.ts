@@ -3,7 +3,7 @@
 import { readdirSync, rmdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { healthOf, locks } from "quorate";
+import { healthOf, locks, start } from "quorate";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { type Database, openDatabase } from "../src/index.ts";
 import { temporaryDirectory } from "./support/directories.ts";
@@ -72,6 +72,22 @@ describe("a node that runs alone", () => {
     await expect(aborted).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
     await using db = await openDatabase({ data });
     await db.migrate(steps);
+  });
+
+  it("stops waiting for its admin port if the signal aborts", async () => {
+    await using predecessor = await start({ state: {}, data: ":memory:", admin: 0 });
+    const controller = new AbortController();
+
+    const opening = openDatabase({
+      data: ":memory:",
+      admin: new URL(predecessor.adminUrl ?? "").host,
+      signal: controller.signal,
+      onEvent(event) {
+        if ("code" in event && event.code === "QUORATE_ADDRESS_IN_USE") controller.abort();
+      },
+    });
+
+    await expect(opening).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
   });
 
   it("writes a backup that SQLite opens, and that begins a new cluster", async () => {
