@@ -160,8 +160,9 @@ function checkSecret(options: OwnOptions): void {
   }
   const exposed = addresses.find((address) => !isLoopback(address));
   if (exposed === undefined) return;
+  const withoutLogin = exposed.slice(exposed.lastIndexOf("@") + 1);
   const message =
-    `${exposed} is not a loopback address, and the option secret is missing: ` +
+    `${withoutLogin} is not a loopback address, and the option secret is missing: ` +
     "every program in that network could read and change the data";
   throw invalid("secret", message, NEW_SECRET);
 }

@@ -102,7 +102,7 @@ test.each([
 });
 
 test.each<[string, object]>([
-  ["storage", { storage: memoryLogStorage() }],
+  ["storage", { storage: { ...memoryLogStorage() } }],
   ["transport", { transport: () => {} }],
   ["snapshots.store", { snapshots: { store: { load() {} } } }],
   ["storage.options.onFull", { storage: { module, export: "stores", options: { onFull() {} } } }],
@@ -111,7 +111,8 @@ test.each<[string, object]>([
   ["storage.module", { storage: { module: new URL("none.js", module), export: "stores" } }],
   ["storage.export", { storage: { module, export: "none" } }],
   ["storage", { storage: { module, export: "networkName", options: { name: "no storage" } } }],
-  ["storage", { worker: false }],
+  ["transport", { worker: false }],
+  ["storage", { worker: false, transport: () => {} }],
   ["worker.hangMs", { worker: { hangMs: 0 } }],
   ["clock", { clock: systemClock }],
   ["random", { random: Math.random }],

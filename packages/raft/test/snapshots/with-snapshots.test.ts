@@ -129,3 +129,21 @@ test("install fails if the store fails, even if restore catches the error", asyn
   const installed = machine.install(await receive(store, 5));
   expect(await rejectionOf(installed)).toMatchObject({ code: "QUORATE_CLOSED" });
 });
+
+test("a generator method captures the state before the next command is applied", async () => {
+  const captured: string[][] = [];
+  const list = new WordList();
+  function* snapshot() {
+    captured.push([...list.words]);
+    yield word("chunk");
+  }
+  const store = memorySnapshotStore();
+  await store.load();
+  const machine = withSnapshots(Object.assign(list, { snapshot }), { store, clock: systemClock });
+
+  const persisting = machine.persist(positionAt(1));
+  await machine.apply([{ index: 2, term: 1, data: word("later") }]);
+  await persisting;
+
+  expect(captured).toEqual([[]]);
+});
