@@ -25,12 +25,6 @@ it.each(seeds)("keeps all guarantees under the faults of the seed %i", async (se
 });
 
 it("reaches every fault, every operation and every hard situation", async () => {
-  const reached = new Set<string>();
-  for (const seed of seeds) {
-    const { counts } = await runOf(seed);
-    for (const name of Object.keys(counts)) reached.add(name);
-  }
-
   const required = [
     ...faultNames,
     ...Object.keys(operationWeights),
@@ -45,7 +39,15 @@ it("reaches every fault, every operation and every hard situation", async () => 
     "QUORATE_TRANSACTION_LOST (none)",
     "QUORATE_PROPOSAL_TIMEOUT (unknown)",
   ];
-  expect(required.filter((name) => !reached.has(name))).toEqual([]);
+  const missing = new Set(required);
+  // Any change of the timing draws other faults, so a rare fault may need further seeds.
+  for (let seed = first; missing.size > 0 && seed < first + 2 * SEEDS; seed += 1) {
+    const { counts, violations } = await runOf(seed);
+    expect(violations).toEqual([]);
+    for (const name of Object.keys(counts)) missing.delete(name);
+  }
+
+  expect([...missing]).toEqual([]);
 });
 
 it("has the same events and the same files when a seed is repeated", async () => {

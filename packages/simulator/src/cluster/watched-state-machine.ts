@@ -167,12 +167,10 @@ export class WatchedStateMachine implements Machine {
  */
 function behind(header: Uint8Array, content: SnapshotContent): Iterable<Uint8Array> {
   const chunks = snapshotChunks(content)[Symbol.iterator]();
-  const unread = [header];
+  // Like the node, take the first step at once: a generator captures its state only then.
+  const unread: IteratorResult<Uint8Array>[] = [{ value: header }, chunks.next()];
   const iterator: Iterator<Uint8Array> = {
-    next() {
-      const value = unread.pop();
-      return value === undefined ? chunks.next() : { value };
-    },
+    next: () => unread.shift() ?? chunks.next(),
     return: () => chunks.return?.() ?? { done: true, value: undefined },
   };
   return { [Symbol.iterator]: () => iterator };
