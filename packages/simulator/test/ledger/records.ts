@@ -1,6 +1,6 @@
 // The results that the callers of the ledger received, in order.
 import { isDeepStrictEqual } from "node:util";
-import { QuorateError } from "@quorate/contracts";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { rejectionOf } from "@quorate/state";
 import type { JournalEntry, releases, Write } from "./releases.ts";
 
@@ -59,7 +59,7 @@ export class Records {
   /** Records the error of one attempt. Throws errors that are not Quorate's. */
   fail(record: WriteRecord, error: unknown, trueMs: number): void {
     if (!(error instanceof QuorateError)) throw error;
-    this.count(error.code);
+    this.count(fullCodeOf(error));
     this.count(`outcome ${error.outcome}`);
     if (error.outcome === "none") record.possibleAttempts -= 1;
     const thrown = /odd after write (\d+)/.exec(error.message)?.[1];
