@@ -124,7 +124,7 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await operator.run(["n1"], `members add n4 ${operator.flagsOf("n4")} --learner --wait`);
     await operator.run(["n1"], `members add n5 ${operator.flagsOf("n5")} --learner --wait`);
     // The others have stored that n3 may bootstrap a cluster with its old list.
-    await operator.prints(["n1"], "members change --promote n4,n5 --remove n1,n2", "OUTDATED");
+    await operator.prints(["n1"], "members change --promote n4,n5 --remove n1,n2", "listsTooFew");
     await operator.start(["n3"], three, { bootstrapUntil: passed });
     await operator.run(["n1"], "members wait n3");
     await site.stop(["n3"]);

@@ -160,7 +160,7 @@ describe.each(installers.filter((path) => path !== undefined))(
 
     test("Compose accepts the application's file, with the variables of its README", async () => {
       const model = await tool("docker-compose", `-f ${copy}/app/compose.yaml config`);
-      expect(model.match(/^ {6}BOOTSTRAP_UNTIL: "?\d{4}-/gm)).toHaveLength(3);
+      expect(model.match(/^ {6}QUORATE_BOOTSTRAP_UNTIL: "?\d{4}-/gm)).toHaveLength(3);
     });
 
     test("an API server of Kubernetes accepts the manifests without a warning", async () => {
