@@ -517,6 +517,9 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../packages/codec-msgpack
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../packages/conformance
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../packages/contracts

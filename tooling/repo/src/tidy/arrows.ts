@@ -32,8 +32,8 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/state": {
     mayImport: ["contracts"],
     testsMayImport: ["memory"],
-    // Only its types are imported.
-    bundles: ["@opentelemetry/api"],
+    // An optional peer: the types of OpenTelemetry.
+    outsideLibraries: 1,
   },
   "packages/locks": {
     mayImport: ["contracts", "state"],
