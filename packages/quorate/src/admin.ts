@@ -100,7 +100,9 @@ export async function serveAdmin<S extends State>(
   admin: Admin,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const { serve } = await import("@quorate/server");
+  // Through our own entry point. With the package's name, esbuild leaves the server uninitialised
+  // in a program that also imports `quorate/server`.
+  const { serve } = await import("./server.ts");
   const { host, port, hosts = [], limits = {}, tls, ...others } = admin;
   const http = { host, port, hosts, limits, ...(tls !== undefined && { tls }) };
   const service = await closingOnAbort(node, signal, () => serve(node, { ...others, http }));
