@@ -46,6 +46,8 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
 /** They answer a question about any value, so they reject none. */
 const acceptingAnything = [
   "contracts codeOf",
+  "contracts fullCodeOf",
+  "contracts reasonOf",
   "contracts isQuorateError",
   "contracts rootCauseOf",
   "contracts messageOf",
@@ -137,8 +139,8 @@ async function rejectionsOf(
   for (const list of argumentLists) {
     try {
       const result = await each.call(list);
-      // `openDatabase({})` is correct, and starts a member.
-      if (each.name === "sqlite openDatabase") {
+      // For these, `{}` is correct and starts a node. The next start would wait for its directory.
+      if (each.name === "sqlite openDatabase" || each.name === "counter startService") {
         await (result as AsyncDisposable)[Symbol.asyncDispose]();
       }
     } catch (error) {
