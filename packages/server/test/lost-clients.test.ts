@@ -2,6 +2,7 @@
 
 import { Hono } from "hono";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { operation } from "../src/http/operation.ts";
 import { callCommand } from "../src/http/state.ts";
 import { serve } from "../src/index.ts";
 import { Cluster, hit } from "./support/cluster.ts";
@@ -91,4 +92,43 @@ test.each([
   const response = await cluster.settle(responding);
   expect(await response.json()).toMatchObject(body);
   expect(await cluster.settle(node.call.counters.add(hit))).toBe(effects + 1);
+});
+
+test.each([
+  ["a middleware", "/v1/call/counters/add"],
+  ["a middleware", "/described"],
+  ["its body", "/v1/call/counters/add"],
+])("a request that is aborted while it waits for %s has no effect: %s", async (wait, path) => {
+  const { cluster, node } = await start();
+  const arrival = Promise.withResolvers<void>();
+  const slowRoutes = new Hono()
+    .use(async (_c, next) => {
+      if (wait === "a middleware") await arrival.promise;
+      await next();
+    })
+    .post("/described", operation({ summary: "Add", kind: "write", responses: {} }), async (c) =>
+      c.json({ value: await callCommand(c, add) }),
+    );
+  const service = await serve(node, { access: "open", routes: slowRoutes });
+  const leaving = new AbortController();
+  const chunks = async function* () {
+    await arrival.promise;
+    yield Buffer.from(JSON.stringify(hit));
+  };
+  const request = new Request(`http://localhost${path}`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: ReadableStream.from(chunks()),
+    duplex: "half",
+    signal: leaving.signal,
+  });
+  const responding = Promise.resolve(service.handle(request));
+  await cluster.clock.run(50);
+
+  leaving.abort();
+  arrival.resolve();
+
+  const response = await cluster.settle(responding);
+  expect(await response.json()).toMatchObject({ code: "QUORATE_ABORTED", outcome: "none" });
+  expect(await cluster.settle(node.call.counters.add(hit))).toBe(1);
 });

@@ -2,6 +2,7 @@
 
 import type { HttpBindings } from "@hono/node-server";
 import { QuorateError } from "@quorate/contracts";
+import { aborted } from "@quorate/contracts/internal";
 import type { Consistency, LogPosition } from "@quorate/raft";
 import type { CallStart } from "@quorate/state/internal";
 import type { Context } from "hono";
@@ -104,4 +105,12 @@ export function hasClientLeft(c: Context): boolean {
   const { outgoing }: ServiceEnv["Bindings"] = c.env ?? {};
   // The listener creates the signal of a request on demand, which is slow.
   return outgoing?.destroyed ?? c.req.raw.signal.aborted;
+}
+
+/**
+ * Throws `QUORATE_ABORTED` if the client has left. Call it after a wait that precedes the handler.
+ * A handler that begins without its client would queue a command that no caller awaits.
+ */
+export function rejectIfClientLeft(c: Context): void {
+  if (hasClientLeft(c)) throw aborted(undefined, "none");
 }

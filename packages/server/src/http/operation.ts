@@ -3,6 +3,7 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { MiddlewareHandler } from "hono";
+import { rejectIfClientLeft } from "./context.ts";
 import { conditionalRead, conditionHeaders } from "./requests/conditions.ts";
 import { sharedParameters } from "./requests/parameters.ts";
 import { rejectHeaders } from "./requests/validators.ts";
@@ -13,7 +14,8 @@ export type Operation = {
   readonly summary: string;
   /**
    * Adds the parameters that all routes of this kind have. A `read` also compares `If-Match` and
-   * `If-None-Match` with its `ETag`, and a `write` rejects these headers.
+   * `If-None-Match` with its `ETag`, and a `write` rejects these headers. The handler of a `write`
+   * does not run if its client has already left.
    */
   readonly kind?: "read" | "write" | "watch" | "changes";
   /** The handler evaluates `If-Match` and `If-None-Match` itself, with `conditionsOf`. */
@@ -48,6 +50,7 @@ export function operation(description: Operation): MiddlewareHandler {
     isConditionalRead: kind === "read",
   };
   return declaring<MiddlewareHandler>(declaration, (c, next) => {
+    if (kind === "write") rejectIfClientLeft(c);
     if (evaluatesConditions) return next();
     if (kind === "read") return conditionalRead(c, next);
     if (kind === "write") rejectHeaders(c, conditionNames);

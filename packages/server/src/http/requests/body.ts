@@ -6,7 +6,7 @@ import type { Context } from "hono";
 import * as v from "valibot";
 import { describeInexact, findInexactInteger } from "../../json/exact-integers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
-import { scopeOf, type ServiceEnv } from "../context.ts";
+import { rejectIfClientLeft, scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
 
 const MAX_BODY_BYTES = 1024 * 1024;
@@ -35,7 +35,8 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
 /**
  * Reads a body of at most 1 MiB as any JSON value that the state can store. Returns undefined for
  * an empty body. Rejects with `QUORATE_REQUEST_INVALID/contentType`, `QUORATE_TOO_LARGE`,
- * `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`.
+ * `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`, and with `QUORATE_ABORTED` if the
+ * client has left.
  */
 export async function readJson(c: Context): Promise<JsonValue | undefined> {
   // Throws if `c` is not the context of an authenticated request.
@@ -72,6 +73,7 @@ export async function readBody(
   const bytes = await readBytes(c, MAX_BODY_BYTES);
   if (bytes === undefined) throw tooLarge(`more than ${MAX_BODY_BYTES} bytes`);
   if (bytes.length > LARGE_BODY_BYTES) await ownTurn();
+  rejectIfClientLeft(c);
 
   if (bytes.length === 0 && mayBeEmpty) {
     keepForHono(c, "");
