@@ -4,7 +4,7 @@
 import type { JsonValue } from "@quorate/counter";
 
 /** A position in the replicated log. */
-export type LogPosition = { readonly index: number; readonly term: number };
+export type EntryId = { readonly index: number; readonly term: number };
 
 /** A write that was sent, and whose outcome is not known yet. */
 export type OpenWrite =
@@ -110,7 +110,7 @@ export class Ledger implements LedgerDetails {
     this.#open.add(write);
   }
 
-  added(write: OpenWrite, addition: Addition, position: LogPosition): void {
+  added(write: OpenWrite, addition: Addition, position: EntryId): void {
     this.additions.push(addition);
     const { counter, value } = addition;
     const { highest = 0, missing = new Set<number>() } = this.#counters.get(counter) ?? {};
@@ -121,7 +121,7 @@ export class Ledger implements LedgerDetails {
     this.#acknowledge(write, position);
   }
 
-  wasSet(write: OpenWrite, set: RegisterSet, position: LogPosition): void {
+  wasSet(write: OpenWrite, set: RegisterSet, position: EntryId): void {
     this.sets.push(set);
     this.#acknowledge(write, position);
   }
@@ -131,7 +131,7 @@ export class Ledger implements LedgerDetails {
     this.rejections.push(reason);
   }
 
-  #acknowledge(write: OpenWrite, { index, term }: LogPosition): void {
+  #acknowledge(write: OpenWrite, { index, term }: EntryId): void {
     this.#open.delete(write);
     this.acknowledgedAtMs.push(performance.now());
     this.lastWriteAtMs = Date.now();

@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { type ClientCallOptions, connect, type StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
-import type { Ledger, LogPosition, OpenWrite } from "./ledger.ts";
+import type { Ledger, EntryId, OpenWrite } from "./ledger.ts";
 
 /** Size and pace of the load. */
 export type WorkloadOptions = {
@@ -83,7 +83,7 @@ export class Workload {
    * The latest log position that any response has reported. It is at or after every acknowledged
    * write.
    */
-  get #position(): LogPosition {
+  get #position(): EntryId {
     return { index: this.#client.lastIndex, term: this.#client.lastTerm };
   }
 

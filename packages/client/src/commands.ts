@@ -30,7 +30,12 @@ import { tooManyCalls } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
 import { isClientPort } from "./links/link.ts";
 import type { ClientCallOptions, ConnectSettings } from "./options.ts";
-import { type CallBounds, type CallKind, type Identity, PendingCall } from "./pending-call.ts";
+import {
+  type CallBounds,
+  type CallKind,
+  type CommandIdentity,
+  PendingCall,
+} from "./pending-call.ts";
 import { Prerequisite } from "./prerequisite.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 import { randomKey } from "./random-key.ts";
@@ -166,10 +171,10 @@ class Sessions {
    * Returns the session and its next sequence number. Returns undefined if the command has ended,
    * or if no session is open. In that case, `retry.send` is called once a session is open.
    */
-  takeRequestId(pending: PendingCall, retry: Identity): [Session, RequestId] | undefined {
+  takeRequestId(pending: PendingCall, identity: CommandIdentity): [Session, RequestId] | undefined {
     const session = this.#session;
     if (session === undefined) {
-      this.#opening.wait(pending, () => retry.send());
+      this.#opening.wait(pending, () => identity.send());
       return undefined;
     }
     const requestId = session.caller.next();
@@ -233,7 +238,7 @@ class Sessions {
 }
 
 /** A command that is identified by a sequence number in a session. */
-class SessionCommand implements Identity {
+class SessionCommand implements CommandIdentity {
   readonly canRenew = true;
   /** The nodes keep the result until it is acknowledged, even if the command also has a key. */
   readonly retryWithinMs = Infinity;
@@ -282,7 +287,7 @@ class SessionCommand implements Identity {
 }
 
 /** A command that is identified by the caller's idempotency key, or else by a random key. */
-class KeyedCommand implements Identity {
+class KeyedCommand implements CommandIdentity {
   readonly hasRandomKey: boolean;
   start: CallStart;
   #key: string | undefined;

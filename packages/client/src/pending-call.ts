@@ -40,7 +40,7 @@ export type CallKind = {
    * The effect of sending the request several times.
    *
    * - `none`: retrying it is harmless, as for a query or a request about a session.
-   * - `once`: a command, whose `Identity` lets the leader recognize a retry.
+   * - `once`: a command, whose `CommandIdentity` lets the leader recognize a retry.
    * - `each time`: every attempt may take effect, so an unknown outcome ends the call.
    */
   readonly effect: "none" | "once" | "each time";
@@ -53,7 +53,7 @@ export type CallKind = {
 };
 
 /** The sequence number or idempotency key by which a leader recognizes the retry of a command. */
-export type Identity = {
+export type CommandIdentity = {
   /** True if the command may be sent under a new identity. False if the caller chose the key. */
   readonly canRenew: boolean;
   /** How long a retry is safe after an attempt that may have taken effect. */
@@ -101,7 +101,7 @@ export class PendingCall {
   /** The prerequisite whose result this call needs before it can be sent. */
   waitsFor: PendingCall | undefined;
   /** Only commands have an identity. */
-  identity: Identity | undefined;
+  identity: CommandIdentity | undefined;
   readonly #calls: ClientCalls;
   readonly #endpoints: Endpoints;
   readonly #kind: CallKind;
@@ -380,7 +380,7 @@ export class PendingCall {
     else this.#wakeIn(waitMs);
   }
 
-  /** Starts an attempt, unless a retry is no longer safe: see `Identity.retryWithinMs`. */
+  /** Starts an attempt, unless a retry is no longer safe: see `CommandIdentity.retryWithinMs`. */
   #ask(endpoint: string, nowMs = this.#calls.clock.now()): void {
     if (this.#request === undefined) return;
     if (!this.#isOutcomeUnknown) this.#withoutEffectAtMs = nowMs;

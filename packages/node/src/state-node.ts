@@ -430,9 +430,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * This is the first step of `close()`, and cannot be undone. Resolves when it is done, when no
    * other node can take over, or when the time is over.
    */
-  async handOver(options: CloseOptions = {}): Promise<void> {
+  async drain(options: CloseOptions = {}): Promise<void> {
     checkArgument(optionsOf.close, "options", options);
-    await this.#closing.handOver(options.timeoutMs ?? this.#parts.closeTimeoutMs);
+    await this.#closing.drain(options.timeoutMs ?? this.#parts.closeTimeoutMs);
   }
 
   /**

@@ -1,25 +1,28 @@
 // The types that all layers of a node share with its users: the options and results of calls, the
 // events and the status.
 
-import type { Condition, ConditionEvent, SnapshotStore, TransportEvent } from "@quorate/contracts";
+import type {
+  Condition,
+  ConditionEvent,
+  EntryId,
+  SnapshotStore,
+  TransportEvent,
+} from "@quorate/contracts";
 import type { Consistency } from "@quorate/contracts/internal";
 import type { ChangeRequest, Configuration, NodeId, RaftEvent, RaftStatus } from "@quorate/core";
 
 export type { Condition, ConditionEvent, Consistency };
 
-/** A position in the log. Pass its index as `minIndex` to read your own write on another node. */
-export type LogPosition = {
-  readonly index: number;
-  readonly term: number;
-};
-
-/** The result of a proposal that took effect. */
-export type Proposed<Result> = LogPosition & {
+/**
+ * The result of a proposal that took effect. Pass its index as `minIndex` to read your own write on
+ * another node.
+ */
+export type Proposed<Result> = EntryId & {
   readonly result: Result;
 };
 
 /** The result of a membership change: the committed configuration and its position. */
-export type Changed = LogPosition & {
+export type Changed = EntryId & {
   readonly configuration: Configuration;
 };
 
@@ -33,7 +36,7 @@ export type Transferred = {
 };
 
 /** A result, and the position of the state from which it was computed. */
-export type Queried<Result> = LogPosition & {
+export type Queried<Result> = EntryId & {
   readonly result: Result;
   /** The level that was used. A `lease` read may have become `linearizable`. */
   readonly consistency: Consistency;
@@ -95,7 +98,7 @@ export type NodeEvent =
   /** The disk had no space for a snapshot that this node took or received. The node retries. */
   | { readonly type: "snapshotPostponed"; readonly detail: string; readonly retryInMs: number }
   /** The log's disk is nearly full, or has space again. While it is full, commands are rejected. */
-  | { readonly type: "spaceChanged"; readonly isShort: boolean }
+  | { readonly type: "spaceChanged"; readonly isDiskLow: boolean }
   | ConditionEvent
   | NodeFailed;
 

@@ -63,7 +63,7 @@ export type RunningService = AsyncDisposable & {
    */
   setClientTls(tls: CertificateSet): void;
   /**
-   * Makes `/readyz` fail, and hands over the node's leadership and vote with `node.handOver`, so
+   * Makes `/readyz` fail, and hands over the node's leadership and vote with `node.drain`, so
    * that writes continue. Resolves when the handover is complete or has failed. Idempotent.
    */
   drain(): Promise<void>;

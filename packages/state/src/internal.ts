@@ -54,7 +54,6 @@ export {
   decodeResult,
   encodeFailure,
   encodeResult,
-  type Place,
   resultOf,
 } from "./protocol/result.ts";
 

@@ -27,9 +27,10 @@ import {
   type CommittedCommand,
   type Engine,
   type EngineContext,
+  type EntryId,
   QuorateError,
 } from "@quorate/contracts";
-import { type CallRequest, CallStart, type Place } from "@quorate/state/internal";
+import { type CallRequest, CallStart } from "@quorate/state/internal";
 import type { ResultsSize } from "./committed/result-cache.ts";
 import { CommittedState } from "./committed/committed-state.ts";
 import { decodeEffectBatch } from "./format/effect-batch.ts";
@@ -186,7 +187,7 @@ export class CallLayer {
     return takeSnapshot(this.#committed);
   }
 
-  async restore(chunks: AsyncIterable<Uint8Array>, { index }: Place): Promise<void> {
+  async restore(chunks: AsyncIterable<Uint8Array>, { index }: EntryId): Promise<void> {
     this.#leader?.undo();
     this.lastIndex = index;
     await loadSnapshot(this.#committed, chunks);
@@ -213,7 +214,7 @@ export class CallLayer {
   }
 
   /** Applies a batch when its last fragment arrives. Most batches have only one fragment. */
-  #applyFragment(fragment: Fragment, place: Place): Promise<void> | undefined {
+  #applyFragment(fragment: Fragment, entryId: EntryId): Promise<void> | undefined {
     const committed = this.#committed;
     const leader = this.#leader;
     const fragments = committed.assembler.add(fragment);
@@ -221,20 +222,20 @@ export class CallLayer {
     // The leader still has its own batch in memory, and does not need to decode it.
     const pending = leader?.pendingBatch(fragment.name);
     const batch = pending ?? decodeEffectBatch(fragment.name, join(fragments));
-    const isAccepted = committed.accepts(batch, place);
+    const isAccepted = committed.accepts(batch, entryId);
     // The leader's pending writes are invalid in two cases: they lack the writes of this batch, or
     // they build on this batch and it is skipped.
     if (pending === undefined || !isAccepted) leader?.undo();
     if (!isAccepted) return undefined;
     this.#elapsedAtMs = this.#clock.now();
     if (pending === undefined) {
-      const applying = committed.apply(batch, place);
-      if (applying) return applying.then(() => this.#callers.resolve(batch.name, place));
+      const applying = committed.apply(batch, entryId);
+      if (applying) return applying.then(() => this.#callers.resolve(batch.name, entryId));
     } else {
-      committed.confirm(batch, place);
+      committed.confirm(batch, entryId);
       leader?.onConfirmed(batch.name);
     }
-    this.#callers.resolve(batch.name, place);
+    this.#callers.resolve(batch.name, entryId);
     return undefined;
   }
 

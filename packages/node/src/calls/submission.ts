@@ -1,17 +1,14 @@
 // A submission connects the two sides of this layer: callers/ creates it, and leader/ queues it,
 // runs it and reports its result.
 
-import type { QuorateError } from "@quorate/contracts";
-import {
-  bundleSize,
-  type RequestId,
-  type Place,
-  type Request,
-  traceBytesOf,
-} from "@quorate/state/internal";
+import type { EntryId, QuorateError } from "@quorate/contracts";
+import { bundleSize, type RequestId, type Request, traceBytesOf } from "@quorate/state/internal";
 
 /** A committed completion, still as bytes. A provisional completion has the index 0. */
-export type EncodedResult = Place & { readonly completion: Uint8Array; readonly replayed: boolean };
+export type EncodedResult = EntryId & {
+  readonly completion: Uint8Array;
+  readonly replayed: boolean;
+};
 
 /**
  * One attempt of a request. It ends with one call of `onResult` or `onFailure`, unless it is

@@ -73,7 +73,7 @@ export class Closing {
   }
 
   /** Hands over the leadership and the vote, and waits for that for at most `timeoutMs`. */
-  async handOver(timeoutMs: number): Promise<void> {
+  async drain(timeoutMs: number): Promise<void> {
     if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
       return;
     }

@@ -7,12 +7,12 @@
 import type {
   CommittedCommand,
   DurableStateMachine,
+  EntryId,
   Outcome,
   SnapshotPosition,
   StoredSnapshot,
 } from "@quorate/contracts";
 import { applyCommands } from "@quorate/contracts/internal";
-import type { LogPosition } from "@quorate/raft";
 import type { Call } from "@quorate/state/internal";
 
 /** Work that waits for the machine. Exactly one of its functions is called. */
@@ -28,7 +28,7 @@ type ReplicaParts = {
 
 export class LocalReplica {
   /** The last entry that is known to be applied. The worker sends only entries with commands. */
-  last: LogPosition = { index: 0, term: 0 };
+  last: EntryId = { index: 0, term: 0 };
   readonly #parts: ReplicaParts;
   readonly #tasks = new Set<Task>();
   /** True while the state is incomplete. It stays true after a failure. */
@@ -82,7 +82,7 @@ export class LocalReplica {
   }
 
   /** Records that the entries between `last` and this position have no commands. */
-  advanceTo({ index, term }: LogPosition): void {
+  advanceTo({ index, term }: EntryId): void {
     if (index > this.last.index) this.last = { index, term };
   }
 
@@ -126,7 +126,7 @@ export class LocalReplica {
     }
   }
 
-  #finish(position: LogPosition): void {
+  #finish(position: EntryId): void {
     this.#isBusy = false;
     this.advanceTo(position);
     this.#parts.onApplied();

@@ -9,7 +9,12 @@
 // The call layer relies on the order of role events, applied entries and the ends of
 // proposals. All of them use one channel (channel.ts), which keeps that order.
 
-import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
+import type {
+  CommittedCommand,
+  EntryId,
+  SnapshotPosition,
+  StoredSnapshot,
+} from "@quorate/contracts";
 import type { EncodedError } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type {
@@ -86,9 +91,9 @@ export type WorkerMethods = StoreMethods & {
   >;
   readonly transferLeadership: Call<{ to: NodeId | undefined }, api.CallOptions, api.Transferred>;
   readonly callPeer: Call<{ to: NodeId; data: Uint8Array }, api.CallOptions, Uint8Array>;
-  readonly takeSnapshot: () => Promise<api.LogPosition | undefined>;
+  readonly takeSnapshot: () => Promise<EntryId | undefined>;
   readonly leave: (step: Leaving) => Promise<void>;
-  readonly reportSpace: (space: { readonly isShort: boolean }) => void;
+  readonly reportSpace: (space: { readonly isDiskLow: boolean }) => void;
   readonly pong: (state: { readonly isRead: boolean }) => void;
   readonly fail: (error: EncodedError) => void;
   readonly close: () => Promise<void>;

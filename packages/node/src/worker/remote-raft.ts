@@ -1,7 +1,7 @@
 // The application's side: a proxy for the Raft node that runs in the worker thread. `RaftNode`
 // documents the methods.
 
-import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
+import { type EntryId, type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
   aborted,
@@ -143,7 +143,7 @@ export class RemoteRaft implements StateRaft {
     return measure(operation, () => this.#calls.query(query, options)).catch(rethrowAtCaller);
   }
 
-  async takeSnapshot(): Promise<api.LogPosition | undefined> {
+  async takeSnapshot(): Promise<EntryId | undefined> {
     this.#admit({});
     return this.#channel.call("takeSnapshot", undefined).catch(rethrowAtCaller);
   }
@@ -183,7 +183,7 @@ export class RemoteRaft implements StateRaft {
   /** A pause of this thread delays no heartbeat, so the followers need no announcement. */
   expectPause(): void {}
 
-  reportSpace(space: { readonly isShort: boolean }): void {
+  reportSpace(space: { readonly isDiskLow: boolean }): void {
     if (this.#mirror.state === "running") this.#channel.notify("reportSpace", space);
   }
 

@@ -17,7 +17,7 @@ export class LogWork {
   isMachineDiskLow = false;
   readonly #loop: Loop;
   #writesInFlight = 0;
-  #wasShort = false;
+  #wasDiskLow = false;
   #nextTransferMs = Number.NEGATIVE_INFINITY;
 
   constructor(loop: Loop) {
@@ -71,10 +71,10 @@ export class LogWork {
    */
   checkSpace(nowMs: number): void {
     const { raft, publish } = this.#loop;
-    const isShort = this.isDiskLow;
-    if (isShort !== this.#wasShort) publish({ type: "spaceChanged", isShort });
-    this.#wasShort = isShort;
-    if (!isShort || !raft.isLeader || nowMs < this.#nextTransferMs) return;
+    const isDiskLow = this.isDiskLow;
+    if (isDiskLow !== this.#wasDiskLow) publish({ type: "spaceChanged", isDiskLow });
+    this.#wasDiskLow = isDiskLow;
+    if (!isDiskLow || !raft.isLeader || nowMs < this.#nextTransferMs) return;
     this.#nextTransferMs = nowMs + TRANSFER_EVERY_MS;
     // If no other node can lead, this one stays the leader without accepting commands.
     raft.transferLeadership(undefined, nowMs);

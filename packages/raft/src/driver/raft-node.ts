@@ -11,8 +11,8 @@
 import {
   type DurableStateMachine,
   type Outcome,
-  type Random,
   type QuorateError,
+  type Random,
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
@@ -31,7 +31,6 @@ import type {
   CallOptions,
   Changed,
   ChangeOptions,
-  LogPosition,
   NodeEvent,
   NodeStatus,
   Proposed,
@@ -330,7 +329,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * snapshot when it is durable. Resolves with undefined if this node has no snapshot store, or if
    * a newer snapshot has arrived from the leader meanwhile.
    */
-  async takeSnapshot(): Promise<LogPosition | undefined> {
+  async takeSnapshot(): Promise<EntryId | undefined> {
     this.#beginCall();
     const stored = await this.#snapshots?.take().catch(rethrowAtCaller);
     return stored && { index: stored.index, term: stored.term };
@@ -435,9 +434,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    *
    * @internal
    */
-  reportSpace({ isShort }: { readonly isShort: boolean }): void {
+  reportSpace({ isDiskLow }: { readonly isDiskLow: boolean }): void {
     this.#resume(() => {
-      this.#log.isMachineDiskLow = isShort;
+      this.#log.isMachineDiskLow = isDiskLow;
     });
   }
 

@@ -168,7 +168,7 @@ const kinds: {
   spaceChanged: {
     level: "warn",
     sampling: "always",
-    describe: (event) => (event.isShort ? "the disk is full" : "the disk has space again"),
+    describe: (event) => (event.isDiskLow ? "the disk is full" : "the disk has space again"),
   },
   loopStalled: {
     level: "warn",

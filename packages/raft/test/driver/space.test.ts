@@ -55,14 +55,14 @@ test("a leader whose state machine is short of space hands over, until it has sp
   const leaderId = await startAll();
   const node = cluster.node(leaderId);
 
-  node.reportSpace({ isShort: true });
+  node.reportSpace({ isDiskLow: true });
 
   const rejection = await rejectionOf(node.propose(word("no room")));
   expect(rejection).toMatchObject({ code: "QUORATE_STORAGE_FULL", outcome: "none" });
   expect(node.explain()).toContain("hardly any space left");
   await cluster.clock.run(500);
   expect(await cluster.elect()).not.toBe(leaderId);
-  node.reportSpace({ isShort: false });
+  node.reportSpace({ isDiskLow: false });
   expect(node.currentStatus().isDiskLow).toBe(false);
 });
 
@@ -82,7 +82,7 @@ test("a leader that is short of space rejects commands without effect, and hands
   const next = await cluster.elect();
   expect(next).not.toBe(leaderId);
   expect(await proposed(next, "room")).toMatchObject({ result: 1 });
-  expect(events).toContainEqual({ type: "spaceChanged", isShort: true });
+  expect(events).toContainEqual({ type: "spaceChanged", isDiskLow: true });
 });
 
 test("if all nodes are short of space, one node still leads, and reads and elections work", async () => {
@@ -119,8 +119,8 @@ test("a node that has space again takes commands again, without a restart", asyn
   short.clear();
   expect(await proposed(leaderId, "room")).toMatchObject({ result: 1 });
   expect(events.filter(({ type }) => type === "spaceChanged")).toEqual([
-    { type: "spaceChanged", isShort: true },
-    { type: "spaceChanged", isShort: false },
+    { type: "spaceChanged", isDiskLow: true },
+    { type: "spaceChanged", isDiskLow: false },
   ]);
 });
 

@@ -1,9 +1,9 @@
 // The values that the service keeps in Hono's context during a request.
 
 import type { HttpBindings } from "@hono/node-server";
-import { QuorateError } from "@quorate/contracts";
+import { type EntryId, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
-import type { Consistency, LogPosition } from "@quorate/raft";
+import type { Consistency } from "@quorate/raft";
 import type { CallStart } from "@quorate/state/internal";
 import type { Context } from "hono";
 import type { Caller, Remote } from "../access/access-control.ts";
@@ -40,7 +40,7 @@ export type ServiceEnv = {
 export type ResponseDetails = {
   /** The cluster whose log has this position. Undefined while the node belongs to no cluster. */
   readonly clusterId: string | undefined;
-  readonly position: LogPosition;
+  readonly position: EntryId;
   readonly consistency: Consistency;
   /** Only for stale reads: the time since the node last had contact with a leader. */
   readonly ageMs?: number | undefined;

@@ -90,15 +90,15 @@ export function startHttpService<S extends State>(
     onOriginRejected: originReporter(clock, onEvent),
   });
 
-  const handOver = async (): Promise<void> => {
+  const drain = async (): Promise<void> => {
     events.close();
     clients.watches.close();
-    await node.handOver();
+    await node.drain();
     feed.close();
   };
   return {
     ...app,
-    drain: () => (draining ??= handOver()),
+    drain: () => (draining ??= drain()),
     close() {
       for (const part of [membership, minute, feed, events, clients.watches]) part.close();
     },

@@ -3,7 +3,7 @@
 // gets any number.
 
 import type { ClientRequest } from "@quorate/client/internal";
-import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { type Clock, codeOf, type EntryId, isQuorateError, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { Queried, QueryOptions } from "@quorate/raft";
@@ -17,7 +17,6 @@ import {
   encodeFailure,
   encodeResult,
   isBundleRequest,
-  type Place,
 } from "@quorate/state/internal";
 import type { Audit, Caller } from "../access/access-control.ts";
 import type { Stage } from "../access/audited-text.ts";
@@ -54,7 +53,7 @@ export type Watcher = Pick<WatchCallbacks, "isReady"> &
 export type AddressOf = (memberId: string) => string | undefined;
 
 /** The index and term of responses that do not come from the log. */
-const noPlace: Place = { index: 0, term: 0 };
+const noEntry: EntryId = { index: 0, term: 0 };
 /** The longest time that a query may wait. */
 const MAX_WAIT_MS = 60_000;
 
@@ -199,9 +198,9 @@ export class RequestHandler {
   async #resultOf(
     request: Exclude<SingleRequest, { type: "write" | "query" }>,
   ): Promise<CallResult> {
-    if (request.type === "status") return okResult(noPlace, statusReport(this.#node));
+    if (request.type === "status") return okResult(noEntry, statusReport(this.#node));
     const transferred = await this.#node.raft.transferLeadership(request.to);
-    return okResult(noPlace, { ...transferred });
+    return okResult(noEntry, { ...transferred });
   }
 }
 
@@ -219,7 +218,7 @@ export function tooLarge(
 }
 
 /** Returns the result of a request that does not enter the log. `value` must be plain data. */
-function okResult({ index, term }: Place, value: unknown): CallResult {
+function okResult({ index, term }: EntryId, value: unknown): CallResult {
   return { type: "ok", index, term, replayed: false, value: value as Data | undefined };
 }
 

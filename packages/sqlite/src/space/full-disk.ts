@@ -14,7 +14,7 @@ type Parts = {
   readonly directory: string;
   readonly clock: Clock;
   readonly engine: { readonly isWaitingForSpace: boolean; releaseSpace(): void };
-  readonly report: (isShort: boolean) => void;
+  readonly report: (isDiskLow: boolean) => void;
 };
 
 const CHECK_EVERY_MS = 1000;
@@ -35,7 +35,7 @@ export class FullDisk {
    * limit `max_page_count` or a full directory of temporary files.
    */
   onWriteFailed(): void {
-    if (this.#cancelCheck !== undefined || !this.#isShort()) return;
+    if (this.#cancelCheck !== undefined || !this.#isDiskLow()) return;
     this.#parts.report(true);
     this.#scheduleCheck();
   }
@@ -50,7 +50,7 @@ export class FullDisk {
   }
 
   #check(): void {
-    if (this.#isShort(() => this.#parts.engine.releaseSpace())) {
+    if (this.#isDiskLow(() => this.#parts.engine.releaseSpace())) {
       this.#scheduleCheck();
       return;
     }
@@ -58,7 +58,7 @@ export class FullDisk {
     this.#parts.report(false);
   }
 
-  #isShort(beforeProbe?: () => void): boolean {
+  #isDiskLow(beforeProbe?: () => void): boolean {
     if (this.#parts.engine.isWaitingForSpace) return true;
     try {
       beforeProbe?.();

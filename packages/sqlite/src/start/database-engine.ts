@@ -124,8 +124,8 @@ export class DatabaseEngine extends SqlEngine {
     this.#fullDisk = new FullDisk({
       ...settings,
       engine: this,
-      report: (isShort) => {
-        void this.#started.promise.then((node) => node.raft.reportSpace({ isShort }));
+      report: (isDiskLow) => {
+        void this.#started.promise.then((node) => node.raft.reportSpace({ isDiskLow }));
       },
     });
   }

@@ -4,19 +4,16 @@
 //   result    0, 1 if replayed, or 2 if a lease was missing · index · term · completion
 //   failure   4 · the properties of the error
 
-import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { codeOf, type EntryId, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
 import { type Completion, errorOf, readCompletion, writeCompletion } from "./completion.ts";
 
-/** The entry of the log in which a call took effect, or was rejected. */
-export type Place = { readonly index: number; readonly term: number };
-
 /** The committed completion of a call. */
 export type CallResult = Completion &
-  Place & {
+  EntryId & {
     /** True if the call is a duplicate, and this is the stored result of its first attempt. */
     readonly replayed: boolean;
     /** True for a `lease` query that was served as `linearizable`, for lack of a valid lease. */
@@ -31,7 +28,7 @@ const FAILURE = 4;
 
 export function resultOf(
   completion: Completion,
-  { index, term }: Place,
+  { index, term }: EntryId,
   replayed: boolean,
 ): CallResult {
   if (completion.type === "rejected") return { ...completion, index, term, replayed };
@@ -96,8 +93,8 @@ function readResponse(reader: Decoder): CallResult | QuorateError {
     return new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
   }
   if (flag > LEASE_MISSING) reader.fail(`unknown kind of result ${flag}`);
-  const place = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };
-  const result = resultOf(readCompletion(reader), place, flag === REPLAYED);
+  const entryId = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };
+  const result = resultOf(readCompletion(reader), entryId, flag === REPLAYED);
   reader.end();
   return flag === LEASE_MISSING ? { ...result, wasLeaseMissing: true } : result;
 }

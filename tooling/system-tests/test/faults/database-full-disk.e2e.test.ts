@@ -15,7 +15,7 @@ import { skipped } from "../../src/faults/obstacle.ts";
 const obstacle = await whyNoLoopDisks();
 const expectedCodes = ["SQLITE_FULL", "QUORATE_STORAGE_FULL"];
 const MiB = 2 ** 20;
-const diskLow = /^spaceChanged.*"isShort":true/;
+const diskLow = /^spaceChanged.*"isDiskLow":true/;
 const applyFailed = /QUORATE_STORAGE_FULL.*cannot apply further writes/;
 const checkpointFailed = /QUORATE_STORAGE_FULL.*checkpoint/;
 

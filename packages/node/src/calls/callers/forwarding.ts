@@ -20,7 +20,7 @@ import {
 } from "@quorate/state/internal";
 import type { CallLayer } from "../call-layer.ts";
 import { requestIdOf, type Submission } from "../submission.ts";
-import { type CallNumber, KeepAlives } from "./keep-alives.ts";
+import { type ShortRequestId, KeepAlives } from "./keep-alives.ts";
 import { leaderSpans } from "./leader-spans.ts";
 import { type RemoteCallers, RemoteRequest, type Reply } from "./remote-callers.ts";
 
@@ -104,7 +104,7 @@ export class Forwarder {
   }
 
   /** Asks the leader to drop a call that still waits there. The call may run nevertheless. */
-  cancel(call: CallNumber): void {
+  cancel(call: ShortRequestId): void {
     this.#keepAlives.cancel(call);
   }
 

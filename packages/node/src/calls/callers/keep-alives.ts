@@ -9,11 +9,12 @@ import type { Clock } from "@quorate/contracts";
 import { callTypes } from "@quorate/raft/internal";
 import { bytesOf, Decoder, type RequestId } from "@quorate/state/internal";
 
-export type CallNumber = Pick<RequestId, "session" | "sequence">;
+/** The fields of a request id that identify a call. */
+export type ShortRequestId = Pick<RequestId, "session" | "sequence">;
 
 export type KeepAlive = {
   readonly sessions: ReadonlySet<number>;
-  readonly cancelled: readonly CallNumber[];
+  readonly cancelled: readonly ShortRequestId[];
 };
 
 type KeepAliveDependencies = {
@@ -26,7 +27,7 @@ type KeepAliveDependencies = {
 };
 
 export const KEEP_ALIVE_MS = 200;
-/** The most bytes of an encoded `CallNumber`. */
+/** The most bytes of an encoded `ShortRequestId`. */
 const NUMBER_BYTES = 18;
 /** Further calls are not cancelled. They may run, which their outcome `unknown` allows. */
 const MAX_CANCELLED = 10_000;
@@ -34,7 +35,7 @@ const MAX_CANCELLED = 10_000;
 export class KeepAlives {
   readonly #dependencies: KeepAliveDependencies;
   /** Each keep-alive repeats these calls until the leader has acknowledged them. */
-  readonly #cancelled = new Set<CallNumber>();
+  readonly #cancelled = new Set<ShortRequestId>();
   #cancelTimer: (() => void) | undefined;
   #isSendingSoon = false;
   #isClosed = false;
@@ -55,7 +56,7 @@ export class KeepAlives {
   }
 
   /** Reports at once that the caller of a call has given up. */
-  cancel(call: CallNumber): void {
+  cancel(call: ShortRequestId): void {
     if (this.#cancelled.size >= MAX_CANCELLED) return;
     this.#cancelled.add(call);
     if (this.#isSendingSoon) return;
@@ -96,7 +97,7 @@ export function decodeKeepAlive(message: Uint8Array): KeepAlive {
   reader.byte(); // the type of the message
   const sessions = new Set<number>();
   for (let left = reader.wholeNumber(0); left > 0; left -= 1) sessions.add(reader.wholeNumber(0));
-  const cancelled: CallNumber[] = [];
+  const cancelled: ShortRequestId[] = [];
   while (!reader.isAtEnd) {
     cancelled.push({ session: reader.wholeNumber(0), sequence: reader.wholeNumber(0) });
   }

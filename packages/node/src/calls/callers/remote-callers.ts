@@ -9,7 +9,7 @@ import type { NodeId } from "@quorate/core";
 import { outcomeUnknown } from "@quorate/raft/internal";
 import { decodeCompletion, type Request, resultOf } from "@quorate/state/internal";
 import { type EncodedResult, requestIdOf, type Submission } from "../submission.ts";
-import { type CallNumber, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
+import { type ShortRequestId, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
 import type { LeaderSpans } from "./leader-spans.ts";
 
 /** The leader's reply to one request. */
@@ -77,7 +77,7 @@ export class RemoteCallers {
   }
 
   /** Skips the requests about sessions, which never wait for an engine. */
-  *#calls(): Generator<[RemoteRequest, CallNumber]> {
+  *#calls(): Generator<[RemoteRequest, ShortRequestId]> {
     for (const requests of this.#messages.keys()) {
       for (const request of requests) {
         const number = requestIdOf(request);
@@ -126,6 +126,6 @@ export class RemoteRequest implements Submission {
   }
 }
 
-function keyOf({ session, sequence }: CallNumber): string {
+function keyOf({ session, sequence }: ShortRequestId): string {
   return `${session}/${sequence}`;
 }

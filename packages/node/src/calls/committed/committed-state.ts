@@ -1,8 +1,7 @@
 // The state that every node derives from the log: the engines, the cached results, the revision
 // and the time. No user code runs here. A node applies an effect batch by copying its bytes.
 
-import type { Engine } from "@quorate/contracts";
-import type { Place } from "@quorate/state/internal";
+import type { Engine, EntryId } from "@quorate/contracts";
 import { type EffectBatch, DATABASE } from "../format/effect-batch.ts";
 import { type BatchName, databaseFound, isSameName, versionUnknown } from "../format/entries.ts";
 import { FragmentAssembler } from "../format/fragments.ts";
@@ -34,7 +33,7 @@ export class CommittedState {
    * batch 1 is rejected, and batch 2 commits. Applying batch 2 would publish values that were
    * computed from writes that never took effect.
    */
-  accepts({ name, predecessor }: EffectBatch, entry: Place): boolean {
+  accepts({ name, predecessor }: EffectBatch, entry: EntryId): boolean {
     // A delayed proposal can reach Raft after its node was elected again. The `elapsedMs` of that
     // batch would be outdated.
     if (name.term !== entry.term) return false;
@@ -42,14 +41,14 @@ export class CommittedState {
   }
 
   /** Commits a batch whose writes are pending in the engines of this node. */
-  confirm(batch: EffectBatch, place: Place): void {
-    this.#advance(batch, place);
+  confirm(batch: EffectBatch, entryId: EntryId): void {
+    this.#advance(batch, entryId);
     for (const engine of this.engines) engine.confirm();
   }
 
   /** Commits a batch by copying its effects. Returns a promise only if an engine does. */
-  apply(batch: EffectBatch, place: Place): Promise<void> | undefined {
-    this.#advance(batch, place);
+  apply(batch: EffectBatch, entryId: EntryId): Promise<void> | undefined {
+    this.#advance(batch, entryId);
     let applying: Promise<void> | undefined;
     for (const [number, section] of batch.sections.entries()) {
       if (section.length === 0) continue;
@@ -78,11 +77,11 @@ export class CommittedState {
     this.assembler.discard();
   }
 
-  #advance(batch: EffectBatch, place: Place): void {
+  #advance(batch: EffectBatch, entryId: EntryId): void {
     this.lastBatch = batch.name;
     this.revision = batch.revision;
     this.elapsedMs = batch.elapsedMs;
     if (batch.endsRestore) this.restoredAt = undefined;
-    this.results.commit(batch.results, place, batch.elapsedMs);
+    this.results.commit(batch.results, entryId, batch.elapsedMs);
   }
 }

@@ -6,8 +6,9 @@
 // session ends, or its key expires. leader/deduplicator.ts adds the results of pending effect
 // batches.
 
+import type { EntryId } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
-import type { OpenedSession, Place } from "@quorate/state/internal";
+import type { OpenedSession } from "@quorate/state/internal";
 import {
   type CacheChanges,
   type CachedResult,
@@ -57,10 +58,10 @@ export class ResultCache {
   }
 
   /** Applies the changes of a batch, and records the batch's index and term in its results. */
-  commit(changes: CacheChanges, place: Place, elapsedMs: number): void {
+  commit(changes: CacheChanges, entryId: EntryId, elapsedMs: number): void {
     for (const opened of changes.opened) this.open(opened, elapsedMs);
     for (const [id, use] of changes.used) {
-      for (const result of use.results.values()) setPlace(result, place);
+      for (const result of use.results.values()) setEntryId(result, entryId);
       const session = this.#sessions.get(id);
       if (session !== undefined) this.#use(session, use, elapsedMs);
     }
@@ -69,12 +70,12 @@ export class ResultCache {
     for (const { session, sequence, key } of changes.duplicates) {
       const result = changes.used.get(session)?.results.get(sequence);
       const first = this.keys.get(key);
-      if (result !== undefined && first !== undefined) setPlace(result, first);
+      if (result !== undefined && first !== undefined) setEntryId(result, first);
     }
     for (const id of changes.ended) this.end(id);
     const windowMs = changes.keyWindowMs;
     for (const [key, result] of changes.keys) {
-      setPlace(result, place);
+      setEntryId(result, entryId);
       this.keys.add({
         key,
         result,
@@ -140,7 +141,7 @@ export class ResultCache {
   }
 }
 
-function setPlace(result: CachedResult, { index, term }: Place): void {
+function setEntryId(result: CachedResult, { index, term }: EntryId): void {
   result.index = index;
   result.term = term;
 }

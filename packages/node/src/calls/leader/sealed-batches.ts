@@ -2,9 +2,8 @@
 // into fragments, one for each log entry, and proposes them in order. `WaitingCallers` holds the
 // results back until their batch is applied.
 
-import { QuorateError } from "@quorate/contracts";
+import { type EntryId, QuorateError } from "@quorate/contracts";
 import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
-import type { Place } from "@quorate/state/internal";
 import { type EffectBatch, encodeEffectBatch } from "../format/effect-batch.ts";
 import type { CachedResult } from "../format/cache-changes.ts";
 import { type BatchName, FRAGMENT_HEADER_BYTES, isSameName } from "../format/entries.ts";
@@ -122,9 +121,9 @@ export class WaitingCallers {
    * Responds to the callers of a batch that was applied. A committed proposal is not enough for
    * this, because a committed batch may be skipped.
    */
-  resolve(name: BatchName, place: Place): void {
+  resolve(name: BatchName, entryId: EntryId): void {
     for (const { submission, completion, first } of this.#take(name)) {
-      const { index, term } = first ?? place;
+      const { index, term } = first ?? entryId;
       // A pending result has index 0 until its batch is confirmed. After an undo, that batch is
       // decoded from the log instead, so only the decoded copy of `first` gets the index. The
       // caller's next attempt finds that copy in the cache.

@@ -118,7 +118,7 @@ const database = await openDatabase({
   snapshots: { retainEntries },
   onEvent(event) {
     if (noise.has(event.type)) return;
-    if (event.type === "spaceChanged" && event.isShort) {
+    if (event.type === "spaceChanged" && event.isDiskLow) {
       walBytesWhenFull ??= statSync(walFileIn(data), { throwIfNoEntry: false })?.size;
     }
     send({ type: "event", name: event.type, text: JSON.stringify(event) });
