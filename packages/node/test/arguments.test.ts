@@ -235,6 +235,13 @@ describe("a node for replicated state", () => {
     });
   });
 
+  test("uses inherited options beside a pair of stores", async () => {
+    const storage = { storage: memoryLogStorage(), snapshots: { store: memorySnapshotStore() } };
+    const options = Object.create({ ...correct(), members: { a: "a" }, storage });
+    await using node = await startNode(options);
+    expect(node.id).toBe("a");
+  });
+
   test("uses inherited options for snapshots", async () => {
     const snapshots = Object.create({ store: memorySnapshotStore(), retainEntries: 0 });
     await using node = await startNode({ ...correct(), members: { a: "a" }, snapshots });

@@ -126,3 +126,13 @@ test.each([
     message: expect.stringMatching(new RegExp(`${name}.*ephemeral`)),
   });
 });
+
+test("an ephemeral node with a logger keeps its other options", async () => {
+  const cluster = new Cluster();
+  const ignore = (): void => {};
+  const logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+  const { clock } = cluster;
+  const node = await startNode({ state: { counters }, ephemeral: true, logger, clock });
+  onTestFinished(() => node.raft.close());
+  expect(await cluster.settle(node.call.counters.add(hit))).toBe(1);
+});

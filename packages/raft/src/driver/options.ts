@@ -236,7 +236,9 @@ export function withSeparateStores<Options extends object>(options: Options): Op
   if (!("storage" in Object(stores))) return options;
   // A value of the wrong type must reach the check.
   const merged = typeof snapshots === "object" ? { ...stores.snapshots, ...snapshots } : snapshots;
-  return { ...options, storage: stores.storage, snapshots: merged };
+  const separated = { ...options, storage: stores.storage, snapshots: merged };
+  // The options may be inherited, and a spread alone would drop those.
+  return Object.setPrototypeOf(separated, options);
 }
 
 /** The names of the options of a function, and of the options within each of its groups. */

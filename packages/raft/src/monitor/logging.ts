@@ -26,7 +26,8 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
     });
   }
   monitor.logger = guarded(logger);
-  return { ...options, monitor, onEvent };
+  // The options may be inherited, and a spread alone would drop those.
+  return Object.setPrototypeOf({ ...options, monitor, onEvent }, options);
 }
 
 /** A logger that throws, for example after its stream has ended, must not stop the node. */
