@@ -21,8 +21,6 @@ export type EngineContext = {
    * real time.
    */
   readonly elapsedMs: number;
-  /** Set if the cluster keeps its data in memory only. */
-  readonly isEphemeral?: true;
 };
 
 /** The result of a call on the leader. The caller receives it after the effects are committed. */

@@ -1,5 +1,9 @@
-// The options of a node that keeps nothing on a disk. Its rules are in `members/ephemeral.ts` of
-// `@quorate/raft`.
+// Resolves the option `ephemeral` at the start of a node. It means three things:
+//
+// - The log and the snapshots are in memory.
+// - Commands get `isEphemeral` in their context, so that locks outwait those of a lost cluster.
+// - The Raft node gets the option too. `members/ephemeral.ts` of `@quorate/raft` turns it into the
+//   permission to bootstrap, and into the rules by which a node stops.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
@@ -59,10 +63,10 @@ export function isEphemeral<S extends State>(options: object): options is Epheme
 }
 
 /**
- * Returns the options with stores in memory. Throws `QUORATE_OPTIONS_INVALID` for an option that
+ * Returns the options of an ordinary node. Throws `QUORATE_OPTIONS_INVALID` for an option that
  * contradicts `ephemeral`.
  */
-export function withMemoryStores<S extends State>(
+export function resolveEphemeral<S extends State>(
   options: EphemeralNodeOptions<S>,
 ): StartNodeOptions<S> {
   const hint = "correct this option, or remove the option ephemeral";
@@ -72,5 +76,6 @@ export function withMemoryStores<S extends State>(
     { store: memorySnapshotStore() },
     options.snapshots ?? {},
   );
-  return Object.setPrototypeOf({ storage: memoryLogStorage(), snapshots }, options);
+  const host = { ...options.host, fixedContext: { isEphemeral: true } };
+  return Object.setPrototypeOf({ storage: memoryLogStorage(), snapshots, host }, options);
 }

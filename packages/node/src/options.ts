@@ -81,6 +81,7 @@ export type StartNodeOptions<S extends State> = Pick<
 /** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
 export type NodeHost = {
   readonly database?: ReplicatedStateParts["database"];
+  readonly fixedContext?: ReplicatedStateParts["fixedContext"];
   /** Ends the start of a worker, which may wait for the directory of another process. */
   readonly startSignal?: AbortSignal | undefined;
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;

@@ -25,7 +25,7 @@ import {
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { vmTimeLimit } from "./calls/poison-guard/time-limit.ts";
-import { type EphemeralNodeOptions, isEphemeral, withMemoryStores } from "./ephemeral.ts";
+import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephemeral.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
@@ -67,7 +67,7 @@ export async function startNode<S extends State>(
   checkOptionNames("startNode", options, optionNames());
   // A node that is started during a request must not keep the context of that request.
   return inEmptyContext(() =>
-    assembleNode(isEphemeral<S>(options) ? withMemoryStores(options) : withSeparateStores(options)),
+    assembleNode(isEphemeral<S>(options) ? resolveEphemeral(options) : withSeparateStores(options)),
   );
 }
 
@@ -184,7 +184,7 @@ function newMachine<S extends State>(
     wallClock,
     random,
     timeLimit: host.timeLimit ?? vmTimeLimit(),
-    isEphemeral: isEphemeral(options),
+    fixedContext: host.fixedContext,
     database: host.database,
     around: host.around,
     onCommandFailed:

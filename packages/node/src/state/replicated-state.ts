@@ -7,6 +7,7 @@ import {
   type Condition,
   type DurableStateMachine,
   type Engine,
+  type EngineContext,
   type EntryId,
   QuorateError,
   type Random,
@@ -14,7 +15,7 @@ import {
   type StateMachine,
 } from "@quorate/contracts";
 import { withSnapshots } from "@quorate/raft/internal";
-import type { CommandFailure, State, StateLimits } from "@quorate/state";
+import type { CommandFailure, Context, State, StateLimits } from "@quorate/state";
 import {
   type Call,
   ChangePages,
@@ -39,7 +40,8 @@ export type ReplicatedStateParts = {
   readonly wallClock: () => number;
   readonly random: Random;
   readonly timeLimit: TimeLimit;
-  readonly isEphemeral?: boolean;
+  /** The fields of the context that are the same for every command. */
+  readonly fixedContext?: Omit<Context, keyof EngineContext> | undefined;
   /** A second engine. It may bring the objects through which the worker supervises its work. */
   readonly database?:
     | (Engine & Partial<Pick<ReplicatedState, "longWork" | "hangNotices">>)
@@ -97,6 +99,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     this.#queries = new QueryGuard({ ...parts, longWork: this.longWork });
     this.tables = new TableEngine(state, {
       limits,
+      fixedContext: parts.fixedContext,
       onCommandFailed,
       onAlarm: onCondition,
       onStart: (path) => {

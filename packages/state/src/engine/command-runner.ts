@@ -27,6 +27,8 @@ import { Transaction, unlimited } from "./transaction.ts";
 
 export type RunnerOptions = {
   readonly limits: StateLimits;
+  /** The fields of the context that are the same for every command. */
+  readonly fixedContext?: Omit<Context, keyof EngineContext> | undefined;
   /** Called with the error that a command or its schema threw. */
   readonly onCommandFailed?: ((failure: CommandFailure) => void) | undefined;
   /** Called before each run of a command. */
@@ -88,7 +90,11 @@ export class CommandRunner {
     this.#transaction = transaction;
     try {
       for (const { run, tables } of this.#release.restoreHooks) {
-        const returned = run(openTables(tables, transaction), restoredAt, contextOf(context, 0));
+        const returned = run(
+          openTables(tables, transaction),
+          restoredAt,
+          this.#contextOf(context, 0),
+        );
         checkSynchronous(returned, "onRestore");
       }
       const writeBytes = pending.appendCallEffects(context.revision);
@@ -164,7 +170,7 @@ export class CommandRunner {
       const completion = completionOf(
         call,
         transaction,
-        contextOf(progress.context, progress.revisions),
+        this.#contextOf(progress.context, progress.revisions),
       );
       this.closeTables();
       if (completion.type === "rejected") {
@@ -200,6 +206,13 @@ export class CommandRunner {
       // get its completion.
     }
     return commandFailed(failure);
+  }
+
+  /** Returns a new context for each command, because a command could modify it. */
+  #contextOf({ revision, now, elapsedMs }: EngineContext, usedRevisions: number): Context {
+    const context = { revision: revision + usedRevisions, now, elapsedMs };
+    const { fixedContext } = this.#options;
+    return fixedContext === undefined ? context : { ...context, ...fixedContext };
   }
 }
 
@@ -241,11 +254,4 @@ function openTables(tables: UserFunction["tables"], transaction: Transaction): O
     opened[alias] = new Handle(transaction.pending.table(name), transaction);
   }
   return opened;
-}
-
-/** Returns a new context for each command, because a command could modify it. */
-function contextOf(context: EngineContext, usedRevisions: number): Context {
-  const { revision, now, elapsedMs, isEphemeral } = context;
-  const own = { revision: revision + usedRevisions, now, elapsedMs };
-  return isEphemeral === true ? { ...own, isEphemeral } : own;
 }

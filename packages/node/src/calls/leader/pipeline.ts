@@ -31,7 +31,6 @@ export type PipelineDependencies = {
   readonly random: Random;
   readonly wallClock: () => number;
   readonly timeLimit: TimeLimit;
-  readonly isEphemeral?: boolean;
 };
 
 /**
@@ -391,9 +390,8 @@ export class Pipeline {
   }
 
   #contextAt(elapsedMs: number): EngineContext {
-    const { wallClock, isEphemeral } = this.#dependencies;
-    const context = { revision: this.#revision + 1, now: Math.floor(wallClock()), elapsedMs };
-    return isEphemeral === true ? { ...context, isEphemeral } : context;
+    const now = Math.floor(this.#dependencies.wallClock());
+    return { revision: this.#revision + 1, now, elapsedMs };
   }
 }
 

@@ -112,13 +112,10 @@ describe("a call", () => {
     expect(tables.runs).toEqual([1, 3]);
   });
 
-  test.each([
-    [true, { isEphemeral: true }],
-    [false, {}],
-  ])("learns whether the cluster is ephemeral: %s", (isEphemeral, expected) => {
-    const { engine, run } = started({ isEphemeral });
+  test("gets the next revision and the time", () => {
+    const { engine, run } = started();
     run(callOf(1));
-    expect(engine.contexts).toStrictEqual([{ revision: 1, now: 1000, elapsedMs: 0, ...expected }]);
+    expect(engine.contexts).toStrictEqual([{ revision: 1, now: 1000, elapsedMs: 0 }]);
   });
 });
 

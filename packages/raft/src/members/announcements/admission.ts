@@ -6,7 +6,6 @@
 
 import type { Message } from "@quorate/contracts";
 import { areSameInitialVoters } from "../bootstrap/bootstrap.ts";
-import { hasSameStorage } from "../ephemeral.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type Notebook } from "../identity/metadata.ts";
 import { currentRun } from "../identity/store-history.ts";
@@ -42,7 +41,7 @@ export function admissionOf(
   { identity, notebook, peers }: Receiver,
 ): Admission {
   if (sender === undefined) return "needsAnnouncement";
-  if (!hasSameStorage(sender.announcement, identity)) return "reject";
+  if (sender.announcement.storage !== identity.storage) return "reject";
   const { clusterId } = identity;
   if (clusterId === undefined) return "needsDisk";
   if (

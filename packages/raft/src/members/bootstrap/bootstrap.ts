@@ -10,10 +10,10 @@
 // id as often as needed, and an interrupted first start leaves nothing to clean up.
 
 import type { NodeId } from "@quorate/core";
-import { hasSameStorage, type StorageKind } from "../ephemeral.ts";
 import type { Contact } from "../announcements/contacts.ts";
 import { initialVotersOf, isSameList } from "../announcements/announcement.ts";
 import { isRecent } from "../announcements/timer.ts";
+import type { StorageKind } from "../storage-rules.ts";
 import type { Permission } from "./bootstrap-until.ts";
 import {
   chooseInitialVoters,
@@ -25,8 +25,9 @@ import {
 /**
  * The input of the rules: the state of an empty node, and the announcements that it has received.
  */
-export type EmptyNode = StorageKind & {
+export type EmptyNode = {
   readonly id: NodeId;
+  readonly storage: StorageKind;
   readonly incarnation: string;
   /** The voters that the node's options list. With `peers`, its choice: see initial-voters.ts. */
   readonly initialVoters: readonly NodeId[];
@@ -117,7 +118,7 @@ export function ownWaitReason(node: EmptyNode): WaitReason | undefined {
   const holders = holdersOf(node);
   const running = node.contacts.filter((contact) => isCurrent(contact, node));
   const unlike = [...holders, ...running].find(
-    (contact) => !hasSameStorage(contact.announcement, node),
+    ({ announcement }) => announcement.storage !== node.storage,
   );
   if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
   const holder = holders[0] ?? node.metHolder;
@@ -179,7 +180,7 @@ function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
 /** Returns the running nodes whose cluster this node could join. */
 function sourcesOf(node: EmptyNode): readonly Contact[] {
   return holdersOf(node).filter(
-    (each) => isCurrent(each, node) && hasSameStorage(each.announcement, node),
+    (each) => isCurrent(each, node) && each.announcement.storage === node.storage,
   );
 }
 

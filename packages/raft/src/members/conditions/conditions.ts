@@ -6,17 +6,17 @@ import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import type { Loop } from "../../driver/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
-import { clusterLost, hasSameStorage, LeaderlessLimit, otherStorage } from "../ephemeral.ts";
 import type { Suspension } from "../forks/suspension.ts";
 import type { Contacts } from "../announcements/contacts.ts";
 import { isRecent } from "../announcements/timer.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
+import type { StorageRules } from "../storage-rules.ts";
 import type { Duplicates } from "./duplicates.ts";
 import { noLeader } from "./not-ready.ts";
 import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
-import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
+import { duplicate, listsTooFew, otherCluster, otherStorage, wrongDisk } from "./messages.ts";
 
 type Dependencies = {
   readonly loop: Loop;
@@ -27,6 +27,7 @@ type Dependencies = {
   readonly duplicates: Duplicates;
   readonly suspension: Suspension;
   readonly changes: AutomaticChanges;
+  readonly storageRules: StorageRules;
 };
 
 /**
@@ -45,7 +46,6 @@ const MAX_REMEMBERED = 64;
 
 export class Conditions {
   readonly #dependencies: Dependencies;
-  readonly #leaderlessLimit = new LeaderlessLimit();
   #conditions: readonly Condition[] = [];
   /**
    * The published conditions. Each is remembered for as long as any current condition has its code.
@@ -65,12 +65,12 @@ export class Conditions {
 
   /**
    * Updates the conditions. Returns true if they can change without any event, as time passes.
-   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster, and
-   * `QUORATE_CLUSTER_CHANGED` if it is ephemeral and has lost its cluster.
+   * Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster, or an error
+   * of the `StorageRules`.
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
-    const { identity, duplicates, suspension } = this.#dependencies;
-    this.#leaderlessLimit.review(identity, leaderlessMs === 0, nowMs);
+    const { identity, duplicates, suspension, storageRules } = this.#dependencies;
+    storageRules.checkLeaderless(identity.hasData && leaderlessMs !== 0, nowMs);
     const ofForks = suspension.conditions;
     const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
     const ofLists = this.#watchLists(nowMs, leaderlessMs);
@@ -87,16 +87,16 @@ export class Conditions {
 
   #findOtherStorage(nowMs: number): readonly Condition[] {
     const { loop, identity, contacts } = this.#dependencies;
-    const { hasData, isEphemeral } = identity;
+    const { hasData, storage } = identity;
     // An empty node reports this as its reason to wait.
     if (!hasData) {
       return [];
     }
     const unlike = contacts.filter(
       ({ announcement, receivedAtMs }) =>
-        !hasSameStorage(announcement, identity) && isRecent(receivedAtMs, nowMs),
+        announcement.storage !== storage && isRecent(receivedAtMs, nowMs),
     );
-    const own = { id: loop.raft.options.id, isEphemeral };
+    const own = { id: loop.raft.options.id, storage };
     return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
   }
 
@@ -115,8 +115,8 @@ export class Conditions {
 
   /** True if only empty nodes run with the id of a voter, or only other nodes at its address. */
   #isReplaced(voter: NodeId, nowMs: number): boolean {
-    const { identity, contacts, peers } = this.#dependencies;
-    if (identity.isEphemeral) return false;
+    const { contacts, peers, storageRules } = this.#dependencies;
+    if (!storageRules.mayLackVolume) return false;
     const address = peers.get(voter)?.route.address;
     const isInPlace = (id: NodeId): boolean =>
       id === voter || (address !== undefined && peers.get(id)?.route.address === address);
@@ -142,7 +142,7 @@ export class Conditions {
   }
 
   #watchOtherClusters(nowMs: number): readonly Condition[] {
-    const { loop, identity, contacts, peers } = this.#dependencies;
+    const { loop, identity, contacts, peers, storageRules } = this.#dependencies;
     const { clusterId } = identity;
     if (!identity.hasData || clusterId === undefined) return [];
     const own = { id: loop.raft.options.id, clusterId };
@@ -151,15 +151,15 @@ export class Conditions {
     const others = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     // A cluster with the other kind of storage does not count, because this node could never join
     // it.
-    const isJoinable = others?.every(({ announcement }) => hasSameStorage(announcement, identity));
+    const isJoinable = others?.every(
+      ({ announcement }) => announcement.storage === identity.storage,
+    );
     const majority = isJoinable === true ? others : undefined;
     this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     for (const { nodeId } of foreignNodes) peers.get(nodeId)?.announcementTimer.poll(nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
-      // An ephemeral node has no disk that an operator could correct.
-      if (identity.isEphemeral) throw clusterLost("most of its peers are in another cluster");
-      throw wrongDisk(own, majority);
+      throw storageRules.outvoted(wrongDisk(own, majority));
     }
     return foreignNodes.map((foreignNode) => otherCluster(own, foreignNode));
   }

@@ -6,10 +6,9 @@ import type { Condition } from "../../api.ts";
 import { suggestBootstrapUntil } from "../bootstrap/bootstrap-until.ts";
 import type { EmptyNode, WaitReason } from "../bootstrap/bootstrap.ts";
 import { FIRST_START_MS, STABLE_DNS_MS } from "../bootstrap/initial-voters.ts";
-import { otherStorage } from "../ephemeral.ts";
 import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import { clusterOf, list } from "./messages.ts";
+import { clusterOf, list, otherStorage } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
 

@@ -5,14 +5,14 @@
 // leftover node nor a node that dials this cluster by mistake can suspend it.
 
 import type { NodeId } from "@quorate/core";
-import { hasSameStorage } from "../ephemeral.ts";
 import type { Contact } from "../announcements/contacts.ts";
 import { isRecent } from "../announcements/timer.ts";
 import { isOfOtherCluster, type NodeWithData } from "../conditions/other-clusters.ts";
+import type { StorageRules } from "../storage-rules.ts";
 
 export type Contender = NodeWithData & {
   readonly hasSeveralVoters: boolean;
-  readonly isEphemeral: boolean;
+  readonly storageRules: StorageRules;
   readonly configurationIndex: number;
   /** The previous result of {@link rivalsOf}. */
   readonly rivals: readonly Contact[];
@@ -41,16 +41,12 @@ function foreignNodeWith(id: NodeId, node: Contender): Contact | undefined {
 }
 
 function yieldsTo({ announcement }: Contact, node: Contender): boolean {
-  if (announcement.voterCount === undefined || !hasSameStorage(announcement, node)) return false;
+  if (announcement.voterCount === undefined) return false;
+  if (announcement.storage !== node.storageRules.kind) return false;
   // A stray directory is a single voter, and must not stop a cluster that tolerates faults.
   const hasSeveralVoters = announcement.voterCount > 1;
   if (hasSeveralVoters !== node.hasSeveralVoters) return hasSeveralVoters;
-  // Only an operator knows which disks have the right data, so both sides yield.
-  if (!node.isEphemeral) return true;
-  // An ephemeral node without a leader loses its data, so one side must continue. The side with
-  // the later configuration has probably run longer.
-  const lead = announcement.configurationIndex - node.configurationIndex;
-  return lead === 0 ? announcement.clusterId < node.clusterId : lead > 0;
+  return node.storageRules.yieldsTo(announcement, node);
 }
 
 function isMajority(voters: readonly Contact[]): boolean {

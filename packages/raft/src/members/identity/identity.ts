@@ -25,6 +25,7 @@ import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { notBootstrapped } from "../conditions/not-ready.ts";
 import { WaitDebouncer } from "../conditions/wait-debouncer.ts";
+import type { StorageKind, StorageRules } from "../storage-rules.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
 import type { Notebook } from "./metadata.ts";
 import { randomId } from "./random-id.ts";
@@ -33,6 +34,7 @@ import { withNewGeneration } from "./store-history.ts";
 export type IdentityOptions = {
   readonly incarnation: string;
   readonly bootstrapUntilMs: number | undefined;
+  readonly storageRules: StorageRules;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
   readonly random: Random;
@@ -83,8 +85,8 @@ export class Identity {
     return this.#stage;
   }
 
-  get isEphemeral(): boolean {
-    return this.#dependencies.deployment.isEphemeral;
+  get storage(): StorageKind {
+    return this.#dependencies.storageRules.kind;
   }
 
   /**
@@ -155,7 +157,7 @@ export class Identity {
       clusterId,
       stage: this.#stage,
       history,
-      isEphemeral: this.isEphemeral,
+      storage: this.storage,
       initialVoters: this.#initialVoters(),
       choice: announcesChoice ? choice : undefined,
       address: deployment.ownAddress,
@@ -189,10 +191,10 @@ export class Identity {
     return byMember;
   }
 
-  /** Remembers that data exists. Only the data of an ephemeral node ends with its process. */
+  /** Remembers that data exists, even if its node later returns empty. */
   onContact(contact: Contact): void {
-    const { stage, mayHaveCommitted, isEphemeral } = contact.announcement;
-    if (isEphemeral || this.isEphemeral) return;
+    const { stage, mayHaveCommitted, storage } = contact.announcement;
+    if (storage !== this.storage || !this.#dependencies.storageRules.mayLackVolume) return;
     // Any other announcement may be a late one from a cluster that was given up on purpose.
     const hasReplied = Number.isFinite(contact.repliedAtMs);
     if (stage === "member" && mayHaveCommitted && hasReplied) this.#metHolder = contact;
@@ -245,7 +247,7 @@ export class Identity {
     const node: EmptyNode = {
       id: loop.raft.options.id,
       incarnation,
-      isEphemeral: this.isEphemeral,
+      storage: this.storage,
       initialVoters: this.listed,
       discovered: deployment.discovered,
       permission: this.#permission(),
@@ -370,9 +372,9 @@ export class Identity {
   }
 
   #permission(): EmptyNode["permission"] {
-    const { wallClock, bootstrapUntilMs, deployment } = this.#dependencies;
+    const { wallClock, bootstrapUntilMs, deployment, storageRules } = this.#dependencies;
     if (deployment.isAlone) return "granted";
-    const needsDate = deployment.isBeyondLoopback && !deployment.isEphemeral;
+    const needsDate = deployment.isBeyondLoopback && storageRules.mayLackVolume;
     if (bootstrapUntilMs === undefined && needsDate) return "missing";
     return permissionAt(wallClock(), bootstrapUntilMs);
   }

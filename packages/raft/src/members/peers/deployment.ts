@@ -18,7 +18,7 @@ import { placementOf } from "./placement.ts";
 
 export type DeploymentOptions = Pick<
   RaftNodeOptions<never, unknown, unknown>,
-  keyof PeersOptions | "id" | "members" | "transport" | "voters" | "ephemeral"
+  keyof PeersOptions | "id" | "members" | "transport" | "voters"
 >;
 
 type Dependencies = {
@@ -37,7 +37,6 @@ export class Deployment {
   readonly peerDiscovery: PeerDiscovery | undefined;
   /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
-  readonly isEphemeral: boolean;
   readonly #options: DeploymentOptions;
   readonly #loop: Loop;
   readonly #usesBroker: boolean;
@@ -69,7 +68,6 @@ export class Deployment {
     this.#usesBroker = usesBroker;
     this.#loop = loop;
     this.#options = options;
-    this.isEphemeral = options.ephemeral === true;
     this.isAlone = placement.type === "alone";
     this.#ownAddress = this.isAlone
       ? encodeOwnAddress(undefined, advertise)
