@@ -6,6 +6,5 @@ export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { optionNames } from "./start-node.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
-export { HangNotices } from "./calls/poison-guard/hang-notices.ts";
 export { LongWork } from "./worker/long-work.ts";
 export { memoryOfProcess } from "./state/memory.ts";

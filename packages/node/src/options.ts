@@ -5,7 +5,6 @@ import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { MembersOptions, NodeMonitor, PeersOptions, RaftStartOptions } from "@quorate/raft";
 import { labelFields, sharedFields } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
-import type { TimeLimit } from "./calls/poison-guard/time-limit.ts";
 import type { ReplicatedStateParts } from "./state/replicated-state.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 
@@ -79,16 +78,13 @@ export type StartNodeOptions<S extends State> = Pick<
 };
 
 /** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
-export type NodeHost = {
-  readonly database?: ReplicatedStateParts["database"];
-  readonly fixedContext?: ReplicatedStateParts["fixedContext"];
+export type NodeHost = Pick<
+  ReplicatedStateParts,
+  "database" | "fixedContext" | "around" | "timeLimit"
+> & {
   /** Ends the start of a worker, which may wait for the directory of another process. */
   readonly startSignal?: AbortSignal | undefined;
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
-  /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
-  readonly around?: <T>(run: () => T) => T;
-  /** Ends a retried call that runs for too long. Default: one second, with `node:vm`. */
-  readonly timeLimit?: TimeLimit;
 };
 
 const { callback, duration, object, optional } = schema;

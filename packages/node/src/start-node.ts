@@ -24,7 +24,6 @@ import {
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import { vmTimeLimit } from "./calls/poison-guard/time-limit.ts";
 import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephemeral.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
@@ -177,16 +176,13 @@ function newMachine<S extends State>(
   options: AnyOptions<S>,
   onCondition: (condition: ConditionEvent) => void,
 ): ReplicatedState {
-  const { clock = systemClock, wallClock = Date.now, random = secureRandom, host = {} } = options;
+  const { clock = systemClock, wallClock = Date.now, random = secureRandom, host } = options;
   return new ReplicatedState(options.state, {
+    ...host,
     limits: resolveLimits(options.stateLimits, memoryOfProcess()),
     clock,
     wallClock,
     random,
-    timeLimit: host.timeLimit ?? vmTimeLimit(),
-    fixedContext: host.fixedContext,
-    database: host.database,
-    around: host.around,
     onCommandFailed:
       options.onCommandFailed ?? ((failure) => logCommandFailure(failure, options.monitor?.logger)),
     onCondition: (condition) =>

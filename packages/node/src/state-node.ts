@@ -227,7 +227,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       [callTypes.leaderReport]: () => this.#reports.respond(),
       [callTypes.migrationSteps]: () => ownSteps(parts),
       [callTypes.stateHash]: (data) => divergence.respond(data),
-      [callTypes.hangNotice]: (data) => parts.machine.hangNotices.receive(data, parts.onCondition),
+      [callTypes.hangNotice]: (data) =>
+        parts.machine.longWork.notices.receive(data, parts.onCondition),
       ...parts.machine.database?.peerHandlers,
     };
   }

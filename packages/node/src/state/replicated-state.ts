@@ -27,26 +27,22 @@ import {
 } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";
 import type { ResultsSize } from "../calls/committed/result-cache.ts";
-import type { TimeLimit } from "../calls/poison-guard/time-limit.ts";
-import { HangNotices } from "../calls/poison-guard/hang-notices.ts";
+import type { GuardOptions } from "../calls/poison-guard/poison-guard.ts";
+import { QueryGuard } from "../calls/poison-guard/query-guard.ts";
 import { LongWork } from "../worker/long-work.ts";
 import { diagnosticsOf, type StateDiagnostics } from "./diagnostics.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
-import { QueryGuard } from "../calls/poison-guard/query-guard.ts";
 
-export type ReplicatedStateParts = {
+export type ReplicatedStateParts = GuardOptions & {
   readonly limits: StateLimits;
   readonly clock: Clock;
   readonly wallClock: () => number;
   readonly random: Random;
-  readonly timeLimit: TimeLimit;
   /** The fields of the context that are the same for every command. */
   readonly fixedContext?: Omit<Context, keyof EngineContext> | undefined;
-  /** A second engine. It may bring the objects through which the worker supervises its work. */
-  readonly database?:
-    | (Engine & Partial<Pick<ReplicatedState, "longWork" | "hangNotices">>)
-    | undefined;
-  /** Wraps all code of the user. */
+  /** A second engine. It may bring the object through which the worker supervises its work. */
+  readonly database?: (Engine & { readonly longWork?: LongWork }) | undefined;
+  /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
   readonly onCondition: (condition: Condition) => void;
@@ -74,7 +70,6 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly database: Engine | undefined;
   readonly layer: CallLayer;
   readonly longWork: LongWork;
-  readonly hangNotices: HangNotices;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
   readonly #engines: readonly Engine[];
@@ -94,8 +89,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   constructor(state: State, parts: ReplicatedStateParts) {
     const { limits, clock, around = (run) => run(), onCommandFailed, onCondition } = parts;
     this.limits = limits;
-    this.longWork = parts.database?.longWork ?? new LongWork();
-    this.hangNotices = parts.database?.hangNotices ?? new HangNotices(clock);
+    this.longWork = parts.database?.longWork ?? new LongWork(clock);
     this.#queries = new QueryGuard({ ...parts, longWork: this.longWork });
     this.tables = new TableEngine(state, {
       limits,

@@ -7,6 +7,7 @@
 //   other code        `worker.hangMs`
 
 import type { ConditionEvent } from "@quorate/raft";
+import type { Culprit } from "./hang-notices.ts";
 import type { RunningWork } from "./long-work.ts";
 
 export const READ_LIMIT_MS = 1500;
@@ -24,9 +25,6 @@ export type Sample = {
   /** Undefined unless the node leads. */
   readonly leadingTerm: number | undefined;
 };
-
-/** A write that no other leader may run. See hang-notices.ts. */
-export type Culprit = { readonly fingerprint: number; readonly limitMs: number };
 
 export class Block {
   /** True from the moment at which the block exceeds its limit. */

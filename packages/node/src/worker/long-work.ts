@@ -1,6 +1,9 @@
 // Tells the worker what the application's thread is running, such as a statement of SQL. A blocked
 // thread sends no messages, so the threads share memory. See watchdog.ts.
 
+import type { Clock } from "@quorate/contracts";
+import { HangNotices } from "./hang-notices.ts";
+
 /** The kind of synchronous work decides for how long it may block a leader. */
 export type Work =
   | { readonly kind: "read" | "command" }
@@ -38,12 +41,18 @@ const MAX_NAME_BYTES = 1024;
 const encoder = /* @__PURE__ */ new TextEncoder();
 
 export class LongWork {
+  /** The work that blocks other nodes, as their workers have reported it. */
+  readonly notices: HangNotices;
   /** Undefined without a worker. Browsers have no shared memory. */
   #shared: SharedLongWork | undefined;
   #depth = 0;
   /** The name in the shared memory. Most work repeats it, which then needs no copy. */
   #name = "";
   #nameBytes = 0;
+
+  constructor(clock: Clock) {
+    this.notices = new HangNotices(clock);
+  }
 
   /** True if a worker watches this thread. */
   get isShared(): boolean {

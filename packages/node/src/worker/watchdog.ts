@@ -8,8 +8,8 @@
 import type { Clock, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { ConditionEvent, RaftNode } from "@quorate/raft";
-import { Block, blockCondition, type Culprit, type Sample } from "./block.ts";
-import { encodeNotice } from "../calls/poison-guard/hang-notices.ts";
+import { Block, blockCondition, type Sample } from "./block.ts";
+import { type Culprit, encodeNotice } from "./hang-notices.ts";
 import { runningWork, type SharedLongWork } from "./long-work.ts";
 
 type WatchdogParts = {

@@ -20,7 +20,7 @@ import {
   type EngineRun,
   QuorateError,
 } from "@quorate/contracts";
-import type { HangNotices, LongWork } from "@quorate/node/internal";
+import type { LongWork } from "@quorate/node/internal";
 import type { Corruption } from "../repair/corruption.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
@@ -40,7 +40,6 @@ export type EngineSettings = ReplicaSettings &
   ApplierSettings & {
     /** Marks the work whose duration depends on the statements of the application. */
     readonly longWork: LongWork;
-    readonly hangNotices: HangNotices;
     /** Called after each change of the committed version while a checkpoint is due. */
     readonly onCheckpointDue: () => void;
     /** Called when a call that `isBlocked` has rejected may be able to run. */
@@ -193,10 +192,10 @@ export class SqlEngine implements Engine {
 
   /** Runs a request under the watchdog, unless its statements have cost an earlier leader. */
   #runLimited({ type, payload }: SqlRequest, limitMs: number, run: () => EngineRun): EngineRun {
-    const { longWork, hangNotices } = this.#settings;
+    const { longWork } = this.#settings;
     if (type !== "write" && type !== "execute") return longWork.run(finishing, run);
     const write = { kind: "write", limitMs, fingerprint: crc32(payload) } as const;
-    const rejection = hangNotices.rejectionOf(write);
+    const rejection = longWork.notices.rejectionOf(write);
     if (rejection === undefined) return longWork.run(write, run);
     // A final rejection is logged, so that no late duplicate runs. A temporary rejection must not
     // be.

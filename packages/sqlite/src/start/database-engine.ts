@@ -17,7 +17,7 @@ import {
   type StateMachine,
 } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
-import { HangNotices, LongWork } from "@quorate/node/internal";
+import { LongWork } from "@quorate/node/internal";
 import type { Condition } from "@quorate/raft";
 import { callTypes } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
@@ -67,7 +67,6 @@ export class DatabaseEngine extends SqlEngine {
   readonly monitor: DatabaseMonitor;
   readonly directory: string;
   readonly longWork: LongWork;
-  readonly hangNotices: HangNotices;
   /** Differs between the runs of a node. */
   readonly runId: string;
   readonly #settings: DatabaseSettings;
@@ -84,8 +83,7 @@ export class DatabaseEngine extends SqlEngine {
   #cancelRetry = (): void => {};
 
   constructor(settings: DatabaseSettings) {
-    const longWork = new LongWork();
-    const hangNotices = new HangNotices(settings.clock);
+    const longWork = new LongWork(settings.clock);
     const tableBytes = (): number => this.#node?.machine.tables.size.bytes ?? 0;
     const owedBytes = (): number => this.owedFrames * PAGE_BYTES + tableBytes();
     const isSpreading = (): boolean => this.hasBacklog;
@@ -96,7 +94,6 @@ export class DatabaseEngine extends SqlEngine {
       limits: adapting({ ...defaultLimits, ...settings.limits }, tableBytes, space),
       admit: (transaction) => this.#space.admit(transaction),
       longWork,
-      hangNotices,
       onStatement: (name) => this.longWork.setName(name),
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
@@ -116,7 +113,6 @@ export class DatabaseEngine extends SqlEngine {
     this.#settings = settings;
     this.#space = space;
     this.longWork = longWork;
-    this.hangNotices = hangNotices;
     this.runId = Math.floor(settings.random() * 2 ** 48).toString(36);
     this.directory = settings.directory;
     this.monitor = new DatabaseMonitor(this, settings.clock);

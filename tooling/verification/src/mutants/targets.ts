@@ -29,11 +29,7 @@ export const targets: Readonly<Record<string, Target>> = {
   },
   effects: {
     folder: "packages/node/src/calls",
-    omittedFiles: [
-      "callers/leader-spans.ts",
-      "poison-guard/hang-notices.ts",
-      "poison-guard/query-guard.ts",
-    ],
+    omittedFiles: ["callers/leader-spans.ts", "poison-guard/query-guard.ts"],
     tests: [
       "packages/node/test/{calls,migrations,state}/**/*.test.ts",
       "packages/node/test/state-node.test.ts",

@@ -15,21 +15,21 @@ import { busy, failureOf } from "@quorate/raft/internal";
 import type { EffectBatch } from "../format/effect-batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";
+import { type GuardOptions, PoisonGuard } from "../poison-guard/poison-guard.ts";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 import { BlockedCalls } from "./blocked-calls.ts";
 import { nextLoggingMs } from "./idle-time.ts";
 import { Pipeline, type PipelineDependencies } from "./pipeline.ts";
-import { clearingStart, PoisonGuard } from "../poison-guard/poison-guard.ts";
 import { BatchProposer, type WaitingCallers } from "./sealed-batches.ts";
-import { TIME_LIMIT_MS } from "../poison-guard/time-limit.ts";
 import { TurnTimer } from "./turn-timer.ts";
 
-export type LeaderDependencies = PipelineDependencies & {
-  readonly log: Log;
-  readonly clock: Clock;
-  readonly callers: WaitingCallers;
-  readonly onCondition: (condition: Condition) => void;
-};
+export type LeaderDependencies = PipelineDependencies &
+  GuardOptions & {
+    readonly log: Log;
+    readonly clock: Clock;
+    readonly callers: WaitingCallers;
+    readonly onCondition: (condition: Condition) => void;
+  };
 
 /**
  * A leader begins with a barrier, a log entry without writes. It needs another barrier after each
@@ -54,8 +54,8 @@ type Running = {
 
 /** A turn runs requests for at most this long. Then the process can handle other inputs. */
 const TURN_BUDGET_MS = 10;
-/** Long enough for a retry up to its time limit, or for committing the largest batch. */
-const EXPECTED_PAUSE_MS = 2 * TIME_LIMIT_MS;
+/** Long enough for committing the largest batch. */
+const LARGE_BATCH_PAUSE_MS = 2000;
 /** The pause before a rejected barrier is proposed again, unless a request arrives. */
 const BARRIER_RETRY_MS = 1000;
 /** Keys expire in steps of this length. Otherwise each expiring key would need a batch. */
@@ -66,7 +66,7 @@ export class Leader {
   readonly #dependencies: LeaderDependencies;
   readonly #turns: TurnTimer;
   readonly #queue = new SubmissionQueue();
-  readonly #poisonGuard = new PoisonGuard();
+  readonly #guard: PoisonGuard;
   readonly #blocked: BlockedCalls;
   #phase: Phase = { type: "needsBarrier" };
   /** The counter of the next batch or barrier. */
@@ -76,13 +76,12 @@ export class Leader {
    * continues from here, so the time without a leader does not count.
    */
   #origin: { readonly elapsedMs: number; readonly activeMs: number } | undefined;
-  /** The retry that has most recently exceeded its time limit. */
-  #timedOut: Submission | undefined;
-  #expectsPause = false;
+  #expectedPauseMs = 0;
 
   constructor(dependencies: LeaderDependencies, term: number) {
     this.term = term;
     this.#dependencies = dependencies;
+    this.#guard = new PoisonGuard(dependencies, term);
     this.#blocked = new BlockedCalls(dependencies.committed.engines);
     this.#turns = new TurnTimer(dependencies.clock, () => this.#turn(), dependencies.log.fail);
     this.#turns.runSoon();
@@ -115,7 +114,7 @@ export class Leader {
     const { request } = submission;
     const isOrdinary = request.type === "call" && request.holdsLock !== true;
     const limitBytes = isOrdinary ? maxUncommittedBytes : 2 * maxUncommittedBytes;
-    if (this.#queue.sizeBytes + this.#poisonGuard.sizeBytes >= limitBytes) {
+    if (this.#queue.sizeBytes + this.#guard.sizeBytes >= limitBytes) {
       submission.onFailure(busy("calls"));
       return;
     }
@@ -125,8 +124,6 @@ export class Leader {
 
   /** See `Destination.withdraw`. */
   withdraw(submission: Submission): boolean {
-    // Its timeout must still be recorded: see `#runQueued`.
-    if (submission === this.#timedOut) return false;
     return this.#blocked.remove(submission) || this.#queue.remove(submission);
   }
 
@@ -140,7 +137,7 @@ export class Leader {
     if (this.#phase.type !== "awaitsBarrier" || !isSameName(name, this.#phase.name)) return;
     const { committed, log, callers } = this.#dependencies;
     this.#origin ??= { elapsedMs: committed.elapsedMs, activeMs: log.activeMs() };
-    const pipeline = new Pipeline(this.#dependencies, this.term);
+    const pipeline = new Pipeline(this.#dependencies, this.term, this.#guard);
     const proposer = new BatchProposer(log, callers, () => this.undo());
     this.#phase = { type: "running", pipeline, proposer };
     if (committed.restoredAt !== undefined) this.#runRestore(pipeline, committed.restoredAt);
@@ -155,7 +152,7 @@ export class Leader {
   /** Called when the batch that `pendingBatch` returned is committed. */
   onConfirmed({ counter }: BatchName): void {
     if (this.#phase.type === "running") this.#phase.pipeline.confirm();
-    this.#poisonGuard.onConfirmed(counter);
+    this.#guard.onConfirmed(counter);
     this.#turns.runSoon();
   }
 
@@ -168,7 +165,7 @@ export class Leader {
     if (phase.type !== "running") return;
     this.#phase = { type: "needsBarrier" };
     for (const engine of this.#dependencies.committed.engines) engine.undo();
-    const waiting = [...this.#poisonGuard.takeAll(), ...this.#blocked.takeAll()];
+    const waiting = [...this.#guard.takeAll(), ...this.#blocked.takeAll()];
     this.#queue.putBack([...phase.pipeline.unsealed, ...waiting]);
     phase.proposer.close();
     this.#turns.runSoon();
@@ -187,7 +184,7 @@ export class Leader {
     if (phase.type === "needsBarrier") this.#proposeBarrier();
     if (phase.type === "rejecting") this.#failWaiting(phase.error);
     if (phase.type !== "running") {
-      this.#expectPause(false);
+      this.#expectPause(0);
       return;
     }
     const { pipeline } = phase;
@@ -196,18 +193,17 @@ export class Leader {
     const elapsedMs = this.#now();
     if (pipeline.hasRoom) this.#runDue(pipeline, elapsedMs);
     this.#runQueued(pipeline, elapsedMs);
-    // A retry that exceeds its time limit causes an undo.
+    // An interrupted call causes an undo.
     if (this.#phase !== phase) return;
-    this.#poisonGuard.startNext(this.#counter, this.#dependencies.clock.now(), (submission) =>
-      pipeline.start(submission, elapsedMs),
-    );
+    this.#guard.startNext(this.#counter, (submission) => pipeline.logStart(submission, elapsedMs));
     if (pipeline.canSeal) this.#seal(phase);
     // An engine that rejects its pending writes causes an undo too.
     if (this.#phase !== phase) return;
     // If the pipeline is full, `onConfirmed` plans the next turn.
     if (pipeline.hasRoom) this.#planNextTurn(pipeline);
     // Keep the followers from starting an election while a slow step blocks this event loop.
-    this.#expectPause(this.#poisonGuard.isStarting || pipeline.hasLargeBatch);
+    const batchPauseMs = pipeline.hasLargeBatch ? LARGE_BATCH_PAUSE_MS : 0;
+    this.#expectPause(Math.max(batchPauseMs, this.#guard.expectedPauseMs));
   }
 
   /** Runs requests until the queue is empty, the batch is full, or the turn's budget is spent. */
@@ -219,25 +215,17 @@ export class Leader {
         pipeline.continueBundle(elapsedMs);
         continue;
       }
-      const submission =
-        this.#poisonGuard.takeStarted() ?? this.#blocked.take() ?? this.#queue.take();
+      const submission = this.#guard.take() ?? this.#blocked.take() ?? this.#queue.take();
       if (submission === undefined) return;
-      // A timeout is recorded even if the caller has given up. Otherwise each retry of the
-      // call would block the leader for another second.
-      const hasTimedOut = submission === this.#timedOut;
-      if (submission.isCancelled && !hasTimedOut) {
+      if (submission.isCancelled) {
         submission.onDropped?.();
         continue;
       }
-      const result = pipeline.run(submission, elapsedMs, hasTimedOut);
+      const result = pipeline.run(submission, elapsedMs);
       if (result === "blocked") this.#block(submission);
-      if (result === "needsStart") {
-        this.#poisonGuard.add(clearingStart(submission), clock.now());
-      }
-      if (result === "timedOut") {
+      if (result === "interrupted") {
         this.undo();
-        this.#timedOut = submission;
-        this.#queue.putBack([submission]);
+        this.#queue.putBack([this.#guard.afterInterruption(submission)]);
         return;
       }
     }
@@ -267,8 +255,7 @@ export class Leader {
   }
 
   #planNextTurn(pipeline: Pipeline): void {
-    const hasCalls =
-      this.#queue.size > 0 || this.#poisonGuard.hasStarted || this.#blocked.canContinue;
+    const hasCalls = this.#queue.size > 0 || this.#guard.canContinue || this.#blocked.canContinue;
     if (hasCalls || pipeline.isInBundle || pipeline.canSeal) {
       this.#turns.runSoon();
       return;
@@ -315,10 +302,10 @@ export class Leader {
     proposer.send(batch);
   }
 
-  #expectPause(isExpected: boolean): void {
-    if (isExpected === this.#expectsPause) return;
-    this.#expectsPause = isExpected;
-    this.#dependencies.log.expectPause(isExpected ? EXPECTED_PAUSE_MS : 0);
+  #expectPause(pauseMs: number): void {
+    if (pauseMs === this.#expectedPauseMs) return;
+    this.#expectedPauseMs = pauseMs;
+    this.#dependencies.log.expectPause(pauseMs);
   }
 
   #proposeBarrier(): void {

@@ -17,35 +17,28 @@ import type { CommittedState } from "../committed/committed-state.ts";
 import type { EffectBatch } from "../format/effect-batch.ts";
 import type { CachedResult } from "../format/cache-changes.ts";
 import { type BatchName, isSameName } from "../format/entries.ts";
-import { poisonRejection, startOf, verdictOn } from "../poison-guard/poison-guard.ts";
+import type { NoRun, PoisonGuard } from "../poison-guard/poison-guard.ts";
 import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
 import { type NewCall, RunningCall } from "./running-call.ts";
 import type { WaitingCaller } from "./sealed-batches.ts";
-import type { TimeLimit } from "../poison-guard/time-limit.ts";
 
 export type PipelineDependencies = {
   readonly committed: CommittedState;
   readonly limits: StateLimits;
   readonly random: Random;
   readonly wallClock: () => number;
-  readonly timeLimit: TimeLimit;
 };
 
 /**
  * - `held`: the request has run, and its caller waits for the batch.
  * - `responded`: the call is provisional, and its caller has received the completion.
  * - `blocked`: the engine cannot run the call yet. See blocked-calls.ts.
- * - `needsStart`: the call is a retry. The leader must first commit a record that it starts this
- *   call. See poison-guard.ts.
- * - `timedOut`: a retry was interrupted, and left the engines in an arbitrary state. Undo it.
  */
-export type RunResult = "held" | "responded" | "blocked" | "needsStart" | "timedOut";
+export type RunResult = "held" | "responded" | "blocked" | NoRun;
 
 type SealedBatch = { readonly batch: EffectBatch; readonly callers: readonly WaitingCaller[] };
-
-type CallTime = { readonly elapsedMs: number; readonly hasTimedOut: boolean };
 
 /**
  * The most sealed batches that wait for their commit. One batch is written to the disk while the
@@ -67,6 +60,7 @@ export class Pipeline {
   mustSeal = false;
   readonly #dependencies: PipelineDependencies;
   readonly #term: number;
+  readonly #guard: PoisonGuard;
   #inFlight: readonly EffectBatch[] = [];
   #callers: WaitingCaller[] = [];
   #callersBytes = 0;
@@ -75,9 +69,10 @@ export class Pipeline {
   #revision: number;
   #endsRestore = false;
 
-  constructor(dependencies: PipelineDependencies, term: number) {
+  constructor(dependencies: PipelineDependencies, term: number, guard: PoisonGuard) {
     this.#dependencies = dependencies;
     this.#term = term;
+    this.#guard = guard;
     this.#revision = dependencies.committed.revision;
     this.deduplicator = new Deduplicator(dependencies.committed.results, dependencies.limits);
   }
@@ -121,14 +116,11 @@ export class Pipeline {
     return sizeBytes;
   }
 
-  /**
-   * Runs a request, or finds its first result if it is a duplicate. `hasTimedOut` is true for a
-   * retry that has exceeded its time limit. That call is rejected instead of run.
-   */
-  run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunResult {
+  /** Runs a request, or finds its first result if it is a duplicate. */
+  run(submission: Submission, elapsedMs: number): RunResult {
     const { request } = submission;
     if (request.type !== "call") return this.#changeSession(submission, request, elapsedMs);
-    return this.#handleCall(submission, request, { elapsedMs, hasTimedOut });
+    return this.#handleCall(submission, request, elapsedMs);
   }
 
   /** Runs the next call of the bundle in progress, or ends the bundle. */
@@ -142,19 +134,17 @@ export class Pipeline {
     this.#finishComplete();
   }
 
-  /**
-   * Records the start of a retry. Returns false if the call got a result or a rejection instead.
-   */
-  start(submission: Submission, elapsedMs: number): boolean {
+  /** Logs that a postponed call is about to run. Returns false if it got a completion instead. */
+  logStart(submission: Submission, elapsedMs: number): boolean {
     const { request } = submission;
     if (request.type !== "call") return false;
     const requestHash = hashOfRequest(request);
     const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
     if (lookup.type !== "new") {
-      this.run(submission, elapsedMs, false);
+      this.run(submission, elapsedMs);
       return false;
     }
-    this.#save(request, startOf(request, requestHash), false);
+    this.#save(request, this.#guard.startOf(request, requestHash), false);
     this.mustSeal = true;
     return true;
   }
@@ -238,43 +228,29 @@ export class Pipeline {
   }
 
   /** Runs a call, unless it is a duplicate or must wait. */
-  #handleCall(submission: Submission, request: CallRequest, time: CallTime): RunResult {
+  #handleCall(submission: Submission, request: CallRequest, elapsedMs: number): RunResult {
     const engine = this.#dependencies.committed.engines[request.engine];
     if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
     // Without a number or a key, a duplicate cannot be recognised, so no result is cached.
     // Only tables take this short way, because other engines may block a call or spread it.
     if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
-      const { completion } = this.#execute(engine, request, time.elapsedMs);
+      const { completion } = this.#execute(engine, request, elapsedMs);
       return this.#hold(submission, completion);
     }
     const requestHash = hashOfRequest(request);
-    const lookup = this.deduplicator.lookUp(request, requestHash, time.elapsedMs);
+    const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
     if (lookup.type !== "new") return this.#holdDuplicate(submission, request, lookup);
     if (engine.isBlocked(body)) return "blocked";
     const call = { submission, request, requestHash, engine };
     if (request.isBundle) return this.#beginBundle(call);
-    return this.#runCall(call, lookup.started, time);
+    return this.#runCall(call, lookup.started, elapsedMs);
   }
 
-  #runCall(
-    call: NewCall,
-    started: CachedResult | undefined,
-    { elapsedMs, hasTimedOut }: CallTime,
-  ): RunResult {
+  #runCall(call: NewCall, started: CachedResult | undefined, elapsedMs: number): RunResult {
     const { submission, request, engine } = call;
-    const verdict = verdictOn(request, { started, term: this.#term, hasTimedOut });
-    if (verdict === "needsStart") return verdict;
-    let run: ReturnType<Engine["run"]> | undefined;
-    if (verdict === "run") {
-      run = this.#execute(engine, request, elapsedMs);
-    } else if (verdict === "poison") {
-      run = { completion: encodeCompletion(poisonRejection(hasTimedOut)), revisions: 0 };
-    } else {
-      const execute = () => this.#execute(engine, request, elapsedMs);
-      run = engine.canBeInterrupted ? this.#dependencies.timeLimit(execute) : execute();
-    }
-    if (run === undefined) return "timedOut";
+    const run = this.#guard.run(call, started, () => this.#execute(engine, request, elapsedMs));
+    if (typeof run === "string") return run;
     const { completion } = run;
     if (run.isProvisional === true) {
       submission.onResult({ index: 0, term: this.#term, completion, replayed: false });
@@ -303,9 +279,7 @@ export class Pipeline {
   #beginBundle(call: NewCall): RunResult {
     let bodies: readonly Uint8Array[];
     try {
-      // A retried bundle runs none of its calls. The caller then resends each call alone, so that
-      // the leader can find a harmful call. See poison-guard.ts.
-      bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
+      bodies = this.#guard.allowsBundle(call.request) ? decodeBundle(call.request.body) : [];
     } catch (error) {
       return this.#encodeAndHold(
         call.submission,

@@ -15,144 +15,141 @@
 // A healthy call that takes longer than an election timeout also causes an election. So the new
 // leader announces a pause to its followers before it runs a retry.
 //
-//   time-limit.ts     interrupts JavaScript
-//   query-guard.ts    applies that limit to the retries of queries
-//   hang-notices.ts   keeps SQL, which cannot be interrupted, from blocking a second leader
+// The leader and its pipeline know only the class below. They pass it every new call.
+//
+//   verdict.ts       decides whether a call is under suspicion
+//   start-queue.ts   keeps the retries until their start is committed
+//   time-limit.ts    interrupts JavaScript
+//   query-guard.ts   applies that limit to the retries of queries
+//
+// SQL cannot be interrupted. worker/hang-notices.ts keeps it from blocking a second leader.
 
-import { copyError } from "@quorate/contracts/internal";
-import { type Completion, type CallRequest, rejectedWith } from "@quorate/state/internal";
+import type { Clock, EngineRun } from "@quorate/contracts";
+import { type CallRequest, encodeCompletion } from "@quorate/state/internal";
 import type { CachedResult } from "../format/cache-changes.ts";
-import { type Submission, SubmissionQueue } from "../submission.ts";
-import { TIME_LIMIT_MS } from "./time-limit.ts";
+import type { NewCall } from "../leader/running-call.ts";
+import type { Submission } from "../submission.ts";
+import { clearingStart, StartQueue } from "./start-queue.ts";
+import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
+import { poisonRejection, verdictOn } from "./verdict.ts";
 
-/**
- * At first, one call is started at a time, so that a crash of the leader is blamed only on that
- * call. But each start needs a commit, which is too slow for thousands of calls or for a slow disk.
- * So the number of calls that start together doubles at this interval.
- */
-const DOUBLING_MS = 50;
-
-/**
- * - `run`: the call is under no suspicion.
- * - `needsStart`: the leader must first commit that it starts the call.
- * - `runLimited`: this leader has committed the start, and runs the call under the time limit.
- * - `poison`: the call must not run again.
- */
-type Verdict = "run" | "needsStart" | "runLimited" | "poison";
-
-type Evidence = {
-  /** The logged start of the call, if it has one. */
-  readonly started: CachedResult | undefined;
-  /** The term of this leader. */
-  readonly term: number;
-  /** True if the call has just exceeded the time limit on this leader. */
-  readonly hasTimedOut: boolean;
+export type GuardOptions = {
+  /** Ends a retried call that runs for too long. Default: one second, with `node:vm`. */
+  readonly timeLimit?: TimeLimit | undefined;
 };
 
-/** Decides how a leader treats a call that has no result yet. */
-export function verdictOn(request: CallRequest, { started, term, hasTimedOut }: Evidence): Verdict {
-  if (started === undefined) {
-    // The start of an anonymous call could never be found again, so it would be started for ever.
-    const hasId = request.requestId !== undefined || request.key !== undefined;
-    return request.isRetry === true && hasId ? "needsStart" : "run";
-  }
-  // The start is recorded, but not committed yet.
-  if (started.index === 0) return "needsStart";
-  // The leader of this start has since responded with an error, so the call has not stopped it.
-  if ((request.clearedStarts ?? 0) > (started.clearedStarts ?? 0)) return "needsStart";
-  if (started.term === term) return hasTimedOut ? "poison" : "runLimited";
-  // An earlier leader started the call. That counts only if the caller has lost that leader too.
-  return request.wasLostTwice === true ? "poison" : "needsStart";
-}
+/**
+ * - `postponed`: the guard keeps the call, and returns it later from `take`.
+ * - `interrupted`: the call has left the engines in an arbitrary state. Undo all pending writes,
+ *   and queue the result of `afterInterruption`.
+ */
+export type NoRun = "postponed" | "interrupted";
 
-/** Returns the record that is logged in the place of a result when a retry starts. */
-export function startOf({ clearedStarts = 0 }: CallRequest, requestHash: number): CachedResult {
-  return { requestHash, completion: undefined, clearedStarts, index: 0, term: 0 };
-}
-
-export function poisonRejection(hasTimedOut: boolean): Completion {
-  const message = hasTimedOut
-    ? `the call was retried after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
-    : "the call was retried after its leader was lost, and the next leader was lost with it too";
-  return rejectedWith("QUORATE_POISON_COMMAND", message);
-}
-
-/** The retries of one leader. Each moves from `#waiting` through `#starting` to `#started`. */
+/** The guard during one term of leadership. */
 export class PoisonGuard {
-  readonly #waiting = new SubmissionQueue();
-  #waitingSinceMs = 0;
-  /** The calls whose start is in a pending effect batch, and the counter of that batch. */
-  #starting: { readonly calls: Submission[]; readonly counter: number } | undefined;
-  readonly #started = new SubmissionQueue();
+  readonly #term: number;
+  readonly #clock: Clock;
+  readonly #timeLimit: TimeLimit;
+  readonly #starts = new StartQueue();
+  /**
+   * Every request that has exceeded the time limit. The undo for one request may drop the pending
+   * rejection of another. If that other request ran again, the two would alternate for ever.
+   */
+  readonly #timedOut = new WeakSet<CallRequest>();
 
+  constructor(options: GuardOptions & { readonly clock: Clock }, term: number) {
+    this.#term = term;
+    this.#clock = options.clock;
+    this.#timeLimit = options.timeLimit ?? vmTimeLimit();
+  }
+
+  /** The estimated memory of the postponed calls. */
   get sizeBytes(): number {
-    return this.#waiting.sizeBytes;
+    return this.#starts.sizeBytes;
   }
 
-  /** True if `takeStarted` has a call. */
-  get hasStarted(): boolean {
-    return this.#started.size > 0;
+  /** True if `take` has a call. */
+  get canContinue(): boolean {
+    return this.#starts.hasStarted;
   }
 
-  /** True from the start of a call until it has run. */
-  get isStarting(): boolean {
-    return this.#starting !== undefined || this.hasStarted;
-  }
-
-  add(submission: Submission, nowMs: number): void {
-    const isIdle = this.#waiting.size === 0 && this.#starting === undefined;
-    if (isIdle) this.#waitingSinceMs = nowMs;
-    this.#waiting.add(submission);
+  /** For how long the next calls may block the event loop. */
+  get expectedPauseMs(): number {
+    return this.#starts.isStarting ? 2 * TIME_LIMIT_MS : 0;
   }
 
   /**
-   * Starts the next calls in the batch with this counter, unless earlier retries have not run yet.
-   * `start` returns false for a call that got a result or a rejection instead.
+   * Returns the result of `execute`, or the rejection of a poison command. `started` is the logged
+   * start of the call, if it has one.
    */
-  startNext(counter: number, nowMs: number, start: (submission: Submission) => boolean): void {
-    if (this.#waiting.size === 0 || this.isStarting) return;
-    const count = 2 ** Math.floor((nowMs - this.#waitingSinceMs) / DOUBLING_MS);
-    const calls: Submission[] = [];
-    while (calls.length < count) {
-      const submission = this.#waiting.take();
-      if (submission === undefined) break;
-      if (!submission.isCancelled && start(submission)) calls.push(submission);
+  run(
+    call: NewCall,
+    started: CachedResult | undefined,
+    execute: () => EngineRun,
+  ): EngineRun | NoRun {
+    const { submission, request, engine } = call;
+    const hasTimedOut = started !== undefined && this.#timedOut.has(request);
+    switch (verdictOn(request, { started, term: this.#term, hasTimedOut })) {
+      case "run":
+        return execute();
+      case "needsStart":
+        this.#starts.add(clearingStart(submission), this.#clock.now());
+        return "postponed";
+      case "runLimited": {
+        const run = engine.canBeInterrupted ? this.#timeLimit(execute) : execute();
+        if (run === undefined) this.#timedOut.add(request);
+        return run ?? "interrupted";
+      }
+      case "poison":
+        return { completion: encodeCompletion(poisonRejection(hasTimedOut)), revisions: 0 };
     }
-    if (calls.length > 0) this.#starting = { calls, counter };
   }
 
+  /**
+   * A retried bundle runs none of its calls. The caller then resends each call alone, so that the
+   * guard can find a harmful call.
+   */
+  allowsBundle({ isRetry }: CallRequest): boolean {
+    return isRetry !== true;
+  }
+
+  /**
+   * Returns a submission that its caller can neither cancel nor withdraw. The rejection must be
+   * logged, or each retry of the call would block the leader for another second.
+   */
+  afterInterruption(submission: Submission): Submission {
+    return {
+      request: submission.request,
+      isCancelled: false,
+      onResult: (result) => submission.onResult(result),
+      onFailure: (error) => submission.onFailure(error),
+    };
+  }
+
+  /**
+   * Logs the start of the next postponed calls in the batch with this counter. `logStart` returns
+   * false for a call that got a result or a rejection instead.
+   */
+  startNext(counter: number, logStart: (submission: Submission) => boolean): void {
+    this.#starts.startNext(counter, this.#clock.now(), logStart);
+  }
+
+  /** Returns the record that is logged in the place of a result when a retry starts. */
+  startOf({ clearedStarts = 0 }: CallRequest, requestHash: number): CachedResult {
+    return { requestHash, completion: undefined, clearedStarts, index: 0, term: 0 };
+  }
+
+  /** Call it when the batch with this counter is committed. */
   onConfirmed(counter: number): void {
-    if (this.#starting?.counter !== counter) return;
-    this.#started.putBack(this.#starting.calls);
-    this.#starting = undefined;
+    this.#starts.onConfirmed(counter);
   }
 
-  /** Returns a call whose start is committed. */
-  takeStarted(): Submission | undefined {
-    return this.#started.take();
+  /** Returns a postponed call whose start is committed. */
+  take(): Submission | undefined {
+    return this.#starts.takeStarted();
   }
 
   takeAll(): Submission[] {
-    const starting = this.#starting?.calls ?? [];
-    this.#starting = undefined;
-    return [...this.#started.takeAll(), ...starting, ...this.#waiting.takeAll()];
+    return this.#starts.takeAll();
   }
-}
-
-/** Wraps the submission of a retry, so that its error clears its start. */
-export function clearingStart(submission: Submission): Submission {
-  const { request } = submission;
-  const before = request.type === "call" ? request.clearedStarts : undefined;
-  const clearedStarts = (before ?? 0) + 1;
-  return {
-    request,
-    get isCancelled() {
-      return submission.isCancelled;
-    },
-    onResult: (result) => submission.onResult(result),
-    onFailure(error) {
-      const details = { ...error.details, clearedStarts };
-      submission.onFailure(copyError(error, { details }));
-    },
-  };
 }

@@ -6,24 +6,26 @@
 
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
-import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
+import type { GuardOptions } from "./poison-guard.ts";
+import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
 import { blockCondition, READ_LIMIT_MS } from "../../worker/block.ts";
 import type { LongWork } from "../../worker/long-work.ts";
 
-type GuardParts = {
+type GuardParts = GuardOptions & {
   readonly clock: Clock;
-  readonly timeLimit: TimeLimit;
   readonly longWork: LongWork;
   readonly onCondition: (condition: Condition) => void;
 };
 
 export class QueryGuard {
   readonly #parts: GuardParts;
+  readonly #timeLimit: TimeLimit;
   /** The retries that have ended in time. The limit is too costly for every run of a watch. */
   readonly #proven = new WeakSet<Call>();
 
   constructor(parts: GuardParts) {
     this.#parts = parts;
+    this.#timeLimit = parts.timeLimit ?? vmTimeLimit();
   }
 
   /** Returns the result of `read`. Throws its error, or `QUORATE_POISON_COMMAND`. */
@@ -44,7 +46,7 @@ export class QueryGuard {
   }
 
   #runLimited(call: Call, read: () => unknown): unknown {
-    const ended = this.#parts.timeLimit(() => ({ result: read() }), "query");
+    const ended = this.#timeLimit(() => ({ result: read() }), "query");
     if (ended !== undefined) {
       this.#proven.add(call);
       return ended.result;

@@ -231,6 +231,23 @@ describe("a retry that exceeds its time limit", () => {
     expect(log.proposals.map(({ data }) => decodeEntry(data)?.type)).toEqual(["barrier"]);
   });
 
+  test("does not run again if the undo of another such retry drops its rejection", async () => {
+    const { log, engine, queue } = await running({
+      timeLimit(run) {
+        const result = run();
+        return engine.runs.at(-1) === 1 ? result : undefined;
+      },
+    });
+    const calls = [1, 2, 3].map((byte) => queue(callOf(byte, { key: `k${byte}`, isRetry: true })));
+    // The first call is healthy. Its commit is so slow that the other two start together.
+    for (let commits = 0; commits < 12; commits += 1) {
+      await log.clock.run(200);
+      if (log.proposals.length > 0) await log.commit();
+    }
+    expect(engine.runs.filter((byte) => byte !== 1)).toEqual([2, 3]);
+    expect(calls.map(({ results }) => results.length)).toEqual([1, 1, 1]);
+  });
+
   test("does not run again, even if its caller has given up meanwhile", async () => {
     const { log, engine, queue } = await running(interrupting);
     const slow = queue(callOf(1, retry));

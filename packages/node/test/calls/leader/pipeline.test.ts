@@ -1,4 +1,5 @@
 // How a leader runs requests, and what its batches contain.
+import { VirtualClock } from "@quorate/memory";
 import {
   type CallRequest,
   Encoder,
@@ -11,6 +12,7 @@ import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import { Pipeline, type PipelineDependencies } from "../../../src/calls/leader/pipeline.ts";
 import { hashOfRequest } from "../../../src/calls/leader/request-hash.ts";
+import { type GuardOptions, PoisonGuard } from "../../../src/calls/poison-guard/poison-guard.ts";
 import { sessionOf } from "../../support/batch-parts.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
 import { seededRandom } from "../../support/seeded-random.ts";
@@ -29,7 +31,7 @@ function bundleOf(...bytes: number[]): Uint8Array {
 }
 
 /** Returns a pipeline of term 1 in which session 1 is open. */
-function started(fields: Partial<PipelineDependencies> = {}) {
+function started(fields: Partial<PipelineDependencies> & GuardOptions = {}) {
   const tables = new RecordedEngine();
   const engine = new RecordedEngine();
   const committed = new CommittedState([tables, engine]);
@@ -39,11 +41,11 @@ function started(fields: Partial<PipelineDependencies> = {}) {
     limits: resolveLimits(),
     random: seededRandom(1),
     wallClock: () => 1000,
-    timeLimit: (execute) => execute(),
     ...fields,
   };
-  const pipeline = new Pipeline(dependencies, 1);
-  const run = (request: CallRequest) => pipeline.run(new RecordedSubmission(request), 0, false);
+  const guard = new PoisonGuard({ ...fields, clock: new VirtualClock() }, 1);
+  const pipeline = new Pipeline(dependencies, 1, guard);
+  const run = (request: CallRequest) => pipeline.run(new RecordedSubmission(request), 0);
   const seal = () => {
     const sealed = pipeline.seal(1, 0);
     if (sealed === undefined) throw new Error("an engine has rejected its writes");
@@ -53,7 +55,7 @@ function started(fields: Partial<PipelineDependencies> = {}) {
     seal().callers.map(({ completion }) => decodeCompletion(completion));
   /** Commits the start of `retry` in a term. */
   const commitStart = (term: number) => {
-    pipeline.start(new RecordedSubmission(retry), 0);
+    pipeline.logStart(new RecordedSubmission(retry), 0);
     committed.confirm(seal().batch, { index: 1, term });
     pipeline.confirm();
   };
@@ -64,7 +66,7 @@ describe("a call", () => {
   test("runs at once, but its caller waits for the batch", () => {
     const { pipeline } = started();
     const submission = new RecordedSubmission();
-    expect(pipeline.run(submission, 0, false)).toBe("held");
+    expect(pipeline.run(submission, 0)).toBe("held");
     expect(submission).toMatchObject({ results: [] });
   });
 
@@ -72,7 +74,7 @@ describe("a call", () => {
     const { pipeline, engine, seal } = started();
     const submission = new RecordedSubmission();
     engine.hasBacklog = true;
-    expect(pipeline.run(submission, 0, false)).toBe("held");
+    expect(pipeline.run(submission, 0)).toBe("held");
     expect(seal().callers).toEqual([]);
     engine.hasBacklog = false;
     expect(seal().callers).toMatchObject([{ submission }]);
@@ -83,7 +85,7 @@ describe("a call", () => {
     const submission = new RecordedSubmission();
     const { completion } = engine.result;
     engine.result = { completion, revisions: 0, isProvisional: true };
-    expect(pipeline.run(submission, 0, false)).toBe("responded");
+    expect(pipeline.run(submission, 0)).toBe("responded");
     expect(submission.results).toEqual([{ index: 0, term: 1, completion, replayed: false }]);
   });
 
@@ -231,14 +233,14 @@ describe("a retry", () => {
     const submission = new RecordedSubmission(retry);
     run(callOf(1, { key: "k" }));
     const first = seal().batch.results.keys.get("k");
-    expect(pipeline.start(submission, 0)).toBe(false);
+    expect(pipeline.logStart(submission, 0)).toBe(false);
     expect(seal().callers).toEqual([{ submission, completion: first?.completion, first }]);
   });
 
   test("is neither run nor abandoned while its start is not committed", () => {
     const { pipeline, run } = started();
-    pipeline.start(new RecordedSubmission(retry), 0);
-    expect(run(retry)).toBe("needsStart");
+    pipeline.logStart(new RecordedSubmission(retry), 0);
+    expect(run(retry)).toBe("postponed");
   });
 
   test("without a number or a key runs at once, because its start cannot be recorded", () => {
@@ -249,15 +251,15 @@ describe("a retry", () => {
 
   test("with a number does not take its key before it has a result", () => {
     const { pipeline, seal } = started();
-    pipeline.start(new RecordedSubmission({ ...retry, requestId }), 0);
+    pipeline.logStart(new RecordedSubmission({ ...retry, requestId }), 0);
     expect(seal().batch.results.keys.size).toBe(0);
   });
 
   test("is abandoned after it has exceeded its time limit", () => {
     const { pipeline, run, sealCompletions, commitStart } = started({ timeLimit: () => undefined });
     commitStart(1);
-    expect(run(retry)).toBe("timedOut");
-    pipeline.run(new RecordedSubmission(retry), 0, true);
+    expect(run(retry)).toBe("interrupted");
+    pipeline.run(new RecordedSubmission(retry), 0);
     const message =
       "the call was retried after its leader was lost, and did not end within 1000 ms";
     expect(sealCompletions()).toEqual([rejectedWith("QUORATE_POISON_COMMAND", message)]);

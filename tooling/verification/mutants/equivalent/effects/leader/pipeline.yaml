@@ -4,7 +4,7 @@
     - "if (⟦bundle?.nextBody === undefined → false⟧) return;"
     - "if (⟦bundle?.nextBody → bundle.nextBody⟧ === undefined) return;"
 - reason: >-
-    The leader starts only requests for which `run` has returned "needsStart", and those are calls.
+    The leader starts only requests for which `run` has returned "postponed", and those are calls.
   mutants:
     - 'if (⟦request.type !== "call" → false⟧) return false;'
     - 'if (request.type !== "call") return ⟦false → true⟧;'

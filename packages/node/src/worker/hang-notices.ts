@@ -12,7 +12,9 @@ import { concatBytes } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { ConditionEvent } from "@quorate/raft";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
-import type { Culprit } from "../../worker/block.ts";
+
+/** A write that no other leader may run. */
+export type Culprit = { readonly fingerprint: number; readonly limitMs: number };
 
 type Notice = Pick<ConditionEvent, "detail" | "hint"> & {
   readonly peer: NodeId;
