@@ -8,10 +8,10 @@
 // Here, a batch is the list of calls of one `client.batch`, not the leader's batch in the log. A
 // bundle joins independent calls to save requests, and is invisible to the user: see `CallBundler`.
 
+import type { Call } from "@quorate/state";
 import {
   unwrap,
   CallBundler,
-  type Call,
   CallerSession,
   type CallRequest,
   type CallResult,

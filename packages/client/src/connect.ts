@@ -4,17 +4,24 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
-import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
+import type {
+  Batch,
+  Call,
+  Calls,
+  Changes,
+  PlannedCalls,
+  Reads,
+  State,
+  Watches,
+} from "@quorate/state";
 import {
-  unwrap,
   batchCaller,
-  type Call,
   encodeCall,
   followChanges,
-  isReservedName,
+  lazyCallers,
   traced,
   traceparentsOf,
-  withOptionalInput,
+  unwrap,
 } from "@quorate/state/internal";
 import { ClientCalls } from "./calls.ts";
 import { Commands } from "./commands.ts";
@@ -119,16 +126,22 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     this.#calls = new ClientCalls(settings);
     this.#commands = new Commands(this.#calls, settings);
     const sendBatch = traced(undefined, this.#commands.submit.bind(this.#commands));
-    const commands = functionsByPath((path) => this.#command(path));
-    const planned = functionsByPath((path) => (input?: unknown) => ({ path, input }));
-    const queries = functionsByPath((path) => withOptionalInput(this.#query(path)));
-    const watches = functionsByPath((path) =>
-      withOptionalInput((input, given?: ClientWatchOptions) => this.#watch({ path, input }, given)),
-    );
-    const feeds = functionsByPath(
-      (table) => (given?: ClientChangesOptions) => this.#follow(table, given),
-    );
-    // The proxies have every name. The compiler checks names and inputs, and so do the nodes.
+    const sendCommand = traced(undefined, this.#commands.call.bind(this.#commands));
+    const read = traced(undefined, this.#read.bind(this));
+    // Not `async`: its frame would stay in memory until the command is committed.
+    const commands = lazyCallers<ClientCallOptions>("call", (call, given) => {
+      try {
+        checkArgument(argumentSchemas.call, "options", given);
+        return sendCommand(call, given).catch(rethrowAtCaller);
+      } catch (error) {
+        return Promise.reject(error);
+      }
+    });
+    const planned = lazyCallers("plan", (call) => call);
+    const queries = lazyCallers<ClientReadOptions>("read", (call, given = {}) => read(call, given));
+    const watches = lazyCallers("watch", this.#watch.bind(this));
+    const feeds = lazyCallers("changes", this.#follow.bind(this));
+    // The proxies have every name.
     this.call = commands as Calls<S, ClientCallOptions>;
     this.read = queries as Reads<S, ClientReadOptions>;
     this.watch = watches as Watches<S, ClientWatchOptions>;
@@ -235,24 +248,6 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     return this.close();
   }
 
-  #command(path: string) {
-    const send = traced(undefined, this.#commands.call.bind(this.#commands));
-    // Not `async`: its frame would stay in memory until the command is committed.
-    return (input?: unknown, options?: ClientCallOptions): Promise<unknown> => {
-      try {
-        checkArgument(argumentSchemas.call, "options", options);
-        return send({ path, input }, options).catch(rethrowAtCaller);
-      } catch (error) {
-        return Promise.reject(error);
-      }
-    };
-  }
-
-  #query(path: string) {
-    const read = traced(undefined, this.#read.bind(this));
-    return (input?: unknown, options: ClientReadOptions = {}) => read({ path, input }, options);
-  }
-
   async #read(query: Call, options: ClientReadOptions, traceparent?: string): Promise<unknown> {
     checkArgument(argumentSchemas.read, "options", options);
     const {
@@ -294,7 +289,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   /** Runs a change feed as a series of watches, which share one status. */
-  #follow(table: string, options: ClientChangesOptions = {}): AsyncGenerator {
+  #follow({ path: table }: Call, options: ClientChangesOptions = {}): AsyncGenerator {
     checkArgument(argumentSchemas.changes, "options", options);
     const { onStatus: listener, ...others } = options;
     const onStatus = changesOfStatus(listener);
@@ -308,28 +303,4 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   ): PendingCall {
     return new PendingCall(this.#calls, kind, { timeoutMs: timeoutMs ?? defaultMs, signal });
   }
-}
-
-/**
- * Returns an object with a function for each path, such as `counters.add`. A client does not load
- * the state and has no list of its names, so each function is created at its first use.
- */
-function functionsByPath(create: (path: string) => unknown): unknown {
-  return lazyObject((definition) => lazyObject((name) => create(`${definition}.${name}`)));
-}
-
-/** Returns a read-only object whose properties are created at their first use. */
-function lazyObject(create: (name: string) => unknown): object {
-  const properties = new Map<string, unknown>();
-  return new Proxy(Object.freeze({}), {
-    get(target, name) {
-      if (typeof name !== "string" || isReservedName(name)) return Reflect.get(target, name);
-      let property = properties.get(name);
-      if (property === undefined) {
-        property = create(name);
-        properties.set(name, property);
-      }
-      return property;
-    },
-  });
 }

@@ -4,8 +4,7 @@
 export { searchLeader } from "./leader-search.ts";
 export { fetchWith } from "./links/credentials.ts";
 export { isUntrusted, wasNotSent } from "./links/http.ts";
-export type { FetchFunction } from "./links/link.ts";
-export { type ByteChannel, type ByteChannelEvents, channelOf } from "./protocol/channel.ts";
+export { channelOf } from "./protocol/channel.ts";
 export { clusterChanged } from "./protocol/cluster-changed.ts";
 export {
   helloFrame,
@@ -22,13 +21,12 @@ export {
   clusterIdHeader,
   contentType,
   keyWindowHeader,
-  maxSilenceMs,
-  streamFrame,
+  streamHeartbeat,
 } from "./protocol/http.ts";
-export { responseKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
+export { decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
 export type { ClientRequest } from "./protocol/requests.ts";
 export {
-  decodeStreamRequest,
+  decodeHttpRequest,
   encodeStreamRequest,
   encodeWatchFrame,
   maxStreamWatches,

@@ -3,8 +3,8 @@
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
-import { type Data, isSameData } from "@quorate/state";
-import { unwrap, type Call, decodeResult, encodeCall } from "@quorate/state/internal";
+import { type Call, type Data, isSameData } from "@quorate/state";
+import { unwrap, decodeResult, encodeCall } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";

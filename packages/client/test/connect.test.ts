@@ -6,7 +6,7 @@ import { VirtualClock } from "@quorate/memory";
 import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
-import { contentType, encodeWatchFrame, streamFrame } from "../src/internal.ts";
+import { contentType, encodeWatchFrame } from "../src/internal.ts";
 
 /** The type of a state, as a program gets it by `import type`. */
 type Shop = {
@@ -149,7 +149,7 @@ async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>>
 
 test("a client does not keep a watch that was aborted between two responses", async () => {
   const encoded = encodeResult({ type: "ok", index: 1, term: 1, replayed: false, value: 7 });
-  const frame = streamFrame(encodeWatchFrame({ id: 1, digest: "seven", response: encoded }));
+  const frame = encodeWatchFrame({ id: 1, digest: "seven", response: encoded });
   const fetch = async () => new Response(frame, { headers: { "content-type": contentType } });
   await using client = connect<Shop>({
     endpoints: ["http://a:1"],

@@ -2,14 +2,13 @@
 import { encodeCall } from "@quorate/state/internal";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { StreamReader } from "../src/protocol/http.ts";
+import { streamFrame, StreamReader } from "../src/protocol/http.ts";
 import {
   type ClientRequest,
   decodeRequest,
   encodeRequest,
   MessageReader,
   MessageWriter,
-  streamFrame,
 } from "../src/internal.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");

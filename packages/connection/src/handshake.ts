@@ -6,7 +6,7 @@
 
 import { QuorateError, reasonOf } from "@quorate/contracts";
 import { printable, schema } from "@quorate/contracts/adapter-kit";
-import { encodeFrame, protocolVersion } from "./frame.ts";
+import { encodeFrame } from "./frame.ts";
 
 /** The largest payload of a hello, welcome or rejection. */
 export const maxHandshakeBytes = 1024;
@@ -94,11 +94,6 @@ export function readRejection(payload: Uint8Array): Rejection {
     detail: printable(detail),
     ...sender,
   };
-}
-
-/** Returns the only version that this side supports, or undefined if the peer lacks it. */
-export function chooseVersion(versions: readonly number[]): number | undefined {
-  return versions.includes(protocolVersion) ? protocolVersion : undefined;
 }
 
 function parse(payload: Uint8Array): unknown {

@@ -1,12 +1,11 @@
 // What Quorate's client, server and TCP transport share. Browsers can load this entry point.
 // These exports trust their types, and follow semantic versioning.
 
-export { Backoff, backoffMs } from "./backoff.ts";
+export { backoffMs } from "./backoff.ts";
 export { CertificateArranger } from "./certificate-arranger.ts";
 export type { ArrangedCertificates } from "./certificate-arranger.ts";
 export { frameHeader, headerBytes, protocolVersion, writeHeader } from "./frame.ts";
 export {
-  chooseVersion,
   handshakeFrame,
   maxHandshakeBytes,
   readHandshake,

@@ -29,27 +29,33 @@ import {
   optionsOf,
   untilInPlace,
 } from "@quorate/raft/internal";
-import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/state";
+import type {
+  Batch,
+  Call,
+  Calls,
+  Changes,
+  ChangesOptions,
+  Reads,
+  State,
+  Watches,
+  WatchOptions,
+} from "@quorate/state";
 import {
-  unwrap,
   batchCaller,
   CallBundler,
-  type Call,
+  callers,
   type CallRequest,
   type CallResult,
-  changeFollowers,
-  commandCallers,
-  commandPlanners,
   copyCall,
   decodeRequest,
   emptyQuery,
   encodeBody,
+  followChanges,
   keySchema,
-  queryCallers,
-  queryWatchers,
   TABLES,
   traced,
   traceparentsOf,
+  unwrap,
 } from "@quorate/state/internal";
 import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { OwnCallOptions } from "./calls/callers/own-calls.ts";
@@ -200,24 +206,27 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const callCommand = traced(parts, this.#callCommand.bind(this));
     const callBatch = traced(parts, this.#call.bind(this));
     const read = traced(parts, this.#read.bind(this));
-    this.call = commandCallers(state, (call, options) =>
+    this.call = callers(state, "call", (call, options?: StateCallOptions) =>
       parts.monitor.observeWrite(callCommand(call, options ?? {})).catch(rethrowAtCaller),
     );
-    this.batch = batchCaller(commandPlanners(state), (calls, options) =>
+    const planners = callers(state, "plan", (call) => call);
+    this.batch = batchCaller(planners, (calls, options) =>
       parts.monitor.observeWrite(callBatch(calls, options ?? {})),
     );
-    this.read = queryCallers(state, (call, options) => read(call, options ?? {}));
+    this.read = callers(state, "read", (call, options?: QueryOptions) => read(call, options ?? {}));
     const watch = queryWatcher({
       raft: parts.raft,
       machine: parts.machine,
       clock: parts.clock,
       closing: parts.ending.signal,
     });
-    this.watch = queryWatchers(state, (call, options = {}) => {
+    this.watch = callers(state, "watch", (call, options: WatchOptions = {}) => {
       checkArgument(watchOptions, "options", options);
       return watch(copyCall(call), options);
     });
-    this.changes = changeFollowers(state, watch);
+    this.changes = callers(state, "changes", ({ path }, options?: ChangesOptions) =>
+      followChanges(watch, path, options),
+    );
     parts.machine.clusterId = () => parts.raft.clusterId;
     stepAsideIfOutdated(parts, this.#leaderChanges);
     const divergence = new DivergenceCheck(parts, this.#leaderChanges);

@@ -53,5 +53,6 @@ export {
 } from "./definition/table.ts";
 export type { CommandFailure } from "./engine/failures.ts";
 export type { StateSize } from "./engine/table-engine.ts";
+export type { Call } from "./protocol/call.ts";
 export type { StateLimits } from "./limits.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";

@@ -8,11 +8,9 @@ export { CallBundler, type OutgoingRequest } from "./callers/bundler.ts";
 export { CallStart, tooLateForKey } from "./callers/call-start.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
 export type { ResultOf, InputOf } from "./callers/caller-types.ts";
-export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";
-export { withOptionalInput } from "./callers/query-arguments.ts";
-export { changeFollowers, followChanges } from "./changes/follow.ts";
+export { callers, lazyCallers } from "./callers/callers.ts";
+export { followChanges } from "./changes/follow.ts";
 export { checkState } from "./definition/definition.ts";
-export { isReservedName } from "./definition/reserved-names.ts";
 
 // Plain data, requests and results as bytes.
 export { Decoder } from "./data/decoder.ts";
@@ -20,7 +18,7 @@ export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
-export { type Call, copyCall, decodeBody, emptyQuery, encodeBody } from "./protocol/call.ts";
+export { copyCall, decodeBody, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {
   type Completion,
   decodeCompletion,
@@ -58,25 +56,15 @@ export {
 } from "./protocol/result.ts";
 
 // The node's side: the engine, watches and the change feed.
-export { ChangePages } from "./changes/change-pages.ts";
-export { changesPath } from "./changes/page.ts";
 export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";
 export { privateTable } from "./definition/table.ts";
-export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
-export { storedNamesOf } from "./engine/release.ts";
-export { rowsPath } from "./engine/rows.ts";
+export { tableRevealedBy } from "./engine/rows.ts";
 export { TableEngine } from "./engine/table-engine.ts";
-export { type Memory, resolveLimits } from "./limits.ts";
+export { resolveLimits } from "./limits.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
-export { Watches } from "./watches/watches.ts";
+export { TableWatches } from "./watches/table-watches.ts";
 
 // Tracing.
-export {
-  batchName,
-  callSpan,
-  nodeAttributes,
-  traced,
-  type TracedNode,
-} from "./tracing/call-spans.ts";
-export { continueTrace, isTracing, Span } from "./tracing/span.ts";
+export { batchName, callSpan, traced } from "./tracing/call-spans.ts";
+export { continueTrace, isTracing, Span, type TracedNode } from "./tracing/span.ts";

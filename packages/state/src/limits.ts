@@ -31,11 +31,8 @@ export type StateLimits = {
   readonly maxInFlight: number;
 };
 
-/** The memory that a process may use, in bytes. */
-export type Memory = { readonly processBytes: number; readonly heapBytes: number };
-
 const MiB = 1024 * 1024;
-const unlimited: Memory = { processBytes: Infinity, heapBytes: Infinity };
+const unlimited = { processBytes: Infinity, heapBytes: Infinity };
 
 /**
  * Returns the user's limits, completed with defaults that fit the memory of the process. Throws
@@ -43,7 +40,7 @@ const unlimited: Memory = { processBytes: Infinity, heapBytes: Infinity };
  */
 export function resolveLimits(
   given: Partial<StateLimits> = {},
-  { processBytes, heapBytes }: Memory = unlimited,
+  { processBytes, heapBytes }: Record<"processBytes" | "heapBytes", number> = unlimited,
 ): StateLimits {
   const defaults: StateLimits = {
     maxStateBytes: Math.floor(Math.min(1024 * MiB, processBytes / 4)),

@@ -4,9 +4,9 @@
 import { codeOf, type EngineContext } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./callers/batch.ts";
-import type { Batch, Calls, Changes, Reads } from "./callers/caller-types.ts";
-import { commandCallers, commandPlanners, queryCallers } from "./callers/callers.ts";
-import { changeFollowers } from "./changes/follow.ts";
+import type { Batch, Calls, Changes, ChangesOptions, Reads } from "./callers/caller-types.ts";
+import { callers } from "./callers/callers.ts";
+import { followChanges } from "./changes/follow.ts";
 import { localWatch } from "./changes/local-watch.ts";
 import type { State } from "./definition/definition.ts";
 import type { CommandFailure } from "./engine/failures.ts";
@@ -66,8 +66,8 @@ export function localState<S extends State>(
 ): LocalState<S> {
   checkArgument(optionsSchema, "options", options);
   const log = new LocalLog(state, options);
-  const planners = commandPlanners(state);
-  const watchChanges = localWatch(state, () => log.currentEngine());
+  const planners = callers(state, "plan", (each) => each);
+  const watchChanges = localWatch(() => log.currentEngine());
   const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(unwrap));
   const batch: Batch<S, never> = (plan) =>
     withCauses(async (causes) => {
@@ -81,10 +81,12 @@ export function localState<S extends State>(
       return results;
     });
   return {
-    call: commandCallers(state, call),
+    call: callers(state, "call", call),
     batch,
-    read: queryCallers(state, (query) => log.read(query)),
-    changes: changeFollowers(state, watchChanges),
+    read: callers(state, "read", (query) => log.read(query)),
+    changes: callers(state, "changes", ({ path }, given?: ChangesOptions) =>
+      followChanges(watchChanges, path, given),
+    ),
     async migrate() {
       for (const { name } of log.currentEngine().migrations.steps) {
         let isDone = false;

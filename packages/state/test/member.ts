@@ -2,9 +2,8 @@
 // `commit`.
 import type { EngineContext } from "@quorate/contracts";
 import type { TableEngineOptions } from "../src/engine/table-engine.ts";
-import type { State, StateLimits } from "../src/index.ts";
+import type { Call, State, StateLimits } from "../src/index.ts";
 import {
-  type Call,
   type Completion,
   decodeCompletion,
   encodeBody,

@@ -12,7 +12,7 @@ import {
   rejectionOf,
   table,
 } from "../src/index.ts";
-import { queryCallers } from "../src/internal.ts";
+import { callers as callersOf } from "../src/internal.ts";
 import { counters, type service } from "./service-state.ts";
 
 type Item = { name: string; count: number };
@@ -189,7 +189,7 @@ test("a query without input takes its options first, and no input is mistaken fo
     },
   });
   const received: unknown[] = [];
-  const callers = queryCallers({ settings }, async ({ input }, options: Options | undefined) =>
+  const callers = callersOf({ settings }, "read", async ({ input }, options: Options | undefined) =>
     received.push([input, options]),
   );
   const options = { timeoutMs: 5 };

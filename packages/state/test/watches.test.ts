@@ -1,9 +1,9 @@
 // Watches on queries: when they run again, when not, and how much they may do in one turn.
 import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
-import { Watches } from "../src/internal.ts";
 import type { ReadObserver } from "../src/watches/read-observer.ts";
 import { maxReadsPerTable, ReadSet } from "../src/watches/read-set.ts";
+import { Watches } from "../src/watches/watches.ts";
 
 /** Numbers the turns of the event loop: each timer and each deferred callback begins a new turn. */
 class TurnCountingClock extends VirtualClock {

@@ -1,8 +1,9 @@
 // The connection to one peer for one lane. Reconnects, queues messages, and sends them once per
 // turn of the event loop.
 
-import { Backoff, frameHeader } from "@quorate/connection/internal";
+import { frameHeader } from "@quorate/connection/internal";
 import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
+import { Backoff } from "./backoff.ts";
 import type { Context } from "./context.ts";
 import { DialledConnection, type Route } from "./dial.ts";
 import { codes, type Failure, markRejection } from "./handshake.ts";

@@ -3,7 +3,7 @@
 
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
-import { chooseVersion, listenError, rejectionFrame } from "@quorate/connection/internal";
+import { listenError, protocolVersion, rejectionFrame } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
@@ -87,7 +87,7 @@ export class Listener {
     const { identity, settings } = this.#context;
     const { clusterName, nodeId } = identity;
     const peer = hello.nodeId;
-    if (chooseVersion(hello.versions) === undefined) {
+    if (!hello.versions.includes(protocolVersion)) {
       return {
         code: codes.versionMismatch,
         detail: `${peer} uses protocol ${hello.versions.join(", ")}, not 1`,

@@ -2,7 +2,8 @@
 // files or variables. No flag takes a secret itself, because `ps` shows flags to all users.
 
 import { readFileSync } from "node:fs";
-import { type FetchFunction, fetchWith, isUntrusted } from "@quorate/client/internal";
+import type { FetchFunction } from "@quorate/client";
+import { fetchWith, isUntrusted } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Environment } from "../config/flags.ts";
 

@@ -1,7 +1,8 @@
 // One HTTP request to one node, and the error that its response or its failure stands for.
 // `requests.ts` selects the nodes and retries requests.
 
-import { type FetchFunction, wasNotSent } from "@quorate/client/internal";
+import type { FetchFunction } from "@quorate/client";
+import { wasNotSent } from "@quorate/client/internal";
 import { type ErrorFields, QuorateError, rootCauseOf } from "@quorate/contracts";
 import { systemCodeOf } from "./credentials.ts";
 

@@ -1,7 +1,7 @@
 // One run of the command line. Every built-in command gets its streams, the shared options and the
 // credentials from here.
 
-import type { FetchFunction } from "@quorate/client/internal";
+import type { FetchFunction } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
 import { replaceIds } from "@quorate/contracts/internal";
 import { Command } from "commander";

@@ -4,8 +4,8 @@
 import type { ClientCallOptions } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
-import { type PlannedCalls, rejectionOf, type State } from "@quorate/state";
-import { type Call, commandPlanners } from "@quorate/state/internal";
+import { type Call, type PlannedCalls, rejectionOf, type State } from "@quorate/state";
+import { callers } from "@quorate/state/internal";
 import { connectClient } from "../cluster/client.ts";
 import type { ServiceDefinition } from "../service/start-service.ts";
 import type { Cli } from "./cli.ts";
@@ -39,9 +39,10 @@ export function planCall<S extends State>(
 ): Call {
   const planned: Call[] = [];
   let hasOptions = false;
-  const planners = commandPlanners(state, (call, options) => {
+  const planners = callers(state, "plan", (call, options: unknown) => {
     planned.push(call);
     hasOptions ||= options !== undefined;
+    return call;
   });
   const returned = makeCall(planners);
   const [call] = planned;

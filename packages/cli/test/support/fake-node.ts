@@ -24,8 +24,7 @@ import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.t
 import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
 import { RequestHandler, type ServedNode } from "@quorate/server/src/node/request-handler.ts";
 import type { ServiceNode } from "@quorate/server/src/node/service-node.ts";
-import type { State, StateLimits } from "@quorate/state";
-import type { Call } from "@quorate/state/internal";
+import type { Call, State, StateLimits } from "@quorate/state";
 import type { ServiceDefinition } from "../../src/service/start-service.ts";
 import { locksService } from "./locks-service.ts";
 

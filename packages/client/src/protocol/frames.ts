@@ -12,7 +12,7 @@ import {
 } from "@quorate/connection/internal";
 import type { FrameType } from "@quorate/connection";
 import { BytePool, schema } from "@quorate/contracts/adapter-kit";
-import { notUnderstood } from "./requests.ts";
+import { type EncodedRequest, notUnderstood, responseKind } from "./requests.ts";
 
 /** The client's first frame. */
 type Hello = { readonly versions: readonly number[]; readonly token?: string };
@@ -28,7 +28,7 @@ export type Welcome = {
   readonly maxInFlight: number;
 };
 
-export type Message = { readonly id: number; readonly kind: number; readonly content: Uint8Array };
+export type Message = EncodedRequest & { readonly id: number };
 
 /** The largest payload of a frame. */
 export const maxFrameBytes: number = 4 * 1024 * 1024;
@@ -104,6 +104,11 @@ export class MessageWriter {
     this.#view.setFloat64(start + lengthBytes, id);
     this.#view.setUint8(start + lengthBytes + 8, kind);
     this.#bytes.set(content, start + lengthBytes + startBytes);
+  }
+
+  /** Adds the response to the request with this id. */
+  addResponse(id: number, response: Uint8Array): void {
+    this.add(id, responseKind, response);
   }
 
   /**

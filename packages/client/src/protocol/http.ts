@@ -23,6 +23,15 @@ export const maxSilenceMs = 6000;
 
 const lengthBytes = 4;
 
+/** The empty frame, and how often a node sends it. */
+export const streamHeartbeat: {
+  readonly bytes: Uint8Array<ArrayBuffer>;
+  readonly everyMs: number;
+} = {
+  bytes: new Uint8Array(lengthBytes),
+  everyMs: maxSilenceMs / 3,
+};
+
 /** Returns the window in the header `keyWindowHeader`, if a response has one. */
 export function keyWindowIn(headers: Headers): number | undefined {
   const windowMs = Number(headers.get(keyWindowHeader));

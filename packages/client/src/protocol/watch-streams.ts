@@ -3,7 +3,13 @@
 // separate requests that name the stream.
 
 import { bytesOf, Decoder } from "@quorate/state/internal";
-import { type EncodedRequest, notUnderstood } from "./requests.ts";
+import { streamFrame } from "./http.ts";
+import {
+  type ClientRequest,
+  decodeRequest,
+  type EncodedRequest,
+  notUnderstood,
+} from "./requests.ts";
 
 /** A watch that a request starts. */
 export type StreamedWatch = {
@@ -54,11 +60,13 @@ export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
 }
 
 /**
- * Returns undefined for a request of another kind. Throws `QUORATE_DECODE_FAILED` or
+ * Reads the body of any request over HTTP. Throws `QUORATE_DECODE_FAILED` or
  * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
-export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRequest | undefined {
-  if (kind !== openStreamKind && kind !== changeStreamKind) return undefined;
+export function decodeHttpRequest(body: Uint8Array): ClientRequest | StreamRequest {
+  const kind = body[0] ?? -1;
+  const content = body.subarray(1);
+  if (kind !== openStreamKind && kind !== changeStreamKind) return decodeRequest({ kind, content });
   const reader = new Decoder(content);
   const streamId = shortText(reader) ?? reader.fail("the id of a stream expected");
   const replacedId = shortText(reader);
@@ -73,12 +81,13 @@ export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRe
   return { type, streamId, replacedId, ended, started };
 }
 
-/** Returns the content of a frame, without its length. */
-export function encodeWatchFrame({ id, digest, response }: WatchFrame): Uint8Array {
-  return bytesOf((writer) => {
+/** Returns a frame with its length in front. */
+export function encodeWatchFrame({ id, digest, response }: WatchFrame): Uint8Array<ArrayBuffer> {
+  const content = bytesOf((writer) => {
     writer.values(id, digest);
     writer.raw(response);
   });
+  return streamFrame(content);
 }
 
 /** Throws `QUORATE_DECODE_FAILED` or `QUORATE_INPUT_INVALID/malformedBytes`. */

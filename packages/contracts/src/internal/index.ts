@@ -7,7 +7,6 @@ export { findMalformed } from "../adapter-kit/message-fields.ts";
 export { formatHost } from "../adapter-kit/host-port.ts";
 export { originOf } from "../adapter-kit/portable.ts";
 export { nodeOf } from "./node-of.ts";
-export { isCount } from "../adapter-kit/whole-number.ts";
 
 // Driving a state machine
 export { applyCommands } from "./apply-commands.ts";

@@ -1,8 +1,7 @@
 // Reads the jobs of `@quorate/locks` for the metrics. This package does not import that one, so it
 // recognizes the definition by its tables and queries.
 
-import type { Definition, State } from "@quorate/state";
-import type { Call } from "@quorate/state/internal";
+import type { Call, Definition, State } from "@quorate/state";
 
 /** A part of `ListedJob` of `@quorate/locks`. */
 export type Job = {

@@ -2,7 +2,9 @@
 
 import { defaultLimits } from "@quorate/core/internal";
 import type { NodeLimits } from "@quorate/raft";
-import type { Memory } from "@quorate/state/internal";
+
+/** The memory that a process may use, in bytes. */
+export type Memory = { readonly processBytes: number; readonly heapBytes: number };
 
 type NodeProcess = {
   constrainedMemory?(): number | undefined;

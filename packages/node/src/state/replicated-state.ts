@@ -15,16 +15,8 @@ import {
   type StateMachine,
 } from "@quorate/contracts";
 import { withSnapshots } from "@quorate/raft/internal";
-import type { CommandFailure, Context, State, StateLimits } from "@quorate/state";
-import {
-  type Call,
-  ChangePages,
-  changesPath,
-  releaseOutdated,
-  TableEngine,
-  type Watcher,
-  Watches,
-} from "@quorate/state/internal";
+import type { Call, CommandFailure, Context, State, StateLimits } from "@quorate/state";
+import { TableEngine, TableWatches, type Watcher } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";
 import type { ResultsSize } from "../calls/committed/result-cache.ts";
 import type { GuardOptions } from "../calls/poison-guard/poison-guard.ts";
@@ -75,7 +67,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly #engines: readonly Engine[];
   readonly #queries: QueryGuard;
   readonly #effects = new Map<string, CommandEffects>();
-  readonly #watches: Watches;
+  readonly #watches: TableWatches;
   /**
    * The hashes of the engines at the node's `lastApplied`, while a snapshot or a slow `apply` is
    * partly applied. The present hashes are those of no index, so a healthy node would look
@@ -110,22 +102,12 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     this.database = parts.database;
     this.#engines = parts.database ? [this.tables, parts.database] : [this.tables];
     this.layer = new CallLayer({ ...parts, engines: this.#engines });
-    const pages = new ChangePages(state, this.tables);
-    this.#watches = new Watches({
+    this.#watches = new TableWatches(this.tables, {
       clock,
-      query: (call, observer) =>
-        call.path === changesPath
-          ? pages.read(call.input, { clusterId: this.#knownClusterId(), observer })
-          : this.#read(call, observer),
+      query: (call, observer) => this.#read(call, observer),
+      clusterId: () => this.#knownClusterId(),
       lastApplied: () => this.layer.lastIndex,
       canRead: () => !this.#isRestoring,
-    });
-    this.tables.subscribe({
-      onWrite: (table, key) => {
-        this.#watches.written(table, key);
-        this.#watches.written(changesPath, table);
-      },
-      onReplaced: () => this.#watches.replaced(),
     });
   }
 
@@ -146,8 +128,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
 
   /** `QUORATE_RELEASE_OUTDATED` if this release lacks a breaking migration that has begun. */
   get outdated(): QuorateError | undefined {
-    const { missing } = this.tables.migrations;
-    return missing.length === 0 ? undefined : releaseOutdated(missing);
+    return this.tables.outdated;
   }
 
   /** The runs of each command since the start. Only the leader runs commands. */

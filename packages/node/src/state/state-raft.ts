@@ -3,7 +3,7 @@
 
 import type { RaftNode, RaftNodeOptions } from "@quorate/raft";
 import type { PeerCalls } from "@quorate/raft/internal";
-import type { Call } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 /**

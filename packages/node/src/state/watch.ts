@@ -3,8 +3,7 @@
 import { isQuorateError } from "@quorate/contracts";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
-import type { WatchOptions } from "@quorate/state";
-import type { Call } from "@quorate/state/internal";
+import type { Call, WatchOptions } from "@quorate/state";
 import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
 
 type WatchParts = CurrentWatchesParts & {

@@ -13,7 +13,7 @@ import type {
   StoredSnapshot,
 } from "@quorate/contracts";
 import { applyCommands } from "@quorate/contracts/internal";
-import type { Call } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
 
 /** Work that waits for the machine. Exactly one of its functions is called. */
 export type Task = { readonly run: () => void; readonly onStop?: (error: StopError) => void };

@@ -23,8 +23,8 @@ import {
   optionsOf,
   stopped,
 } from "@quorate/raft/internal";
-import type { Call } from "@quorate/state/internal";
 import type * as api from "@quorate/raft";
+import type { Call } from "@quorate/state";
 import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";
 import { LocalReplica } from "./local-replica.ts";

@@ -3,9 +3,15 @@
 
 import { type Engine, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { defineState, rejection, type State, type StateLimits, table } from "@quorate/state";
 import {
   type Call,
+  defineState,
+  rejection,
+  type State,
+  type StateLimits,
+  table,
+} from "@quorate/state";
+import {
   CallerSession,
   type CallIdentity,
   type CallResult,

@@ -2,8 +2,8 @@
 // node share one `AccessControl`.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
-import type { State } from "@quorate/state";
-import { type Call, migratePath } from "@quorate/state/internal";
+import type { Call, State } from "@quorate/state";
+import { migratePath } from "@quorate/state/internal";
 import { plainJson } from "../json/json-value.ts";
 import { auditedText, type Stage } from "./audited-text.ts";
 import { type Authorization, Permissions } from "./authorization.ts";

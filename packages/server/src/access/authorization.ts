@@ -4,7 +4,8 @@ import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { inEmptyContext } from "@quorate/contracts/internal";
-import { type Call, changesPath, emptyQuery, rowsPath } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
+import { emptyQuery, tableRevealedBy } from "@quorate/state/internal";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 
@@ -181,9 +182,8 @@ export function callActions(calls: readonly Call[]): readonly Action[] {
  */
 export function queryActions({ path, input }: Call): readonly Action[] {
   if (path === emptyQuery.path) return [];
-  if (path !== changesPath && path !== rowsPath) return [{ type: "query", path, input }];
-  const { table }: Record<string, unknown> = Object(input);
-  return tableActions(typeof table === "string" ? table : "");
+  const table = tableRevealedBy({ path, input });
+  return table === undefined ? [{ type: "query", path, input }] : tableActions(table);
 }
 
 export function tableActions(table: string): readonly Action[] {

@@ -1,7 +1,7 @@
 // The client port without its sockets. It limits the number of connections, and holds the parts
 // that they share. Tests connect to it through channels in memory.
 
-import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
+import type { ByteChannel, ByteChannelEvents } from "@quorate/client";
 import { rejectionFrame } from "@quorate/connection/internal";
 import type { Remote } from "../access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./connection.ts";

@@ -6,9 +6,8 @@
 // Requests are processed in slices, so that a large frame does not block the node. The socket is
 // paused while too many requests are in flight. Responses that are ready together share one frame.
 
+import type { ByteChannel } from "@quorate/client";
 import {
-  responseKind,
-  type ByteChannel,
   decodeRequest,
   encodeRequest,
   maxContentBytes,
@@ -20,9 +19,9 @@ import {
 } from "@quorate/client/internal";
 import { type FrameLimits, encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import {
-  chooseVersion,
   Liveness,
   maxHandshakeBytes,
+  protocolVersion,
   rejectionFrame,
 } from "@quorate/connection/internal";
 import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
@@ -227,8 +226,7 @@ export class ClientConnection {
   #onHello(payload: Uint8Array): void {
     const { access, remote } = this.#parts;
     const { versions, token } = readHello(payload);
-    const version = chooseVersion(versions);
-    if (version === undefined) {
+    if (!versions.includes(protocolVersion)) {
       const detail = `the node supports none of the client's versions: ${versions.join(", ")}`;
       this.reject({ code: "QUORATE_VERSION_MISMATCH", detail });
       return;
@@ -239,18 +237,18 @@ export class ClientConnection {
       return;
     }
     if (caller.permissions === undefined) {
-      this.#welcome(caller, version);
+      this.#welcome(caller);
       return;
     }
     // Accept no frame until the decision. Each further hello would call `identify` again.
     this.#reader.limits = {};
     caller.permissions.user().then(
-      () => this.#welcome(caller, version),
+      () => this.#welcome(caller),
       (error: unknown) => this.#rejectError(error),
     );
   }
 
-  #welcome(caller: Caller, version: number): void {
+  #welcome(caller: Caller): void {
     if (this.#state !== "greeting") return;
     const { clusterName, nodeId, limits } = this.#parts;
     this.#caller = caller;
@@ -260,7 +258,13 @@ export class ClientConnection {
     const { clusterId } = this.#parts.handler;
     this.#sentClusterId = clusterId;
     this.#channel.write(
-      welcomeFrame({ version, clusterName, clusterId, nodeId, maxInFlight: limits.maxInFlight }),
+      welcomeFrame({
+        version: protocolVersion,
+        clusterName,
+        clusterId,
+        nodeId,
+        maxInFlight: limits.maxInFlight,
+      }),
     );
   }
 
@@ -385,7 +389,7 @@ export class ClientConnection {
       : response;
     this.#caller?.countBytes(sent.length);
     this.#sendNewClusterId();
-    this.#frames.add(id, responseKind, sent);
+    this.#frames.addResponse(id, sent);
     if (this.#frames.isFull) this.#flush();
     else if (!this.#isFlushScheduled) this.#scheduleFlush();
   }

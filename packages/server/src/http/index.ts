@@ -8,7 +8,7 @@ export {
   streamChanges,
   streamWatch,
 } from "./state.ts";
-export type { Call } from "@quorate/state/internal";
+export type { Call } from "@quorate/state";
 export type { StateCallers } from "./state.ts";
 export type { ChangesView } from "./streams/change-streams.ts";
 export type { ServiceEnv } from "./context.ts";

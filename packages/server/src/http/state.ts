@@ -4,19 +4,17 @@
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyError, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
-import type { State } from "@quorate/state";
+import type { Call, State } from "@quorate/state";
 import {
-  type ResultOf,
   batchCaller,
-  type Call,
+  callers,
+  type CallIdentity,
   type CallResult,
   checkState,
-  commandCallers,
   encodeCall,
   errorOf,
   type InputOf,
-  queryCallers,
-  type CallIdentity,
+  type ResultOf,
   traced,
   traceparentsOf,
 } from "@quorate/state/internal";
@@ -72,11 +70,11 @@ const bodySchema = schema.object({});
 export function callersOf<S extends State>(state: S): StateCallers<S> {
   checkArgument(schema.anyObject, "state", state);
   checkState(state);
-  const callers: Record<"call" | "read", unknown> = {
-    call: commandCallers(state, withContextLast(callCommand)),
-    read: queryCallers(state, withContextLast(readQuery)),
+  const functions: Record<"call" | "read", unknown> = {
+    call: callers(state, "call", withContextLast(callCommand)),
+    read: callers(state, "read", withContextLast(readQuery)),
   };
-  return callers as StateCallers<S>; // the same names, with a context in place of options
+  return functions as StateCallers<S>; // the same names, with a context in place of options
 }
 
 /** Runs a command once for each `Idempotency-Key`. Rejects if the command rejects or fails. */

@@ -7,9 +7,8 @@ import { type Clock, codeOf, type EntryId, isQuorateError, QuorateError } from "
 import { copyError } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { Queried, QueryOptions } from "@quorate/raft";
-import type { Data, State } from "@quorate/state";
+import type { Call, Data, State } from "@quorate/state";
 import {
-  type Call,
   type CallResult,
   callSpan,
   decodeCall,

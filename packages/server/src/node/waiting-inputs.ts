@@ -4,7 +4,8 @@
 // single reader could exhaust the memory of the process.
 
 import { QuorateError } from "@quorate/contracts";
-import { type Call, heapBytesOf } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
+import { heapBytesOf } from "@quorate/state/internal";
 
 /** Smaller inputs do not count, so a client with large inputs cannot block the usual reads. */
 const SMALL_BYTES = 2048;

@@ -1,8 +1,12 @@
 // Three members with a replicated state and their client ports and HTTP handlers, in one process
 // and in virtual time.
 
-import { connect, type ConnectOptions, type StateClient } from "@quorate/client";
-import type { ByteChannelEvents } from "@quorate/client/internal";
+import {
+  type ByteChannelEvents,
+  connect,
+  type ConnectOptions,
+  type StateClient,
+} from "@quorate/client";
 import { locks } from "@quorate/locks";
 import {
   memoryDisk,

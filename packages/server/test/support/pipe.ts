@@ -1,7 +1,7 @@
 // Connections without sockets: the bytes of one end arrive at the other one a turn of the event
 // loop later.
 
-import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
+import type { ByteChannel, ByteChannelEvents } from "@quorate/client";
 
 /** One end of a connection. */
 export type End = {

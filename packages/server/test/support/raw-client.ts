@@ -1,7 +1,7 @@
 // A client that sends any bytes, even malformed ones.
 
+import type { ByteChannelEvents } from "@quorate/client";
 import {
-  type ByteChannelEvents,
   type ClientRequest,
   encodeRequest,
   helloFrame,

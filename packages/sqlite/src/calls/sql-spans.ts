@@ -1,13 +1,7 @@
 // The spans of statements and transactions, after OpenTelemetry's conventions for databases.
 
 import { codeOf } from "@quorate/contracts";
-import {
-  batchName,
-  isTracing,
-  nodeAttributes,
-  Span,
-  type TracedNode,
-} from "@quorate/state/internal";
+import { batchName, isTracing, Span, type TracedNode } from "@quorate/state/internal";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { withoutValues } from "../sql/without-values.ts";
 
@@ -35,8 +29,9 @@ export class SqlSpans {
   /** Starts the span of a transaction, which lasts until `end` of the result. */
   begin(): SqlSpans {
     if (!isTracing()) return this;
-    const attributes = this.#attributesOf("TRANSACTION");
-    return new SqlSpans(this.#node, new Span("TRANSACTION", { kind: "client", attributes }));
+    const attributes = attributesOf("TRANSACTION");
+    const node = this.#node;
+    return new SqlSpans(node, new Span("TRANSACTION", { kind: "client", attributes, node }));
   }
 
   /** Calls `run` in the span of these statements. The leader continues `traceparent`. */
@@ -52,11 +47,16 @@ export class SqlSpans {
     const table = texts.length === 1 ? TABLE.exec(text)?.[1] : undefined;
     const summary = table === undefined ? operation : `${operation} ${table}`;
     const attributes = {
-      ...this.#attributesOf(operation),
+      ...attributesOf(operation),
       "db.operation.batch.size": isBatch ? statements.length : undefined,
       "db.query.summary": summary,
     };
-    const span = new Span(summary, { kind: "client", attributes, parent: this.transaction });
+    const span = new Span(summary, {
+      kind: "client",
+      attributes,
+      node: this.#node,
+      parent: this.transaction,
+    });
     return span.around(async () => {
       try {
         const value = await run(span.traceparent);
@@ -78,11 +78,10 @@ export class SqlSpans {
     const last = () => this.around([{ sql: type }], run);
     return this.transaction?.around(last) ?? last();
   }
+}
 
-  #attributesOf(operation: string) {
-    const ofNode = nodeAttributes(this.#node);
-    return { ...ofNode, "db.system.name": "sqlite", "db.operation.name": operation };
-  }
+function attributesOf(operation: string) {
+  return { "db.system.name": "sqlite", "db.operation.name": operation };
 }
 
 function operationOf({ sql }: Statement): string {

@@ -22,7 +22,7 @@ import {
   StoreLifecycle,
   writeRejected,
 } from "@quorate/contracts/adapter-kit";
-import { isCount, isInUse, serialQueue } from "@quorate/contracts/internal";
+import { isInUse, serialQueue } from "@quorate/contracts/internal";
 import { type FileSystem, nodeFileSystem, type Place } from "@quorate/storage-file/internal";
 import type { StreamHeader } from "../pages/page-stream.ts";
 import { beginCheckpoint } from "./checkpoint.ts";
@@ -241,7 +241,7 @@ class DatabaseStore implements SnapshotStore {
     const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
       this.#lifecycle.use();
       if (closing !== undefined) throw storeClosed(path);
-      if (!isCount(offsetBytes) || !isCount(lengthBytes)) {
+      if ([offsetBytes, lengthBytes].some((each) => !Number.isSafeInteger(each) || each < 0)) {
         throw outOfRange(`${lengthBytes} bytes from ${offsetBytes} on of a snapshot`);
       }
       const insideBytes = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);

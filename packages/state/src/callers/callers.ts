@@ -4,70 +4,78 @@
 // The compiler cannot follow names through `Object.entries`, so the results are cast. Their types
 // in `caller-types.ts` map the same names.
 
-import type { State } from "../definition/definition.ts";
+import type { Definition, State } from "../definition/definition.ts";
+import { isReservedName } from "../definition/reserved-names.ts";
 import type { Call } from "../protocol/call.ts";
-import type { Calls, PlannedCalls, Reads, Watches, WatchOptions } from "./caller-types.ts";
+import type { Calls, Changes, PlannedCalls, Reads, Watches } from "./caller-types.ts";
 import { withOptionalInput } from "./query-arguments.ts";
 
-/** Runs a call, or sends it to the node that runs it. */
-type Invoke<Options, Result = Promise<unknown>> = (
-  call: Call,
-  options: Options | undefined,
-) => Result;
+/** Runs a call, or sends it to the node that runs it. For a feed, `path` names the table. */
+type Invoke<Options> = (call: Call, options: Options | undefined) => unknown;
 
-/** Returns the commands of a state as functions. */
-export function commandCallers<S extends State, Options>(
+/** The functions of each kind. Those of `plan` send nothing: they return their call for a batch. */
+type Callers<S, Options> = {
+  call: Calls<S, Options>;
+  plan: PlannedCalls<S>;
+  read: Reads<S, Options>;
+  watch: Watches<S, Options>;
+  changes: Changes<S, Options>;
+};
+
+type Kind = keyof Callers<unknown, unknown>;
+
+/** Returns the commands, queries or public tables of a state as functions. */
+export function callers<S extends State, K extends Kind, Options = never>(
   state: S,
+  kind: K,
   invoke: Invoke<Options>,
-): Calls<S, Options> {
-  return callers(state, "commands", invoke) as Calls<S, Options>;
-}
-
-/**
- * Returns the commands of a state as functions that return their call and send nothing, as for a
- * batch. `onPlanned` sees each call, and any options that the caller has passed with it.
- */
-export function commandPlanners<S extends State>(
-  state: S,
-  onPlanned?: Invoke<unknown, void>,
-): PlannedCalls<S> {
-  const plan = (call: Call, options: unknown): Call => {
-    onPlanned?.(call, options);
-    return call;
-  };
-  return callers(state, "commands", plan) as PlannedCalls<S>;
-}
-
-/** Returns the queries of a state as functions. */
-export function queryCallers<S extends State, Options>(
-  state: S,
-  invoke: Invoke<Options>,
-): Reads<S, Options> {
-  return callers(state, "queries", invoke) as Reads<S, Options>;
-}
-
-/** Returns the queries of a state as functions that start a watch. */
-export function queryWatchers<S extends State>(
-  state: S,
-  invoke: Invoke<WatchOptions, AsyncIterableIterator<unknown>>,
-): Watches<S> {
-  return callers(state, "queries", invoke) as Watches<S>;
-}
-
-function callers<Options>(
-  state: State,
-  kind: "commands" | "queries",
-  invoke: Invoke<Options, unknown>,
-): unknown {
+): Callers<S, Options>[K] {
   const definitions = Object.entries(state).map(([definitionName, definition]) => {
-    const functions = Object.keys(definition[kind]).map((name) => {
-      const path = `${definitionName}.${name}`;
-      const caller = (input?: unknown, options?: Options) => invoke({ path, input }, options);
-      return [name, kind === "queries" ? withOptionalInput(caller) : caller] as const;
+    const functions = namesOf(definition, kind).map((name) => {
+      return [name, callerOf(`${definitionName}.${name}`, kind, invoke)] as const;
     });
     return [definitionName, printable(Object.fromEntries(functions))] as const;
   });
-  return Object.fromEntries(definitions);
+  return Object.fromEntries(definitions) as Callers<S, Options>[K];
+}
+
+/**
+ * Like `callers`, for a client. A client does not load the state and has no list of its names, so
+ * each function is created at its first use. The compiler checks names and inputs, and so do the
+ * nodes.
+ */
+export function lazyCallers<Options>(kind: Kind, invoke: Invoke<Options>): unknown {
+  return lazyObject((definition) =>
+    lazyObject((name) => callerOf(`${definition}.${name}`, kind, invoke)),
+  );
+}
+
+function namesOf({ commands, queries, tables }: Definition, kind: Kind): string[] {
+  if (kind === "call" || kind === "plan") return Object.keys(commands);
+  if (kind === "read" || kind === "watch") return Object.keys(queries);
+  return Object.keys(tables).filter((alias) => tables[alias]?.isPrivate !== true);
+}
+
+function callerOf<Options>(path: string, kind: Kind, invoke: Invoke<Options>): unknown {
+  if (kind === "changes") return (options?: Options) => invoke({ path }, options);
+  const caller = (input?: unknown, options?: Options) => invoke({ path, input }, options);
+  return kind === "read" || kind === "watch" ? withOptionalInput(caller) : caller;
+}
+
+/** Returns a read-only object whose properties are created at their first use. */
+function lazyObject(create: (name: string) => unknown): object {
+  const properties = new Map<string, unknown>();
+  return new Proxy(Object.freeze({}), {
+    get(target, name) {
+      if (typeof name !== "string" || isReservedName(name)) return Reflect.get(target, name);
+      let property = properties.get(name);
+      if (property === undefined) {
+        property = create(name);
+        properties.set(name, property);
+      }
+      return property;
+    },
+  });
 }
 
 /**

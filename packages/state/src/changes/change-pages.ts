@@ -3,9 +3,7 @@
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import { fingerprintOf } from "../data/hash.ts";
-import type { State } from "../definition/definition.ts";
-import { releaseOutdated, unknownTable } from "../engine/failures.ts";
-import { storedNamesOf } from "../engine/release.ts";
+import { unknownTable } from "../engine/failures.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { formatCursor, revisionOf } from "./cursor.ts";
@@ -43,8 +41,6 @@ const requestSchema = object<PageRequest>({
 
 export class ChangePages {
   readonly #engine: TableEngine;
-  /** The stored names of the tables, by the names that readers use. */
-  readonly #tables: ReadonlyMap<string, string>;
   /**
    * The recent pages that have several chunks, by fingerprint. A page of a copy can change with
    * every write. If it were built again for each chunk, a reader might never get all its chunks.
@@ -52,9 +48,8 @@ export class ChangePages {
   readonly #kept = new Map<string, Uint8Array>();
   #keptBytes = 0;
 
-  constructor(state: State, engine: TableEngine) {
+  constructor(engine: TableEngine) {
     this.#engine = engine;
-    this.#tables = storedNamesOf(state);
   }
 
   /**
@@ -68,9 +63,9 @@ export class ChangePages {
     const hint = "follow the change feed with `changes`";
     check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
     const request = input as PageRequest; // checked above
-    const { missing } = this.#engine.migrations;
-    if (missing.length > 0) throw releaseOutdated(missing);
-    const table = this.#tables.get(request.table);
+    const { outdated } = this.#engine;
+    if (outdated !== undefined) throw outdated;
+    const table = this.#engine.storedNames.get(request.table);
     if (table === undefined) throw unknownTable(request.table);
 
     const { page: requestedPage = "", offset = 0 } = request;

@@ -3,9 +3,8 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { concatBytes } from "@quorate/contracts/internal";
-import type { Change, Changes, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
+import type { Change, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
-import type { State } from "../definition/definition.ts";
 import type { Call } from "../protocol/call.ts";
 import {
   changesPath,
@@ -27,20 +26,6 @@ const optionsSchema = schema.exactObject<ChangesOptions>({
   signal: schema.optional(schema.signal),
   timeoutMs: schema.optional(schema.duration),
 });
-
-/** Returns the public tables of a state as functions that follow their changes. */
-export function changeFollowers<S extends State>(state: S, watch: StartWatch): Changes<S> {
-  const definitions = Object.entries(state).map(([name, { tables }]) => {
-    const publicTables = Object.entries(tables).filter(([, table]) => table.isPrivate !== true);
-    const functions = publicTables.map(([alias]) => {
-      const follow = (options?: ChangesOptions) =>
-        followChanges(watch, `${name}.${alias}`, options);
-      return [alias, follow] as const;
-    });
-    return [name, Object.fromEntries(functions)] as const;
-  });
-  return Object.fromEntries(definitions) as Changes<S>; // the type maps the same names
-}
 
 /**
  * Returns the change feed of a table, such as `shop.orders`. The feed ends when one of its watches

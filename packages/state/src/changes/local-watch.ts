@@ -1,7 +1,6 @@
 // The watch through which `localState` follows its change feed. A cluster uses `watches/` instead.
 
 import { isQuorateError } from "@quorate/contracts";
-import type { State } from "../definition/definition.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import { ChangePages } from "./change-pages.ts";
 import type { StartWatch } from "./follow.ts";
@@ -10,9 +9,9 @@ import type { StartWatch } from "./follow.ts";
  * Returns a function that watches the query `changesPath`. `currentEngine` deletes the expired
  * records and returns the engine.
  */
-export function localWatch(state: State, currentEngine: () => TableEngine): StartWatch {
+export function localWatch(currentEngine: () => TableEngine): StartWatch {
   const engine = currentEngine();
-  const pages = new ChangePages(state, engine);
+  const pages = new ChangePages(engine);
   // Each local state has its own id, so that it rejects the cursors of another local state.
   const clusterId = Math.random().toString(36).slice(2);
   return async function* ({ input }, { signal }) {

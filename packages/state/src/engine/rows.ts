@@ -2,8 +2,10 @@
 // result are bounded, because an open page repeats it every second.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
+import { changesPath } from "../changes/page.ts";
 import { previewOf } from "../data/preview.ts";
 import { decodeValue } from "../data/decoder.ts";
+import type { Call } from "../protocol/call.ts";
 import { unknownTable } from "./failures.ts";
 import { keyAfter } from "./sorted-keys.ts";
 import type { Reading } from "./queries.ts";
@@ -87,4 +89,11 @@ export function readRows(
     pageBytes += key.length + (isDecoded ? value.length : 0);
   }
   return { keys: view.size, rows };
+}
+
+/** Returns the table that a built-in query for rows or for a change feed reveals as a whole. */
+export function tableRevealedBy({ path, input }: Call): string | undefined {
+  if (path !== changesPath && path !== rowsPath) return undefined;
+  const { table }: Record<string, unknown> = Object(input);
+  return typeof table === "string" ? table : "";
 }

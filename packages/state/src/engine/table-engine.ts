@@ -24,7 +24,7 @@ import { releaseOutdated, unknownName } from "./failures.ts";
 import { type MigrationStatus, migrationStatus } from "./migrations.ts";
 import { PendingState } from "./pending-state.ts";
 import { runQuery } from "./queries.ts";
-import { type Release, releaseOf } from "./release.ts";
+import { type Release, releaseOf, storedNamesOf } from "./release.ts";
 import { readRows, rowsPath } from "./rows.ts";
 import { loadSnapshot, takeSnapshot } from "./snapshot.ts";
 import { progressTable } from "./step-history.ts";
@@ -55,6 +55,8 @@ export type StateSize = { readonly keys: number; readonly bytes: number };
  * comment here.
  */
 export class TableEngine implements Engine<Call> {
+  /** The stored names of the public tables, by the names that readers use. */
+  readonly storedNames: ReadonlyMap<string, string>;
   readonly #release: Release;
   readonly #options: TableEngineOptions;
   readonly #around: NonNullable<TableEngineOptions["around"]>;
@@ -70,6 +72,7 @@ export class TableEngine implements Engine<Call> {
   /** Throws `QUORATE_STATE_INVALID` if a name in the state is invalid or ambiguous. */
   constructor(state: State, options: TableEngineOptions) {
     this.#release = releaseOf(state);
+    this.storedNames = storedNamesOf(state);
     this.#options = options;
     const { around } = options;
     this.#around = around ? (run) => inEmptyContext(() => around(run)) : inEmptyContext;
@@ -225,6 +228,12 @@ export class TableEngine implements Engine<Call> {
     return copyPart(this.#committed, request);
   }
 
+  /** `QUORATE_RELEASE_OUTDATED` if this release lacks a breaking migration that has begun. */
+  get outdated(): QuorateError | undefined {
+    const { missing } = this.migrations;
+    return missing.length === 0 ? undefined : releaseOutdated(missing);
+  }
+
   get migrations(): MigrationStatus {
     this.#migrations ??= migrationStatus(this.#release, this.#committed.store);
     return this.#migrations;
@@ -252,8 +261,8 @@ export class TableEngine implements Engine<Call> {
   }
 
   #checkRelease(): void {
-    const { missing } = this.migrations;
-    if (missing.length > 0) throw releaseOutdated(missing);
+    const { outdated } = this;
+    if (outdated !== undefined) throw outdated;
   }
 
   #commit(effects: Uint8Array): void {

@@ -1,10 +1,7 @@
 // The spans of commands, queries and batches, after OpenTelemetry's conventions for databases.
 
 import type { Call } from "../protocol/call.ts";
-import { isTracing, Span, type SpanAttributes } from "./span.ts";
-
-/** The node on which a span is recorded. */
-export type TracedNode = { readonly id: string; readonly cluster: string };
+import { isTracing, Span, type TracedNode } from "./span.ts";
 
 /** Sends a call. `traceparent` names the span that the receiving node continues. */
 type Send<Calls, Options, Result> = (
@@ -33,17 +30,12 @@ export function callSpan(
 ): Span {
   const name = "path" in call ? call.path : batchName(call.map(({ path }) => path));
   const attributes = {
-    ...(node && nodeAttributes(node)),
     "db.system.name": "quorate",
     "db.operation.name": name,
     "db.operation.batch.size": "path" in call || call.length < 2 ? undefined : call.length,
   };
   const kind = traceparent === undefined ? "client" : "server";
-  return new Span(name, { kind, attributes, parent: traceparent });
-}
-
-export function nodeAttributes({ id, cluster }: TracedNode): SpanAttributes {
-  return { "db.namespace": cluster, "quorate.node.id": id };
+  return new Span(name, { kind, attributes, node, parent: traceparent });
 }
 
 /** Returns the conventional name for several operations. A single operation is no batch. */

@@ -13,11 +13,15 @@ import {
   withSpan,
 } from "./opentelemetry.ts";
 
-export type SpanAttributes = Readonly<Record<string, string | number | boolean | undefined>>;
+type SpanAttributes = Readonly<Record<string, string | number | boolean | undefined>>;
+
+/** The node on which a span is recorded. */
+export type TracedNode = { readonly id: string; readonly cluster: string };
 
 type SpanOptions = {
   readonly kind: "internal" | "server" | "client";
   readonly attributes: SpanAttributes;
+  readonly node?: TracedNode | undefined;
   /** A span of this process, or the `traceparent` of a remote span. Default: the active span. */
   readonly parent?: Span | string | undefined;
 };
@@ -43,7 +47,9 @@ export class Span {
   readonly #context: otel.Context;
   readonly #isOfDatabase: boolean;
 
-  constructor(name: string, { kind, attributes, parent }: SpanOptions) {
+  constructor(name: string, { kind, attributes: own, node, parent }: SpanOptions) {
+    const ofNode = node && { "db.namespace": node.cluster, "quorate.node.id": node.id };
+    const attributes = { ...ofNode, ...own };
     const context = Span.#contextOf(parent);
     const tracer = registered()?.trace?.getTracer("quorate");
     const span = tracer?.startSpan(name, { kind: kinds[kind], attributes }, context);

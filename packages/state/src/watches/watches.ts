@@ -1,6 +1,7 @@
 // The watches of one node, and the entry to this folder. A watched query runs again when a key
 // that it has read is written.
 //
+//   table-watches.ts connects the watches to the tables
 //   read-set.ts      the keys that one run has read
 //   read-index.ts    finds the watches that have read a written key
 //   shared-watch.ts  runs one query, and delivers its results of all equal watches

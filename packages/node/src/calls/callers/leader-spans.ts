@@ -10,7 +10,6 @@ import {
   decodeBundle,
   decodeCompletions,
   isTracing,
-  nodeAttributes,
   type Request,
   Span,
   TABLES,
@@ -67,8 +66,9 @@ function spansOfTables(request: CallRequest, node: TracedNode): (Span | undefine
 /** Only the engine can read the statements. The caller's span describes them. */
 function spansOfSql({ traceparents }: CallRequest, node: TracedNode): Span[] {
   const parent = traceparents?.[0];
-  const attributes = { ...nodeAttributes(node), "db.system.name": "sqlite" };
-  return parent === undefined ? [] : [new Span("sqlite", { kind: "server", attributes, parent })];
+  if (parent === undefined) return [];
+  const attributes = { "db.system.name": "sqlite" };
+  return [new Span("sqlite", { kind: "server", attributes, node, parent })];
 }
 
 function completionsIn(result: unknown): readonly Completion[] {

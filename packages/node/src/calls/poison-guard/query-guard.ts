@@ -5,7 +5,7 @@
 // under the time limit of retried commands.
 
 import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
-import type { Call } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
 import type { GuardOptions } from "./poison-guard.ts";
 import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
 import { blockCondition, READ_LIMIT_MS } from "../../worker/block.ts";

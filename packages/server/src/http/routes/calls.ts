@@ -1,7 +1,7 @@
 // The routes that offer every command and query of the state in plain JSON, for people and for
 // programs in any language.
 
-import type { Call } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { plainJson } from "../../json/json-value.ts";

@@ -5,8 +5,7 @@ import {
   clientPath,
   type ClientRequest,
   contentType,
-  decodeRequest,
-  decodeStreamRequest,
+  decodeHttpRequest,
   keyWindowHeader,
   type StreamRequest,
 } from "@quorate/client/internal";
@@ -121,8 +120,7 @@ async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
     throw requestError("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
   }
   try {
-    const encoded = { kind: body[0] ?? -1, content: body.subarray(1) };
-    return decodeStreamRequest(encoded) ?? decodeRequest(encoded);
+    return decodeHttpRequest(body);
   } catch (error) {
     throw requestError("QUORATE_REQUEST_INVALID", messageOf(error));
   }

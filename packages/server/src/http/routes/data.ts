@@ -4,7 +4,6 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { storedNamesOf } from "@quorate/state/internal";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { type Permissions, tableActions } from "../../access/authorization.ts";
@@ -37,8 +36,9 @@ const sql = v.pipe(
   v.maxLength(MAX_SQL_LENGTH, `must have at most ${MAX_SQL_LENGTH} characters`),
 );
 
-export function dataRoutes({ state, machine: { database, nameOfLocks } }: Node): Hono {
-  const tables = Array.from(storedNamesOf(state).keys());
+export function dataRoutes({ machine }: Node): Hono {
+  const { database, nameOfLocks } = machine;
+  const tables = Array.from(machine.tables.storedNames.keys());
   const app = new Hono();
 
   app.get(

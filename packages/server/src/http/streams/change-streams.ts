@@ -9,8 +9,8 @@ import {
   QuorateError,
   reasonOf,
 } from "@quorate/contracts";
-import type { Change, Data } from "@quorate/state";
-import { type Call, followChanges } from "@quorate/state/internal";
+import type { Call, Change, Data } from "@quorate/state";
+import { followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../../node/watches.ts";
 import { type ServerSentEvent, ServerSentEvents } from "./server-sent-events.ts";
 

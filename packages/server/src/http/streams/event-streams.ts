@@ -2,7 +2,7 @@
 // further event is a changed result.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import type { Call } from "@quorate/state/internal";
+import type { Call } from "@quorate/state";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { OpenWatches, type WatchParts } from "../../node/watches.ts";
 import { type ClusterIndex, formatClusterIndex } from "../requests/cluster-index.ts";

@@ -6,10 +6,9 @@ import {
   decodeRequest,
   encodeWatchFrame,
   maxContentBytes,
-  maxSilenceMs,
   maxStreamWatches,
   type StreamedWatch,
-  streamFrame,
+  streamHeartbeat,
   type StreamRequest,
   watchKind,
 } from "@quorate/client/internal";
@@ -24,7 +23,6 @@ import type { Watch } from "../../node/watches.ts";
 /** The sender of a request, and the cluster that it requires. */
 export type Sender = { readonly caller: Caller; readonly expectedClusterId: string | undefined };
 
-const emptyFrames = { bytes: streamFrame(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
 const unchanged = new Uint8Array(0);
 
 /** The streams of one node. */
@@ -45,7 +43,7 @@ export class WatchStreams {
     if (request.replacedId !== undefined) {
       this.#open.get(keyOf(sender, request.replacedId))?.close();
     }
-    return liveStream(this.#clock, emptyFrames, (writer) => {
+    return liveStream(this.#clock, streamHeartbeat, (writer) => {
       const stream = new WatchStream(this.#handler, writer, () => this.#open.delete(key));
       this.#open.set(key, stream);
       stream.change(request, sender);
@@ -135,7 +133,7 @@ class WatchStream implements Watch {
       const digest = digestOf(bytes);
       const response = digest === sentDigest ? unchanged : bytes;
       sentDigest = digest;
-      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest, response })));
+      this.#writer.send(encodeWatchFrame({ id, digest, response }));
     };
     try {
       // Without the copy, a small watch would keep the whole request in memory.
@@ -156,7 +154,7 @@ class WatchStream implements Watch {
     this.#remove(id);
     const resume = (): void => {
       this.#watches.delete(id);
-      this.#writer.send(streamFrame(encodeWatchFrame({ id, digest: undefined, response })));
+      this.#writer.send(encodeWatchFrame({ id, digest: undefined, response }));
     };
     this.#watches.set(id, { resume, end: () => {} });
     this.#waiting.add(id);

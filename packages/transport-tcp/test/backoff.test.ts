@@ -1,7 +1,7 @@
 // The pauses between attempts to connect.
 
-import { Backoff } from "@quorate/connection/internal";
 import { describe, expect, test } from "vitest";
+import { Backoff } from "../src/backoff.ts";
 
 describe("backoff", () => {
   test("doubles up to its maximum and leaves out a random half", () => {
