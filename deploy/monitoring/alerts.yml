@@ -116,7 +116,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The state of {{ $labels.raft_cluster }} uses more than 80 % of its quota"
-          description: Delete keys, or raise limits.maxStateBytes.
+          description: Delete keys, or raise stateLimits.maxStateBytes.
 
       - alert: QuorateSessionsNearQuota
         expr: >-

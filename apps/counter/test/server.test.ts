@@ -267,7 +267,7 @@ test("the configuration's policy for snapshots and its limits reach the node", a
 });
 
 test("the configuration's limit of the state reaches the node", async () => {
-  await using server = await start({ limits: { maxStateBytes: 400 } });
+  await using server = await start({ stateLimits: { maxStateBytes: 400 } });
   await increment(server);
   const body = JSON.stringify({ value: "x".repeat(500) });
   const headers = { "content-type": "application/json" };
@@ -279,7 +279,7 @@ test("the configuration's limit of the state reaches the node", async () => {
 
 test("the window of keys and the other limits of the state appear in the status", async () => {
   const limits = { keyWindowMs: 5000, maxEffectBytes: 7000, feedBytes: 8000, maxResultBytes: 9000 };
-  await using server = await start({ limits });
+  await using server = await start({ stateLimits: limits });
   expect((await replyOf(await fetch(`${server.url}/v1/status`))).json).toMatchObject({ limits });
 });
 

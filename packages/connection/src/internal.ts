@@ -17,4 +17,4 @@ export { listenError } from "./listen-error.ts";
 export { Liveness } from "./liveness.ts";
 export type { Overdue } from "./liveness.ts";
 export { certificatesIn } from "./pem.ts";
-export { encodingOfSecret, splitSecrets } from "./secrets.ts";
+export { readSecrets } from "./secrets.ts";

@@ -20,4 +20,4 @@ export {
   visitFields,
   voteRejections,
 } from "./data/message-fields.ts";
-export { defaultLimits, type OptionRules, optionRules } from "./data/options.ts";
+export { completeTuning, defaultLimits, optionRules } from "./data/options.ts";

@@ -5,10 +5,10 @@
 // - The Raft node gets the option too. `members/ephemeral.ts` of `@quorate/raft` turns it into the
 //   permission to bootstrap, and into the rules by which a node stops.
 
-import { check, schema } from "@quorate/contracts/adapter-kit";
+import { QuorateError } from "@quorate/contracts";
+import { checkOptionValues, row } from "@quorate/contracts/internal";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { SnapshotTuning } from "@quorate/raft";
-import { tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import type { StartNodeOptions } from "./options.ts";
 
@@ -33,28 +33,28 @@ export type EphemeralNodeOptions<S extends State> = Without<StartNodeOptions<S>,
   readonly bootstrapUntil?: undefined;
 };
 
-const { is, object, optional } = schema;
+/** The options that contradict `ephemeral`, and the reason. */
+const excluded = {
+  storage: "an ephemeral node keeps its log in memory",
+  "snapshots.store": "an ephemeral node keeps its snapshots in memory",
+  bootstrapUntil: "ephemeral nodes may always bootstrap a cluster",
+  worker: "an ephemeral node runs Raft in the application's thread",
+};
 
-const absent = (reason: string): schema.Schema =>
-  is(`absent with the option ephemeral, because ${reason}`, (value) => value === undefined);
-
-const ephemeralOptions = object({
-  worker: is(
-    "absent with the option ephemeral, which runs Raft in the application's thread",
-    (value) => value === undefined || value === false,
-  ),
-  storage: absent("the log is in memory"),
-  snapshots: optional(object({ store: absent("snapshots are in memory"), ...tuningFields })),
-  bootstrapUntil: absent("bootstrapping is always allowed"),
-  raft: optional(
-    object({
-      checkQuorum: is(
-        "true with the option ephemeral, because a leader without a majority must step down",
-        (value) => value !== false,
-      ),
-    }),
-  ),
-});
+/** Throws `QUORATE_OPTIONS_INVALID` for an option that contradicts `ephemeral`. */
+export function checkEphemeral(options: object): void {
+  if (!isEphemeral(options)) return;
+  for (const [option, cause] of Object.entries(excluded)) {
+    const value = option.split(".").reduce<unknown>((group, key) => Object(group)[key], options);
+    if (value === undefined || value === false) continue;
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `${option} and ephemeral exclude each other: ${cause}`,
+      hint: `remove ephemeral if the data must survive; otherwise remove ${option}`,
+      details: { option },
+    });
+  }
+}
 
 export function isEphemeral<S extends State>(options: object): options is EphemeralNodeOptions<S> {
   // The options are not checked yet, so they may not even be an object.
@@ -69,8 +69,8 @@ export function isEphemeral<S extends State>(options: object): options is Epheme
 export function resolveEphemeral<S extends State>(
   options: EphemeralNodeOptions<S>,
 ): StartNodeOptions<S> {
-  const hint = "correct this option, or remove the option ephemeral";
-  check(ephemeralOptions, { name: "", value: options, hint });
+  checkEphemeral(options);
+  checkOptionValues({ snapshots: row.group({}) }, options);
   // Spreading the options would lose their inherited properties.
   const snapshots = Object.setPrototypeOf(
     { store: memorySnapshotStore() },

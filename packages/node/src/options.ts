@@ -1,10 +1,12 @@
 // The options of `startNode`, and their check. The variants for a worker thread and for a node
 // without a disk are in worker/options.ts and ephemeral.ts.
 
-import { check, schema } from "@quorate/contracts/adapter-kit";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { checkOptionValues, type OptionTable, row } from "@quorate/contracts/internal";
 import type { MembersOptions, NodeMonitor, PeersOptions, RaftStartOptions } from "@quorate/raft";
-import { labelFields, sharedFields } from "@quorate/raft/internal";
+import { labelFields, sharedOptions } from "@quorate/raft/internal";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
+import { stateLimitOptions } from "@quorate/state/internal";
 import type { ReplicatedStateParts } from "./state/replicated-state.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 
@@ -87,26 +89,38 @@ export type NodeHost = Pick<
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
 };
 
-const { callback, duration, object, optional } = schema;
+const { callback, duration, is, object, optional } = schema;
 
-type FieldName = Exclude<keyof StartNodeOptions<State>, "state" | "worker">;
-
-/** The schemas of the options of `startNode` without a worker. The state checks itself. */
-export const startFields: Readonly<Record<FieldName, schema.Schema>> = {
-  ...labelFields,
-  ...sharedFields,
-  stateLimits: optional(object({})),
-  closeTimeoutMs: optional(duration),
-  onCommandFailed: optional(callback),
-  host: optional(object({ startRaft: optional(callback) })),
+/** The options of `startNode`. `start` and `openDatabase` inherit them. */
+export const nodeOptions: OptionTable<keyof StartNodeOptions<State>> = {
+  ...sharedOptions,
+  // The state checks itself.
+  state: { check: () => undefined },
+  stateLimits: row.group(stateLimitOptions),
+  name: { check: labelFields.name },
+  version: { check: labelFields.version },
+  closeTimeoutMs: { check: duration },
+  onCommandFailed: { check: callback },
+  worker: {
+    check: is(
+      "true, false or an object",
+      (value) => typeof value === "boolean" || object({})(value, "") === undefined,
+    ),
+    hint: 'correct this option. To convert a string, compare it: value === "true"',
+    group: {
+      hangMs: row.wholeNumber({ from: 1 }),
+      maxHeapBytes: row.wholeNumber({ from: 16 * 2 ** 20 }),
+    },
+  },
+  host: { check: object({ startRaft: optional(callback) }) },
 };
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of `startNode` that has a wrong type. */
-export function checkStartOptions(options: unknown): void {
+export function checkStartOptions(options: object): void {
   const { storage, transport }: Readonly<Record<string, unknown>> = Object(options);
   const namesModule = [storage, transport].some((adapter) => "module" in Object(adapter));
   const hint = namesModule
     ? "pass the adapters as objects, or set the option worker"
     : "correct this option";
-  check(object(startFields), { name: "", value: options, hint });
+  checkOptionValues(nodeOptions, options, { hint });
 }

@@ -2,21 +2,18 @@
 // with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { type Logger, type LogStorage, QuorateError, systemClock } from "@quorate/contracts";
-import { inEmptyContext, remedyOf } from "@quorate/contracts/internal";
+import { checkOptionNames, inEmptyContext, remedyOf } from "@quorate/contracts/internal";
 import { type NodeEvent, NodeMonitor, type ConditionEvent, RaftNode } from "@quorate/raft";
 import {
   AddressBook,
   checkCoreOptions,
-  checkOptionNames,
   DEFAULT_CLUSTER,
   dispatchCall,
   listenAddress,
-  type OptionNames,
   type Placement,
   placementOf,
   printEvent,
   secureRandom,
-  sharedGroups,
   transportFor,
   transportMissing,
   withLogging,
@@ -25,7 +22,7 @@ import {
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephemeral.ts";
-import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
+import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
@@ -35,7 +32,6 @@ import {
   checkWorkerOptions,
   DEFAULT_HANG_MS,
   usesWorker,
-  workerFields,
   type WorkerNodeOptions,
 } from "./worker/options.ts";
 import { RemoteRaft } from "./worker/remote-raft.ts";
@@ -63,21 +59,11 @@ export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
 ): Promise<StateNode<S>> {
   checkRuntime();
-  checkOptionNames("startNode", options, optionNames());
+  checkOptionNames("startNode", options, nodeOptions);
   // A node that is started during a request must not keep the context of that request.
   return inEmptyContext(() =>
     assembleNode(isEphemeral<S>(options) ? resolveEphemeral(options) : withSeparateStores(options)),
   );
-}
-
-/** Returns the names of the options of `startNode`, and of the options within each group. */
-export function optionNames(): OptionNames {
-  const groups = {
-    ...sharedGroups(),
-    stateLimits: Object.keys(resolveLimits({})),
-    worker: Object.keys(workerFields),
-  };
-  return { names: ["state", "worker", ...Object.keys(startFields)], groups };
 }
 
 /** npm only warns about an old version of Node, which would then fail with a `TypeError`. */

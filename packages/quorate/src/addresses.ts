@@ -1,12 +1,6 @@
 // Derives the network addresses of a node from the options of `start`.
 
-import type { OwnOptions } from "./options.ts";
-
-/** Splits a string at its commas, because an environment variable holds a list as one string. */
-export function splitList(value: string | readonly string[]): string | readonly string[] {
-  if (typeof value !== "string") return value;
-  return value.includes(",") ? value.split(",").map((each) => each.trim()) : value.trim();
-}
+import { type OwnOptions, splitList } from "./options.ts";
 
 /**
  * Returns the option `listen` for `startNode`.

@@ -2,67 +2,29 @@
 // if the option is set.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { check, isLoopback, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
-import { aborted, formatHost } from "@quorate/contracts/internal";
+import { isLoopback, parseHostPort } from "@quorate/contracts/adapter-kit";
+import { aborted, formatHost, isWildcard } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { addressesOf } from "./addresses.ts";
-import type { AdminOptions, OwnOptions, StartOptions } from "./options.ts";
+import { type AdminOptions, type OwnOptions, parseAddress, type StartOptions } from "./options.ts";
 
 type Admin = AdminOptions & { readonly host: string; readonly port: number };
 type Advertising = Pick<StartOptions<State>, "advertise" | "members">;
 
-const { anyObject, exactObject, optional, text, wholeNumber } = schema;
-
-const HINT = 'use a port such as 8101, "host:port", or { host, port, access }';
-const checkedByServe: schema.Schema = () => undefined;
-const adminSchema = exactObject<AdminOptions>({
-  host: optional(text),
-  port: optional(wholeNumber({ from: 0, to: 65_535 })),
-  hosts: checkedByServe,
-  limits: optional(anyObject),
-  tls: checkedByServe,
-  access: checkedByServe,
-  authorize: checkedByServe,
-  beforeAuthentication: checkedByServe,
-  client: checkedByServe,
-  describeRejection: checkedByServe,
-  metrics: checkedByServe,
-  name: checkedByServe,
-  onAudit: checkedByServe,
-  onDefect: checkedByServe,
-  onEvent: checkedByServe,
-  routes: checkedByServe,
-  version: checkedByServe,
-});
-
-/** Checks any form of the option, and returns it with a host and a port. */
-export function adminOptionsOf(admin: OwnOptions["admin"], variable?: string): Admin | undefined {
-  if (admin === false) return undefined;
-  if (admin === undefined) return variable === undefined ? undefined : parseAddress(variable);
+/** Returns any form of the option with a host and a port. */
+export function adminOptionsOf(admin: OwnOptions["admin"]): Admin | undefined {
   if (typeof admin !== "object") return parseAddress(admin);
-  check(adminSchema, { name: "admin", value: admin, hint: HINT });
-  const { host, port } = parseAddress(variable ?? 8101);
-  return { ...admin, host: admin.host ?? host, port: admin.port ?? port };
+  return { ...admin, host: admin.host ?? "127.0.0.1", port: admin.port ?? 8101 };
 }
 
-function parseAddress(value: string | number): Admin {
-  const given = String(value);
-  const address = parseHostPort(/^\d+$/.test(given) ? `127.0.0.1:${given}` : given, 0);
-  if (address !== undefined) return address;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `admin must be a port or host:port, not "${given}"`,
-    hint: HINT,
-    details: { option: "admin" },
-  });
-}
-
-/** Rejects an unprotected port before the node has created a file or joined its cluster. */
-export async function checkAdmin(admin: Admin): Promise<void> {
-  const { checkAccess } = await import("@quorate/server/internal");
-  if (admin.access !== undefined || isLoopback(admin.host)) {
-    checkAccess(admin.access, [admin]);
+/** Rejects a wrong or unprotected port before the node has created a file or joined its cluster. */
+export async function checkAdmin(options: OwnOptions): Promise<void> {
+  const admin = adminOptionsOf(options.admin);
+  if (admin === undefined) return;
+  const { checkAdminOptions } = await import("@quorate/server/internal");
+  if (admin.access !== undefined || typeof admin.host !== "string" || isLoopback(admin.host)) {
+    checkAdminOptions(admin);
     return;
   }
   throw new QuorateError({
@@ -85,7 +47,7 @@ export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising):
   const isOnOneMachine = isRemote !== true && addressesOf(options).every(isLoopback);
   const isUnreachable = isLoopback(admin.host) && !isOnOneMachine;
   if (admin.port === 0 || isUnreachable) return {};
-  const host = ["0.0.0.0", "::"].includes(admin.host) ? "{host}" : formatHost(admin.host);
+  const host = isWildcard(admin.host) ? "{host}" : formatHost(admin.host);
   const http = `${admin.tls === undefined ? "http" : "https"}://${host}:${admin.port}`;
   if (members === undefined) return { advertise: { http, ...advertise } };
   const own = typeof members[id] === "string" ? { peer: members[id] } : members[id];
@@ -104,7 +66,7 @@ export async function serveAdmin<S extends State>(
   // in a program that also imports `quorate/server`.
   const { serve } = await import("./server.ts");
   const { host, port, hosts = [], limits = {}, tls, ...others } = admin;
-  const http = { host, port, hosts, limits, ...(tls !== undefined && { tls }) };
+  const http = { host, port, hosts, limits, option: "admin", ...(tls !== undefined && { tls }) };
   const service = await closingOnAbort(node, signal, () => serve(node, { ...others, http }));
   if (signal?.aborted === true) {
     // The node has closed while the port opened, so it would never run the hooks below.

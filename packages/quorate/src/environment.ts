@@ -1,26 +1,13 @@
-// The variables `QUORATE_*` are the defaults of six options, as `PG*` are for `pg`.
+// The variables `QUORATE_*` are the defaults of some options, as `PG*` are for `pg`. The row of an
+// option names its variable.
 
 import { isQuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, type OptionRow } from "@quorate/contracts/internal";
 import { IN_MEMORY } from "./adapters.ts";
-import { adminOptionsOf } from "./admin.ts";
-import { isExcluded } from "./check-options.ts";
-import type { OwnOptions } from "./options.ts";
+import { type OwnOptions, parseAddress, startOptions } from "./options.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
-
-/**
- * An empty variable usually means that a deploy has failed to fill it. It is rejected where the
- * default would do harm: without peers, for example, each node would be a cluster of its own.
- */
-const variables = {
-  QUORATE_PEERS: { option: "peers", mayBeEmpty: false },
-  QUORATE_SECRET: { option: "secret", mayBeEmpty: false },
-  QUORATE_DATA: { option: "data", mayBeEmpty: false },
-  QUORATE_LISTEN: { option: "listen", mayBeEmpty: true },
-  QUORATE_ADMIN: { option: "admin", mayBeEmpty: true },
-  QUORATE_BOOTSTRAP_UNTIL: { option: "bootstrapUntil", mayBeEmpty: true },
-} as const;
+type Defaults = Readonly<Record<string, unknown>>;
 
 /**
  * Calls `run` with the options and their defaults from the environment. If `run` rejects the value
@@ -34,10 +21,32 @@ export async function withEnvironment<Options extends OwnOptions, Result>(
   if (options.data === IN_MEMORY) return run(options);
   const defaults = defaultsFor(options, environment);
   try {
-    const admin = adminOptionsOf(options.admin, defaults["admin"]);
-    return await run({ ...options, ...defaults, admin });
+    return await run({ ...options, ...defaults });
   } catch (error) {
     throw withVariable(error, defaults);
+  }
+}
+
+/**
+ * Converts the text of a variable or a flag to the type in a JSON Schema. Text that cannot be
+ * converted is returned unchanged, so that the option's check reports it as it would in code.
+ */
+export function parseOption(json: OptionRow["json"], text: string): unknown {
+  switch (json?.type) {
+    case "string":
+      return text;
+    case "boolean":
+      return text === "true" || text === "false" ? text === "true" : text;
+    case "integer":
+    case "number":
+      return parseNumber(text);
+    case "array": {
+      // Tuples hold numbers, and other arrays hold strings.
+      const items = text.split(",");
+      return parseJson(text) ?? (Array.isArray(json["items"]) ? items.map(parseNumber) : items);
+    }
+    default:
+      return (json && parseJson(text)) ?? text;
   }
 }
 
@@ -47,33 +56,54 @@ export function hasSecretVariable(): boolean {
 }
 
 /** An option wins over its own variable, and over a variable that would contradict it. */
-function defaultsFor(options: OwnOptions, environment: Environment): Record<string, string> {
-  const defaults: Record<string, string> = {};
-  for (const [name, { option, mayBeEmpty }] of Object.entries(variables)) {
-    if (isGiven(option, options) || isExcluded(option, options)) continue;
-    const value = environment[name];
-    if (value === undefined || (value === "" && mayBeEmpty)) continue;
-    defaults[option] = value;
+function defaultsFor(options: OwnOptions, environment: Environment): Defaults {
+  const given: Defaults = options;
+  const isSet = (name: string) => given[name] !== undefined && given[name] !== false;
+  const defaults: Record<string, unknown> = {};
+  for (const [name, { variable, json }] of Object.entries(startOptions)) {
+    if (variable === undefined || variable.unless?.some(isSet) === true) continue;
+    const text = environment[variable.name];
+    if (text === undefined || (text === "" && variable.rejectsEmpty !== true)) continue;
+    if (given[name] === undefined) {
+      defaults[name] = parseOption(json, text);
+    } else if (name === "admin" && lacksPort(options.admin)) {
+      // A program may set the tokens of `admin`, and leave its address to the deploy.
+      const address = parseAddress(text);
+      const host = options.admin.host ?? address?.host;
+      defaults[name] = address === undefined ? text : { ...options.admin, ...address, host };
+    }
   }
-  return defaults;
+  if (defaults["data"] !== IN_MEMORY) return defaults;
+  // The check must still see `peers`, or each node of a deploy would silently run alone.
+  return { data: IN_MEMORY, ...("peers" in defaults && { peers: defaults["peers"] }) };
 }
 
-function isGiven(option: keyof OwnOptions, options: OwnOptions): boolean {
-  const { admin } = options;
-  // A program may set the tokens of `admin`, and leave its address to the deploy.
-  if (option === "admin" && typeof admin === "object") return admin?.port !== undefined;
-  return options[option] !== undefined;
+function lacksPort(admin: OwnOptions["admin"]): admin is Extract<typeof admin, object> {
+  return typeof admin === "object" && admin !== null && admin.port === undefined;
 }
 
-function withVariable(error: unknown, defaults: Readonly<Record<string, string>>): unknown {
+function withVariable(error: unknown, defaults: Defaults): unknown {
   if (!isQuorateError(error)) return error;
   const { message, details } = error;
   const [rejected] = String(details["option"]).split("[");
-  const used = Object.entries(variables).filter(([, { option }]) => option in defaults);
-  const [variable] = used.find(([, { option }]) => option === rejected) ?? [];
+  const used = Object.entries(startOptions).filter(([name]) => name in defaults);
+  const variable = used.find(([name]) => name === rejected)?.[1].variable?.name;
   if (variable === undefined) return error;
   return copyError(error, {
     message: `the variable ${variable} is invalid: ${message}`,
     details: { ...details, variable },
   });
+}
+
+function parseNumber(text: string): unknown {
+  return text.trim() === "" || Number.isNaN(Number(text)) ? text : Number(text);
+}
+
+/** Returns undefined unless the text is an array or an object. `[::1]:7101` only begins like one. */
+function parseJson(text: string): unknown {
+  try {
+    return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
 }

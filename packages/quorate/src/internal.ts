@@ -1,6 +1,7 @@
 // The steps of `start`, for `openDatabase` and for the service. They trust their arguments.
 
 export { DEFAULT_DATA, defaultStores, IN_MEMORY } from "./adapters.ts";
-export { checkOptions, startOptionNames } from "./check-options.ts";
-export { withEnvironment } from "./environment.ts";
+export { checkCombinations, checkOptions } from "./check-options.ts";
+export { parseOption, withEnvironment } from "./environment.ts";
 export { launch } from "./launch.ts";
+export { startOptions } from "./options.ts";

@@ -3,7 +3,8 @@
 
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { labelFields, nameForHost } from "@quorate/raft/internal";
+import { nameForHost } from "@quorate/raft/internal";
+import { startOptions } from "./options.ts";
 
 export function defaultName(): string | undefined {
   return nameForHost(hostname());
@@ -19,7 +20,7 @@ export function defaultVersion(): string | undefined {
 function versionIn(directory: string): string | undefined {
   try {
     const { version } = JSON.parse(readFileSync(`${directory}/package.json`, "utf8"));
-    return labelFields.version(version, "version") === undefined ? version : undefined;
+    return startOptions.version.check(version, "version") === undefined ? version : undefined;
   } catch {
     return undefined;
   }

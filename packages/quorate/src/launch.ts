@@ -2,23 +2,23 @@
 
 import type { Condition } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
+import { nodeOptions } from "@quorate/node/internal";
 import { type Placement, placementOf, usesBroker } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { IN_MEMORY, storageOf, transportOf } from "./adapters.ts";
-import { adminOptionsOf, advertiseAdmin, checkAdmin, serveAdmin } from "./admin.ts";
+import { adminOptionsOf, advertiseAdmin, serveAdmin } from "./admin.ts";
 import { hasSecretVariable } from "./environment.ts";
 import { defaultName, defaultVersion } from "./label.ts";
-import type { OwnOptions, StartOptions } from "./options.ts";
-import { listenOf, splitList } from "./addresses.ts";
+import { type OwnOptions, splitList, type StartOptions } from "./options.ts";
+import { listenOf } from "./addresses.ts";
 
 /** Starts a node from complete and checked options. `openDatabase` and the service call it too. */
 export async function launch<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
-  const { data, admin: _admin, secret: _secret, codec: _codec, ...others } = options;
+  const ofNode = Object.entries(options).filter(([name]) => name in nodeOptions);
   const admin = adminOptionsOf(options.admin);
-  if (admin !== undefined) await checkAdmin(admin);
   const placement = placementOf(options);
   const composed = {
-    ...others,
+    ...Object.fromEntries(ofNode),
     name: options.name ?? options.advertise?.name ?? defaultName(),
     version: options.version ?? options.advertise?.version ?? defaultVersion(),
     ...(await networkOptionsOf(placement, options)),
@@ -30,7 +30,7 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   const node = await startNode(composed as StartNodeOptions<S>);
   try {
     if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);
-    if (data === IN_MEMORY) {
+    if (options.data === IN_MEMORY) {
       // A virtual clock does not move while its test awaits the start.
       if (options.clock === undefined) await node.ready();
     } else if (placement.type === "alone" && options.secret !== undefined) {

@@ -1,7 +1,17 @@
-// The options of `start`, which `openDatabase` has too. environment.ts lists their variables.
+// The options of `start`, which `openDatabase` and the command line have too: their type, and below
+// it the row of each option. check-options.ts has the rules that involve several options.
 
-import type { Codec, LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
+import {
+  type Codec,
+  type LogStorage,
+  QuorateError,
+  type SnapshotStore,
+  type Transport,
+} from "@quorate/contracts";
+import { type HostPort, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
+import { type OptionTable, row } from "@quorate/contracts/internal";
 import type { AdapterModule, StartNodeOptions, WorkerOptions } from "@quorate/node";
+import { nodeOptions } from "@quorate/node/internal";
 import type { MemberAddress, NodeStores, SnapshotTuning } from "@quorate/raft";
 import type { HttpPort, ServeOptions } from "@quorate/server";
 import type { State } from "@quorate/state";
@@ -95,3 +105,86 @@ export type OwnOptions = {
 /** The options of `start`. */
 export type StartOptions<S extends State> = OwnOptions &
   Omit<StartNodeOptions<S>, keyof OwnOptions>;
+
+const { anyObject, is, listOf, object, text } = schema;
+
+const ADAPTER_HINT = "pass an adapter, not its name";
+export const NEW_SECRET =
+  "create one with `openssl rand -base64 32`, and give it to all nodes as QUORATE_SECRET";
+
+const stringOrStrings = {
+  anyOf: [{ type: "string" }, { type: "array", items: { type: "string" } }],
+};
+const portOrAddress = is(
+  'a port or host:port, such as 8101 or "127.0.0.1:8101"',
+  (value) => parseAddress(value) !== undefined,
+);
+
+/** The options of `start`. A row here replaces that of `startNode` if it takes further forms. */
+export const startOptions: OptionTable<keyof StartOptions<State>> = {
+  ...nodeOptions,
+  data: {
+    ...row.text("directory"),
+    description: "directory of this node's files",
+    variable: { name: "QUORATE_DATA", unless: ["ephemeral", "storage"], rejectsEmpty: true },
+  },
+  peers: {
+    check: (value, path) =>
+      nodeOptions.peers.check(typeof value === "string" ? splitList(value) : value, path),
+    description:
+      "instead of id and members: a DNS name with a port, an SRV name, or a list of all nodes",
+    json: stringOrStrings,
+    argument: "name|address,address",
+    // Without peers, each node would be a cluster of its own.
+    variable: { name: "QUORATE_PEERS", unless: ["members"], rejectsEmpty: true },
+  },
+  secret: {
+    check: checkSecretType,
+    description:
+      "protects the traffic between the nodes; prefer QUORATE_SECRET, because ps shows flags",
+    json: stringOrStrings,
+    argument: "secret,secret",
+    variable: { name: "QUORATE_SECRET", unless: ["transport"], rejectsEmpty: true },
+  },
+  listen: { check: portOrAddress, variable: { name: "QUORATE_LISTEN" } },
+  admin: {
+    // `checkAdmin` checks the contents of an object.
+    check: (value, path) =>
+      value === false || object({})(value, path) === undefined
+        ? undefined
+        : portOrAddress(value, path),
+    variable: { name: "QUORATE_ADMIN" },
+  },
+  // With a worker, an adapter may be the name of its module. `startNode` checks both forms.
+  storage: { check: anyObject, hint: "pass a storage, or a directory as the option data" },
+  snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: anyObject } }),
+  transport: {
+    check: is("a transport or a function", (value) => Object(value) === value),
+    hint: ADAPTER_HINT,
+  },
+  codec: { check: anyObject, hint: ADAPTER_HINT },
+};
+
+/** Splits a string at its commas, because an environment variable holds a list as one string. */
+export function splitList(value: string | readonly string[]): string | readonly string[] {
+  if (typeof value !== "string") return value;
+  return value.includes(",") ? value.split(",").map((each) => each.trim()) : value.trim();
+}
+
+/** Parses `host:port`, or a port on 127.0.0.1. */
+export function parseAddress(value: unknown): HostPort | undefined {
+  if (typeof value !== "string" && typeof value !== "number") return undefined;
+  const given = String(value);
+  return parseHostPort(/^\d+$/.test(given) ? `127.0.0.1:${given}` : given, 0);
+}
+
+/** The usual error would quote the value. The transport checks the form of each secret. */
+function checkSecretType(value: unknown, option: string): undefined {
+  if (listOf(text)([value].flat(), option) === undefined) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${option} must be a string or strings that are not empty`,
+    hint: NEW_SECRET,
+    details: { option },
+  });
+}

@@ -1,5 +1,6 @@
 // `start`: checks the options, adds their defaults from the environment, and launches the node.
 
+import { checkOptionNames } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "./options.ts";
@@ -21,11 +22,10 @@ export async function start<S extends State>(options: StartOptions<S>): Promise<
   // A program that starts several nodes may change the variables right after this call.
   const environment = { ...process.env };
   // A program that only defines a state or connects to a cluster does not load Raft.
-  const { launch, withEnvironment } = await import("./internal.ts");
-  const { checkOptions, checkStartNames } = await import("./check-options.ts");
-  checkStartNames(options);
-  return withEnvironment(options, environment, (complete) => {
-    checkOptions(complete);
+  const { checkOptions, launch, startOptions, withEnvironment } = await import("./internal.ts");
+  checkOptionNames("start", options, startOptions);
+  return withEnvironment(options, environment, async (complete) => {
+    await checkOptions(complete);
     return launch(complete);
   });
 }

@@ -119,6 +119,34 @@ test("each node in memory is private, ignores the environment, and grants locks 
   expect(readdirSync(".")).toEqual([]);
 });
 
+test("QUORATE_DATA=:memory: ignores the other variables too", async () => {
+  vi.stubEnv("QUORATE_DATA", ":memory:");
+  vi.stubEnv("QUORATE_ADMIN", "0");
+  vi.stubEnv("QUORATE_SECRET", "");
+  vi.stubEnv("QUORATE_BOOTSTRAP_UNTIL", "tomorrow");
+  const node = await startWith();
+  expect(node.adminUrl).toBeUndefined();
+  expect(readdirSync(".")).toEqual([]);
+});
+
+test.each<[object, string]>([
+  [{ tls: { cert: "no PEM", key: "no PEM" } }, "tls.cert"],
+  [{ tls: { cert: "no PEM" } }, "admin.tls.key must be"],
+  [{ hosts: "example.org" }, "admin.hosts must be"],
+  [{ limits: { maxWatches: -1 } }, "admin.limits.maxWatches must be"],
+  [{ limits: { maxConnections: 10 } }, "probeConnections is 64"],
+  [{ routes: {} }, "admin.routes must be"],
+  [{ client: { host: "0.0.0.0", port: 0 } }, "access is missing"],
+])("admin: %j is rejected before a file is written", async (admin, message) => {
+  await expect(startWith({ admin: { port: 0, ...admin } })).rejects.toThrow(message);
+  expect(readdirSync(".")).toEqual([]);
+});
+
+test("the error of an admin port that cannot be opened names the option admin", async () => {
+  const admin = { host: "192.0.2.1", port: 8101, access: "open" } as const;
+  await expect(startWith({ data: ":memory:", admin })).rejects.toThrow("192.0.2.1:8101 (admin)");
+});
+
 test("a logger gets conditions and the errors of commands and jobs, and nothing is printed", async () => {
   const printers = [vi.spyOn(console, "warn"), vi.spyOn(console, "error")];
   const log = vi.fn<Logger["info"]>();

@@ -15,11 +15,7 @@ export { decodeJson, encodeJson } from "./driver/json.ts";
 export type { Input } from "./driver/loop.ts";
 export {
   type AnyNodeOptions,
-  checkOptionNames,
-  type OptionNames,
-  sharedFields,
-  sharedGroups,
-  tuningFields,
+  sharedOptions,
   withSeparateStores,
 } from "./driver/options.ts";
 export {
@@ -44,7 +40,7 @@ export {
   tooOld,
 } from "./errors.ts";
 export { isInPlace, untilInPlace } from "./members/changes/readiness.ts";
-export { bootstrapPermission, type Permission } from "./members/bootstrap/bootstrap-until.ts";
+export { bootstrapPermission } from "./members/bootstrap/bootstrap-until.ts";
 export { clusterIdInMetadata } from "./members/identity/metadata.ts";
 export { randomId, secureRandom } from "./members/identity/random-id.ts";
 export {
@@ -53,10 +49,8 @@ export {
   labelFields,
   nameForHost,
 } from "./members/peers/addresses.ts";
-export { peersFields } from "./members/peers/peer-options.ts";
 export {
   DEFAULT_CLUSTER,
-  DEFAULT_VOTERS,
   listenAddress,
   noTransport,
   type Placement,

@@ -1,19 +1,18 @@
 // Helpers that other Quorate packages share with the server, above all the command line. They do
 // not check their arguments and follow semantic versioning. This module does not load the server.
 
-export { accessMistake, checkAccess, createToken, roles } from "./access/rules.ts";
+export { accessMistake, createToken, roles } from "./access/rules.ts";
 export type { Access, AccessRules, Role } from "./access/rules.ts";
 
-export { defaultClientLimits } from "./client-port/limits.ts";
-export { defaultHttpLimits } from "./http/listener/limits.ts";
-export type { HttpLimits } from "./http/listener/limits.ts";
+export { clientLimitOptions } from "./client-port/limits.ts";
+export { checkHttpLimits, httpLimitOptions } from "./http/listener/limits.ts";
+export { checkAdminOptions } from "./options.ts";
 
 export { describeInexact, findInexactInteger } from "./json/exact-integers.ts";
 export { checkName } from "./http/requests/names.ts";
 export { describeProblem } from "./http/responses/problem-catalogue.ts";
 
 export {
-  isWildcard,
   normalAddress,
   parseHttpAddress,
   urlOf,

@@ -2,15 +2,17 @@
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
+import { checkOptionValues } from "@quorate/contracts/internal";
 import type { MetricTable, ServerEvent } from "@quorate/raft";
 import type { MiddlewareHandler } from "hono";
 import type { AccessOptions } from "./access/access-control.ts";
 import { type Authorization, authorizationSchema, type User } from "./access/authorization.ts";
-import { clientLimits } from "./client-port/limits.ts";
+import { checkAccess } from "./access/rules.ts";
+import { clientLimitOptions } from "./client-port/limits.ts";
 import type { ClientPortOptions } from "./client-port/listener.ts";
-import { type HttpLimits, httpLimits } from "./http/listener/limits.ts";
+import { checkHttpLimits, type HttpLimits } from "./http/listener/limits.ts";
 import type { Routes } from "./http/route-list.ts";
-import { tlsSchema } from "./sockets/port-tls.ts";
+import { credentialsOf, tlsSchema } from "./sockets/port-tls.ts";
 
 /** The HTTP port. With port 0, the system chooses a free port. */
 export type HttpPort = HostPort & {
@@ -24,6 +26,12 @@ export type HttpPort = HostPort & {
    * PEM strings for HTTPS. `ca` has the authorities of client certificates. Default: plain HTTP.
    */
   readonly tls?: CertificateSet;
+  /**
+   * The option that errors name if the port cannot be opened. Default: `http`.
+   *
+   * @internal
+   */
+  readonly option?: string;
 };
 
 type HostsAlone = Required<Pick<HttpPort, "hosts">>;
@@ -71,20 +79,24 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
 
 const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = schema;
 const port = wholeNumber({ from: 0, to: 65_535 });
-const address = { host: text, port, tls: tlsSchema };
-const httpPort = portOr(
-  object<HttpPort>({ ...address, hosts: optional(listOf(text)), limits: optional(httpLimits) }),
-);
+const address = { host: text, port, tls: tlsSchema, option: optional(text) };
+// `checkLimits` checks their values.
+const limits = optional(object({}));
+const httpFields = {
+  ...address,
+  hosts: optional(listOf(text)),
+  limits,
+};
+const httpPort = portOr(object<HttpPort>(httpFields));
 const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
 const clientPort = portOr(
   object<ClientPortOptions>({
     ...address,
-    limits: optional(clientLimits),
+    limits,
     onDisconnected: optional(callback),
   }),
 );
-const serveOptions = exactObject<ServeOptions>({
-  http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
+const serviceFields: Readonly<Record<Exclude<keyof ServeOptions, "http">, schema.Schema>> = {
   client: clientPort,
   // `checkAccess` checks this option without quoting it, because it may contain a token.
   access: () => undefined,
@@ -98,11 +110,32 @@ const serveOptions = exactObject<ServeOptions>({
   describeRejection: optional(callback),
   onDefect: optional(callback),
   onEvent: optional(callback),
+};
+const serveOptions = exactObject<ServeOptions>({
+  http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
+  ...serviceFields,
 });
 
 /** Throws `QUORATE_OPTIONS_INVALID`, also for an unknown option such as a misspelled `access`. */
-export function checkServeOptions(options: unknown): void {
+export function checkServeOptions(options: Pick<ServeOptions, "http" | "client">): void {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
+  checkLimits(portsOf(options), { http: "http.limits.", client: "client.limits." });
+}
+
+/**
+ * Checks the option `admin` of `start`: an HTTP port and the other options of `serve` in one
+ * object. Throws the errors with which `serve` would reject them, once the node has started.
+ */
+export function checkAdminOptions(admin: HttpPort & Omit<ServeOptions, "http">): void {
+  const { option: _internal, ...fields } = { ...httpFields, ...serviceFields };
+  check(exactObject(fields), { name: "admin", value: admin, hint: "correct this option" });
+  const { client } = portsOf(admin);
+  checkLimits({ http: admin, client }, { http: "admin.limits.", client: "admin.client.limits." });
+  const ports = [admin, client].filter((each) => each !== undefined);
+  checkAccess(admin.access, ports);
+  for (const { tls } of ports) {
+    if (tls !== undefined) credentialsOf(tls);
+  }
 }
 
 /** Returns the ports that the options ask for, each with its host. */
@@ -111,6 +144,14 @@ export function portsOf({ http, client }: Pick<ServeOptions, "http" | "client">)
   readonly client: ClientPortOptions | undefined;
 } {
   return { http: isHostsAlone(http) ? undefined : withHost(http), client: withHost(client) };
+}
+
+function checkLimits(
+  { http, client }: ReturnType<typeof portsOf>,
+  prefixes: { readonly http: string; readonly client: string },
+): void {
+  checkHttpLimits(prefixes.http, http?.limits ?? {});
+  checkOptionValues(clientLimitOptions, client?.limits ?? {}, { prefix: prefixes.client });
 }
 
 function isHostsAlone(http: unknown): http is HostsAlone {

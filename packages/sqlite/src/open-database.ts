@@ -50,9 +50,9 @@ export async function openDatabase<S extends State = Record<string, never>>(
   checkDatabaseOptions(options);
   // For `start`, `storage` excludes `data`. A database needs its directory with any storage.
   const { storage, ...others } = options;
-  return withEnvironment(others, process.env, (complete) => {
+  return withEnvironment(others, process.env, async (complete) => {
     const { data = DEFAULT_DATA } = complete;
-    checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
+    await checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
     if (data === IN_MEMORY) return openInMemory(complete);
     checkIsNoFile(data);
     return openIn(resolve(data), { ...complete, storage });

@@ -3,10 +3,10 @@
 import type { DatabaseSync } from "node:sqlite";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { WorkerOptions } from "@quorate/node";
-import { checkOptionNames } from "@quorate/raft/internal";
+import { checkOptionNames } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
-import { startOptionNames } from "quorate/internal";
+import { startOptions } from "quorate/internal";
 import type { PageLimits } from "./replication/replicated-pages.ts";
 
 type OwnOptions<S extends State> = {
@@ -78,7 +78,7 @@ export function checkDatabaseOptions(options: unknown): void {
   const hint = "correct this option of openDatabase";
   check(object(ownSchemas), { name: "", value: options, hint });
   const { pageLimits: _internal, ephemeral: _checked, ...given } = Object(options);
-  const { names, groups } = startOptionNames();
-  const offered = [...Object.keys(ownSchemas), ...names].filter((name) => !reserved.has(name));
-  checkOptionNames("openDatabase", given, { names: offered, groups });
+  const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
+  const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
+  checkOptionNames("openDatabase", given, Object.fromEntries(offered));
 }

@@ -61,7 +61,7 @@ export { privateTable } from "./definition/table.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
 export { tableRevealedBy } from "./engine/rows.ts";
 export { TableEngine } from "./engine/table-engine.ts";
-export { resolveLimits } from "./limits.ts";
+export { resolveLimits, stateLimitOptions } from "./limits.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { TableWatches } from "./watches/table-watches.ts";
 

@@ -2,6 +2,7 @@
 // different limits.
 
 import { check, schema } from "@quorate/contracts/adapter-kit";
+import { checkOptionValues, type OptionTable, row } from "@quorate/contracts/internal";
 
 /** The limits of a replicated state. Only the limits of the current leader apply. */
 export type StateLimits = {
@@ -31,6 +32,23 @@ export type StateLimits = {
   readonly maxInFlight: number;
 };
 
+const limit = row.wholeNumber({ from: 1 });
+
+/** The rows have no defaults, because those depend on the memory: see `resolveLimits`. */
+export const stateLimitOptions: OptionTable<keyof StateLimits> = {
+  maxStateBytes: { ...limit, description: "memory of the state in bytes" },
+  maxEffectBytes: { ...limit, description: "bytes of the writes and results of one request" },
+  feedBytes: { ...limit, description: "bytes of the latest writes that the change feed keeps" },
+  maxResultBytes: {
+    ...limit,
+    description: "memory of the results that are kept for retried requests",
+  },
+  keyWindowMs: { ...limit, description: "how long an idempotency key is recognized" },
+  sessionTimeoutMs: limit,
+  maxSessions: limit,
+  maxInFlight: limit,
+};
+
 const MiB = 1024 * 1024;
 const unlimited = { processBytes: Infinity, heapBytes: Infinity };
 
@@ -57,9 +75,8 @@ export function resolveLimits(
   const nameSchema = schema.oneOf(...Object.keys(defaults));
   for (const [name, value] of Object.entries<unknown>(given)) {
     check(nameSchema, { name: "the name of a limit", value: name, hint });
-    if (value === undefined) continue;
-    check(schema.wholeNumber({ from: 1 }), { name: `limits.${name}`, value, hint });
-    Object.assign(limits, { [name]: value });
+    if (value !== undefined) Object.assign(limits, { [name]: value });
   }
+  checkOptionValues(stateLimitOptions, limits, { prefix: "limits.", hint });
   return limits;
 }

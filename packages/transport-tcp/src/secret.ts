@@ -5,8 +5,7 @@ import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
 import type { Socket } from "node:net";
 import { connect, createSecureContext, createServer, TLSSocket } from "node:tls";
 import type { SecureContext, SecureContextOptions, Server } from "node:tls";
-import { encodingOfSecret, splitSecrets } from "@quorate/connection/internal";
-import { QuorateError } from "@quorate/contracts";
+import { readSecrets } from "@quorate/connection/internal";
 import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
 
@@ -21,9 +20,9 @@ export class Secret {
 
   /** @throws QuorateError `QUORATE_OPTIONS_INVALID`, which never contains the value. */
   constructor(option: TcpSecret) {
-    const derived = readSecrets(option).map(deriveCertificate);
-    const [own] = derived;
-    if (own === undefined) throw invalid("secret is an empty list.");
+    const [first, ...others] = readSecrets(option);
+    const own = deriveCertificate(decode(first));
+    const derived = [own, ...others.map((other) => deriveCertificate(decode(other)))];
     const cert = pemOf(own.certificate);
     this.#trusted = derived.map(({ certificate }) => certificate);
     this.#tlsOptions = { key: own.key, cert, ca: cert, minVersion: "TLSv1.3" };
@@ -57,45 +56,8 @@ const secretMismatch: Failure = {
   detail: "the secrets differ: the first secret of each node must be in the list of the other",
 };
 
-function readSecrets(option: unknown): readonly Buffer[] {
-  const values = [option].flat().flatMap(partsOf);
-  return values.map((value, position) =>
-    readSecret(values.length === 1 ? "secret" : `secret[${position}]`, value),
-  );
-}
-
-/** Keeps a value without any secret, so that `readSecret` reports it. */
-function partsOf(value: unknown): readonly unknown[] {
-  const parts = typeof value === "string" ? splitSecrets(value) : [];
-  return parts.length > 0 ? parts : [value];
-}
-
-/**
- * Decodes one secret. Passwords are rejected, because anyone who connects receives the certificate,
- * and could test guesses against it offline.
- */
-function readSecret(name: string, value: unknown): Buffer {
-  const unset = "Is its environment variable set?";
-  if (value === undefined) throw invalid(`${name} is undefined. ${unset}`);
-  if (typeof value !== "string") throw invalid(`${name} must be a string.`);
-  const text = value.trim();
-  if (text === "") throw invalid(`${name} is empty. ${unset}`);
-  const encoding = encodingOfSecret(text);
-  if (encoding !== undefined) return Buffer.from(text, encoding);
-  throw invalid(
-    `${name} must be 32 random bytes as base64 (44 characters) or hex (64 characters). ` +
-      `The value has ${text.length} characters and is neither. ` +
-      "Separate several secrets with commas or lines.",
-  );
-}
-
-function invalid(problem: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `${problem} Create a secret with: openssl rand -base64 32`,
-    hint: "Give all nodes the same secret. A password is not sufficient.",
-    details: { option: "secret" },
-  });
+function decode(secret: string): Buffer {
+  return Buffer.from(secret, secret.length === 64 ? "hex" : "base64");
 }
 
 /** The tags of the ASN.1 values in a certificate. */

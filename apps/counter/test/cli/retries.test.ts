@@ -38,6 +38,6 @@ test.each([
   expect(await addWithLosses(service, Infinity, given.silenceMs)).toMatchObject({
     attempts: 2,
     exitCode: 4,
-    stderr: expect.stringContaining("limits.keyWindowMs"),
+    stderr: expect.stringContaining("stateLimits.keyWindowMs"),
   });
 });

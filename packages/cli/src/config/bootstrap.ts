@@ -1,29 +1,14 @@
-// Checks `bootstrapUntil`, and describes whether it lets empty nodes bootstrap a cluster now.
+// Describes whether `bootstrapUntil` lets empty nodes bootstrap a cluster now.
 
 import { isLoopback, isRemoteAddress } from "@quorate/contracts/adapter-kit";
-import { bootstrapPermission, type Permission } from "@quorate/raft/internal";
-import type { Problems } from "./problems.ts";
+import { bootstrapPermission } from "@quorate/raft/internal";
 import type { Config } from "./types.ts";
 
-const descriptions: Readonly<Record<Permission, string>> = {
+const descriptions = {
   granted: "is in force: empty nodes may bootstrap a new cluster until then",
   later: "is not in force yet: empty nodes may bootstrap a cluster only in the 24 hours before it",
   expired: "has passed: empty nodes bootstrap no cluster",
 };
-
-export function checkBootstrapUntil(bootstrapUntil: string | undefined, problems: Problems): void {
-  if (bootstrapUntil === undefined) return;
-  try {
-    // Only the parsing matters here, so any current time will do.
-    bootstrapPermission(bootstrapUntil, 0);
-  } catch {
-    problems.add({
-      path: "bootstrapUntil",
-      message: `"${bootstrapUntil}" is not a valid time`,
-      hint: 'Write a date and a time with a zone, such as "2027-01-15T12:00Z".',
-    });
-  }
-}
 
 /**
  * Returns whether empty nodes may bootstrap a cluster now, and a line that explains it, if needed.

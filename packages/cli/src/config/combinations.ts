@@ -1,55 +1,52 @@
-// Reports keys that require or exclude each other. These rules read the configuration as it was
-// written, because a default must not count as a key that the operator has set.
+// Reports keys that require or exclude each other. `start` has the rules between its options. This
+// file translates the sections of the file for them, and adds the rules of those sections.
+//
+// Some rules read the configuration as it was written, because a default must not count as a key
+// that the operator has set.
 
+import { formatHostPort } from "@quorate/contracts/adapter-kit";
+import type { Placement } from "@quorate/raft/internal";
+import { checkCombinations, startOptions } from "quorate/internal";
 import { isObject, type Unchecked, valueAt } from "./json.ts";
+import { offeredRows } from "./library-options.ts";
 import type { Problems } from "./problems.ts";
-import { transportEntries } from "./schema.ts";
+import { type Settings, transportEntries } from "./schema.ts";
+import type { Config } from "./types.ts";
 
-export function checkCombinations(unchecked: Unchecked, problems: Problems): void {
-  const need = (key: string, { type, hint }: { type: string; hint: string }): void => {
-    if (unchecked[key] === undefined) {
-      problems.add({ path: key, message: `is missing, must be ${type}`, hint });
-    }
+/** A configuration as it was written, and the parts of it that are parsed. */
+type Parsed = {
+  readonly unchecked: Unchecked;
+  readonly settings: Settings;
+  readonly members: Config["members"];
+};
+
+const OTHER_PROTECTIONS =
+  "Named members may instead set transport.tls (quorate tls init makes certificates), " +
+  "or transport.insecure if any device in that network may read and change your data.";
+
+/** Applies the rules of `start`. Returns how the node finds the others, unless a rule is broken. */
+export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placement | undefined {
+  // The rules trust the values.
+  if (Object.keys(offeredRows(startOptions)).some((name) => problems.has(name))) return undefined;
+  const options = optionsOfStart(parsed, problems);
+  const furtherHints = {
+    id: "Select one of the members with --id ID or QUORATE_ID.",
+    members: "Without both, a service needs peers.",
+    ...(!("secret" in options) && { secret: OTHER_PROTECTIONS }),
   };
-  const reject = (keys: string[], { beside, hint }: { beside: string; hint: string }): void => {
-    for (const key of keys.filter((each) => unchecked[each] !== undefined)) {
-      problems.add({ path: key, message: `cannot be combined with ${beside}`, hint });
-    }
-  };
+  return problems.collect(() => checkCombinations(options), furtherHints);
+}
 
-  // A node finds its cluster through `id` and `members`, through `peers`, or through a broker.
-  if (!hasRandomId(unchecked)) {
-    need("id", { type: "a string", hint: "Select one of the members with --id ID or QUORATE_ID." });
-    need("members", {
-      type: "an object",
-      hint: 'List every node in "members", or set "peers" instead of "id" and "members".',
-    });
-    reject(["advertise"], {
-      beside: "members",
-      hint: "A node advertises its own entry in members.",
-    });
-  } else {
-    reject(["id", "members"], {
-      beside: "peers",
-      hint: "With peers, each node has a random id. Remove id and members.",
-    });
+/** Applies the rules that only the command line has. */
+export function checkOwnCombinations(unchecked: Unchecked, problems: Problems): void {
+  // Unlike `start`, a service neither runs alone nor chooses a directory by default.
+  if (!isNamed(unchecked) && !hasRandomId(unchecked)) {
+    const hint = 'List every node in "members" and set "id", or set "peers" instead.';
+    problems.add({ path: "members", message: "is missing, must be an object", hint });
   }
-
-  // A node keeps its data in a directory, or in memory.
-  if (unchecked["ephemeral"] === true) {
-    reject(["data", "storage", "bootstrapUntil"], {
-      beside: "ephemeral",
-      hint: "An ephemeral node has no files, and may always bootstrap a cluster. Remove the key.",
-    });
-  } else {
-    need("data", { type: "a string", hint: "Set it to the directory for this node's files." });
-  }
-
-  if (valueAt(unchecked, ["transport", "type"]) === "nats") {
-    reject(["secret", "secretFile"], {
-      beside: 'the transport "nats"',
-      hint: "The broker's accounts and TLS protect the traffic. Remove the secret.",
-    });
+  if (unchecked["data"] === undefined && unchecked["ephemeral"] !== true) {
+    const hint = "Set it to the directory for this node's files.";
+    problems.add({ path: "data", message: "is missing, must be a string", hint });
   }
   rejectKeysOfOtherTransport(unchecked["transport"], problems);
   rejectReservedIds(unchecked["members"], problems);
@@ -57,9 +54,32 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
 
 /** True with `peers`, and with NATS unless the configuration names the members. */
 export function hasRandomId(unchecked: Unchecked): boolean {
-  const isNamed = unchecked["id"] !== undefined || unchecked["members"] !== undefined;
   const usesBroker = valueAt(unchecked, ["transport", "type"]) === "nats";
-  return unchecked["peers"] !== undefined || (usesBroker && !isNamed);
+  return unchecked["peers"] !== undefined || (usesBroker && !isNamed(unchecked));
+}
+
+function isNamed(unchecked: Unchecked): boolean {
+  return unchecked["id"] !== undefined || unchecked["members"] !== undefined;
+}
+
+/** The rules only ask whether an adapter is set, so an empty object stands for it. */
+function optionsOfStart({ unchecked, settings, members }: Parsed, problems: Problems): object {
+  const { secret = settings.secretFile, transport, listen, advertise, ...others } = settings;
+  const isPlainTcp = transport.type === "tcp" && !transport.tls && transport.insecure !== true;
+  const addresses = Object.entries(members).map(([id, { peer }]) => [
+    id,
+    { peer: peer && formatHostPort(peer) },
+  ]);
+  return {
+    ...others,
+    ...(secret !== undefined && { secret }),
+    members: settings.members && Object.fromEntries(addresses),
+    listen: problems.has("listen.peer") ? undefined : listen.peer,
+    address: advertise.peer,
+    advertise: unchecked["advertise"],
+    storage: unchecked["storage"],
+    transport: isPlainTcp ? undefined : { usesBroker: transport.type === "nats" },
+  };
 }
 
 function rejectKeysOfOtherTransport(transport: unknown, problems: Problems): void {

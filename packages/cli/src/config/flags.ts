@@ -2,6 +2,7 @@
 // key: raft.heartbeatMs is --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
 
 import { InvalidArgumentError, Option } from "commander";
+import { parseOption } from "quorate/internal";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
 import { type ConfigKey, configKeys } from "./keys.ts";
 import { nearest, Problems } from "./problems.ts";
@@ -16,7 +17,6 @@ const VARIABLE_PREFIX = "QUORATE_";
 /** The parsers of the keys whose type does not determine how to write them in one word. */
 const specialParsers: Readonly<Record<string, Parser>> = {
   members: parseMember,
-  peers: parsePeers,
   access: parseAccess,
 };
 
@@ -128,9 +128,9 @@ function readVariable(key: ConfigKey, env: Environment, problems: Problems): unk
   try {
     return parseVariable(key, env[variable] ?? "");
   } catch (error) {
+    if (!(error instanceof InvalidArgumentError)) throw error;
     // The message omits the value, which may contain a password.
-    const hint = error instanceof InvalidArgumentError ? error.message : "Correct its JSON.";
-    problems.add({ path: variable, message: "is invalid", hint });
+    problems.add({ path: variable, message: "is invalid", hint: error.message });
     return undefined;
   }
 }
@@ -140,47 +140,15 @@ function readVariable(key: ConfigKey, env: Environment, problems: Problems): unk
  * repeated flag are separated by white space.
  */
 function parseVariable(key: ConfigKey, text: string): unknown {
-  const { type } = key.schema;
-  if (type !== "string" && /^\s*[[{]/.test(text)) {
-    return JSON.parse(text);
-  }
-  const parse = parserOf(key);
-  const words = type === "object" ? text.trim().split(/\s+/) : [text];
+  const value = parseOption({ ...key.schema }, text);
+  const parse = specialParsers[key.name];
+  if (parse === undefined || typeof value !== "string") return value;
+  const words = text.trim().split(/\s+/);
   return words.reduce<unknown>((previous, word) => parse(word, previous), undefined);
 }
 
 function parserOf({ name, schema }: ConfigKey): Parser {
-  const special = specialParsers[name];
-  if (special !== undefined) return special;
-  switch (schema.type) {
-    case "boolean":
-      return parseBoolean;
-    case "integer":
-    case "number":
-      return parseNumber;
-    case "array":
-      // Tuples hold numbers, and other arrays hold strings.
-      return Array.isArray(schema.items) ? parseNumbers : (text) => text.split(",");
-    default:
-      return (text) => text;
-  }
-}
-
-function parseBoolean(text: string): boolean {
-  if (text === "true" || text === "false") return text === "true";
-  throw new InvalidArgumentError("It must be true or false.");
-}
-
-function parseNumber(text: string): number {
-  const value = Number(text);
-  if (text.trim() === "" || Number.isNaN(value)) {
-    throw new InvalidArgumentError("It must be a number.");
-  }
-  return value;
-}
-
-function parseNumbers(text: string): readonly number[] {
-  return text.split(",").map(parseNumber);
+  return specialParsers[name] ?? ((text) => parseOption({ ...schema }, text));
 }
 
 /** Adds one member to the members that earlier flags have given. */
@@ -194,11 +162,6 @@ function parseMember(text: string, previous: unknown): Unchecked {
   const [, id = "", peer, http, client] = match;
   const earlierMembers = isObject(previous) ? previous : {};
   return { ...earlierMembers, [id]: { peer, http, client } };
-}
-
-/** A single name stays a string: it is looked up in DNS, which may return several nodes. */
-function parsePeers(text: string): string | readonly string[] {
-  return text.includes(",") ? text.split(",").map((name) => name.trim()) : text;
 }
 
 function parseAccess(text: string): "open" {

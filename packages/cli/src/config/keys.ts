@@ -14,18 +14,20 @@ export type ConfigKey = {
   readonly schema: JsonSchema & Metadata;
 };
 
-// JSON Schema cannot express the function in a `v.check`.
-const rootSchema = toJsonSchema(configSchema, { typeMode: "output", ignoreActions: ["check"] });
+const rootSchema = toJsonSchema(configSchema, { typeMode: "output" });
 
-/** All keys, in the order of the schema. */
-export const configKeys: readonly ConfigKey[] = listKeys(rootSchema, []);
+/** All keys in the order of the schema, but those without a section first. */
+export const configKeys: readonly ConfigKey[] = listKeys(rootSchema, []).toSorted(
+  (a, b) => Number(a.path.length > 1) - Number(b.path.length > 1),
+);
 
 /** Returns the JSON Schema of the configuration file, for editors. */
 export function fileJsonSchema(): JsonSchema {
-  const schema = toJsonSchema(configSchema, {
-    typeMode: "output",
-    ignoreActions: ["check", "metadata"],
-  });
+  const notInJsonSchema = ["argument", "hint", "isSecret"];
+  const text = JSON.stringify(rootSchema, (keyword, value: unknown) =>
+    notInJsonSchema.includes(keyword) ? undefined : value,
+  );
+  const schema: JsonSchema = JSON.parse(text);
   return {
     ...schema,
     title: "Configuration of a Quorate node",

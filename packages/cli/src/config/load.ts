@@ -1,7 +1,7 @@
 // The entry to the configuration. Loading has three steps:
 //
 // 1. flags.ts merges the file, the environment variables and the flags.
-// 2. parse.ts checks each key against the schema in schema.ts, and fills in the defaults.
+// 2. parse.ts checks each key against schema.ts, or against its row in a library.
 // 3. check.ts applies the rules that involve several keys, and parses the addresses.
 
 import { readFileSync } from "node:fs";

@@ -2,8 +2,10 @@
 
 import { networkInterfaces } from "node:os";
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
-import { formatHost } from "@quorate/contracts/internal";
-import { type HttpAddress, isWildcard, parseHttpAddress } from "@quorate/server/internal";
+import { checkOptionValues, formatHost, isWildcard } from "@quorate/contracts/internal";
+import type { Placement } from "@quorate/raft/internal";
+import { type HttpAddress, parseHttpAddress } from "@quorate/server/internal";
+import { startOptions } from "quorate/internal";
 import { defaultPeerHost, defaultPeerListen } from "./peers.ts";
 import { didYouMean, type Problem, type Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
@@ -81,10 +83,18 @@ export function checkOwnMember(
   return Object.hasOwn(members, id) ? members[id] : undefined;
 }
 
+/** Each address in `listen` has the forms of the option `listen` of `start`. */
+export function checkListenForms({ listen }: Settings, problems: Problems): void {
+  for (const purpose of Object.keys(listen)) {
+    const table = { [purpose]: startOptions.listen };
+    problems.collect(() => checkOptionValues(table, listen, { prefix: "listen." }));
+  }
+}
+
 /** Returns the addresses to listen on. By default, they are the addresses of this member. */
 export function checkListen(
   settings: Settings,
-  ownMember: Member | undefined,
+  { ownMember, placement }: { ownMember: Member | undefined; placement: Placement | undefined },
   problems: Problems,
 ): Config["listen"] {
   if (ownMember !== undefined) {
@@ -93,16 +103,11 @@ export function checkListen(
   const addressFor = (purpose: keyof Member): HostPort | undefined => {
     const text = settings.listen[purpose];
     if (text === undefined) {
-      const isDerived = purpose === "peer" && settings.peers !== undefined;
-      return isDerived ? defaultPeerListen(settings, problems) : ownMember?.[purpose];
+      const isDerived = purpose === "peer" && placement?.type === "peers";
+      return isDerived ? defaultPeerListen(settings, placement, problems) : ownMember?.[purpose];
     }
     const host = purpose === "peer" ? defaultPeerHost(settings) : "127.0.0.1";
-    const address = parseHostPort(/^\d+$/.test(text) ? `${formatHost(host)}:${text}` : text, 0);
-    if (address === undefined) {
-      const message = `"${text}" is not an address`;
-      problems.add({ path: `listen.${purpose}`, message, hint: addressHint });
-    }
-    return address;
+    return parseHostPort(/^\d+$/.test(text) ? `${formatHost(host)}:${text}` : text, 0);
   };
   return {
     peer: addressFor("peer"),

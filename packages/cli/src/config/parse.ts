@@ -1,8 +1,12 @@
 // Parses a configuration with its schema, and turns each issue of valibot into a problem that names
 // the key, the value and the remedy.
 
+import { clientLimitOptions, httpLimitOptions } from "@quorate/server/internal";
+import { startOptions } from "quorate/internal";
 import * as v from "valibot";
+import { valueAt } from "./json.ts";
 import { configKeys, knownKeysAt } from "./keys.ts";
+import { checkValues } from "./library-options.ts";
 import { didYouMean, type Problem, type Problems, seeExample } from "./problems.ts";
 import { configSchema, type Settings } from "./schema.ts";
 
@@ -21,8 +25,9 @@ const typeNames: Readonly<Record<string, string>> = {
 /**
  * Reports unknown keys, missing keys, wrong types and values out of bounds.
  *
- * Returns undefined if a key or a type is wrong. If only values are wrong, it returns the settings
- * with those values, so that the caller can report further problems in the same run.
+ * Returns undefined if a key, or the type of one of the command line's own keys, is wrong.
+ * Otherwise it returns the settings even with wrong values, so that the caller can report further
+ * problems in the same run.
  */
 export function parseSettings(unchecked: unknown, problems: Problems): Settings | undefined {
   const { output, issues = [] } = v.safeParse(configSchema, unchecked, {
@@ -30,6 +35,13 @@ export function parseSettings(unchecked: unknown, problems: Problems): Settings 
     // The default message of valibot quotes the value, which may be a secret.
     message: ({ type, expected }) => `must be ${typeNames[type] ?? expected}`,
   });
+  checkValues(startOptions, { values: unchecked, prefix: "" }, problems);
+  for (const [port, limits] of Object.entries({
+    client: clientLimitOptions,
+    http: httpLimitOptions,
+  })) {
+    checkValues(limits, { values: valueAt(unchecked, [port]), prefix: `${port}.` }, problems);
+  }
   for (const problem of issues.flatMap((issue) => problemsOf(issue, []))) {
     problems.add(problem);
   }

@@ -1,31 +1,29 @@
-// Checks `peers` and `advertise`. They replace `id` and `members` for nodes without stable
-// names, which get random ids and find each other through DNS, a list of addresses or a broker.
+// Checks `advertise`, and derives the addresses of a node without a stable name. Such nodes get
+// random ids, and find each other through DNS, a list of addresses or a broker.
 
 import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts/adapter-kit";
-import { DEFAULT_VOTERS } from "@quorate/raft/internal";
-import { isWildcard, normalAddress } from "@quorate/server/internal";
+import { isWildcard } from "@quorate/contracts/internal";
+import { listenAddress, type Placement } from "@quorate/raft/internal";
+import { normalAddress } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Config, Member } from "./types.ts";
 
 /** A valid host name that replaces `{host}` while an address is parsed. */
 const HOST_PLACEHOLDER = "own-host.invalid";
-const MAX_PEERS = 64;
-const srvNamePattern = /^_[\w-]+\.[\w.-]+$/;
 
 /**
  * Returns the peers and the addresses that this node advertises, or undefined for named members.
  */
 export function checkPeers(
   settings: Settings,
-  listen: Config["listen"],
+  { listen, placement }: { listen: Config["listen"]; placement: Placement | undefined },
   problems: Problems,
 ): Config["peers"] {
-  const { voters = DEFAULT_VOTERS, advertise, id, transport } = settings;
-  const usesBroker = transport.type === "nats" && id === undefined;
-  const names = usesBroker ? undefined : settings.peers;
-  if (names === undefined && !usesBroker) return undefined;
-  if (names !== undefined) checkNames([names].flat(), problems);
+  if (placement?.type !== "peers" && placement?.type !== "broker") return undefined;
+  const { advertise } = settings;
+  const { voters } = placement;
+  const names = placement.type === "peers" ? placement.peers : undefined;
   if (Array.isArray(names) && names.length < voters) {
     problems.warn(`peers lists fewer than ${voters} nodes, so they bootstrap no cluster`);
   }
@@ -39,8 +37,9 @@ export function checkPeers(
   if (settings.listen.http === undefined) {
     const hint = 'With peers, set the address for HTTP, such as "0.0.0.0:8101".';
     problems.add({ path: "listen.http", message: "is missing", hint });
-    return { names, address: undefined, advertise: {} };
   }
+  // The advertised addresses derive from `listen`, so they would only repeat its mistakes.
+  if (problems.has("listen")) return undefined;
 
   const hasTls = settings.http.tls !== undefined;
   const httpTemplate =
@@ -62,20 +61,15 @@ export function checkPeers(
  * Returns the default of `listen.peer`: the port of `peers`, on all interfaces. Without a secret or
  * `transport.insecure`, the node listens only on the loopback address.
  */
-export function defaultPeerListen(settings: Settings, problems: Problems): HostPort | undefined {
-  const { advertise, peers = [], transport } = settings;
-  if (transport.type === "nats") return undefined;
-  const names = [advertise.peer ?? peers].flat();
-  const [port, ...otherPorts] = names.map((name) => parseHostPort(name)?.port);
-  if (port === undefined || otherPorts.some((other) => other !== port)) {
-    problems.add({
-      path: "listen.peer",
-      message: "is missing, and peers has no single port",
-      hint: 'Set the address of this node, such as "0.0.0.0:7101".',
-    });
-    return undefined;
-  }
-  return { host: defaultPeerHost(settings), port };
+export function defaultPeerListen(
+  settings: Settings,
+  placement: Placement,
+  problems: Problems,
+): HostPort | undefined {
+  const address = settings.advertise.peer;
+  const onAllInterfaces = problems.collect(() => listenAddress(placement, { address }));
+  const port = parseHostPort(onAllInterfaces ?? "")?.port;
+  return port === undefined ? undefined : { host: defaultPeerHost(settings), port };
 }
 
 /** Returns the host for a port of `listen.peer`. Unprotected TCP stays on loopback. */
@@ -83,23 +77,6 @@ export function defaultPeerHost({ secret, secretFile, transport }: Settings): st
   const mayLeaveMachine =
     (secret ?? secretFile ?? transport.tls) !== undefined || transport.insecure === true;
   return mayLeaveMachine ? "::" : "127.0.0.1";
-}
-
-function checkNames(names: readonly string[], problems: Problems): void {
-  const hint =
-    'Write a DNS name with a port, "quorate.internal:7101", the name of an SRV record, ' +
-    "or a list with HOST:PORT of each node.";
-  if (names.length === 0 || names.length > MAX_PEERS) {
-    const message = `must list 1 to ${MAX_PEERS} addresses, found ${names.length}`;
-    problems.add({ path: "peers", message, hint });
-  }
-  for (const name of names) {
-    const address = parseHostPort(name);
-    const isValid = address === undefined ? srvNamePattern.test(name) : !isWildcard(address.host);
-    if (!isValid) {
-      problems.add({ path: "peers", message: `"${name}" is not the address of a node`, hint });
-    }
-  }
 }
 
 function checkHttpsTemplate(template: string, problems: Problems): void {

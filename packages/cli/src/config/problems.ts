@@ -1,7 +1,7 @@
 // Collects the problems of a configuration, so that one start reports all of them. It also suggests
 // the correct spelling of a misspelled word.
 
-import { QuorateError } from "@quorate/contracts";
+import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { closestMatch } from "leven";
 
 /** A mistake that prevents the start. */
@@ -10,6 +10,8 @@ export type Problem = {
   readonly path: string;
   /** Continues the path, as in "is missing". */
   readonly message: string;
+  /** True for the message of a library, which names its option itself. */
+  readonly isComplete?: boolean;
   readonly hint: string;
   /** Default: `QUORATE_CONFIG_INVALID`. */
   readonly code?: string;
@@ -34,13 +36,35 @@ export class Problems {
     this.#problems.push({ code, ...problem });
   }
 
+  /**
+   * Returns the result of a library's check, or undefined after adding its error as a problem.
+   * `furtherHints` has the remedies that only the command line offers, by the name of the option.
+   */
+  collect<Result>(
+    check: () => Result,
+    furtherHints: Readonly<Record<string, string>> = {},
+  ): Result | undefined {
+    try {
+      return check();
+    } catch (error) {
+      if (!isQuorateError(error)) throw error;
+      const { code, message, details } = error;
+      const path = String(details["option"]);
+      const hint = path in furtherHints ? `${error.hint}. ${furtherHints[path]}` : error.hint;
+      const reason = typeof details["reason"] === "string" ? { reason: details["reason"] } : {};
+      this.add({ code, ...reason, path, message, hint, isComplete: true });
+      return undefined;
+    }
+  }
+
   warn(warning: string): void {
     this.warnings.push(warning);
   }
 
-  /** Returns true if this key, or an item of its list, has a problem. */
+  /** Returns true if this key, or a key or an item within it, has a problem. */
   has(key: string): boolean {
-    return this.#problems.some(({ path }) => path === key || path.startsWith(`${key}[`));
+    const isWithin = (path: string) => path.startsWith(`${key}[`) || path.startsWith(`${key}.`);
+    return this.#problems.some(({ path }) => path === key || isWithin(path));
   }
 
   throwIfAny(): void {
@@ -81,8 +105,8 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   return candidates.find((candidate) => candidate.toLowerCase() === match);
 }
 
-function describeProblem({ path, message }: Problem): string {
-  return path === "" ? message : `${path}: ${message}`;
+function describeProblem({ path, message, isComplete }: Problem): string {
+  return path === "" || isComplete === true ? message : `${path}: ${message}`;
 }
 
 function listProblems(problems: readonly Problem[]): string {

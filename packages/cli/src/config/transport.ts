@@ -1,6 +1,6 @@
-// Checks `transport`. Plain TCP may leave this machine only if the operator has set `insecure`.
+// Checks `transport`. A rule of `start` keeps plain TCP on this machine, unless `insecure` is set.
 
-import { formatHostPort, isLoopback, parseHostPort } from "@quorate/contracts/adapter-kit";
+import { isLoopback } from "@quorate/contracts/adapter-kit";
 import { type Problems, seeExample } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import { checkSecret } from "./secret.ts";
@@ -9,10 +9,6 @@ import type { Config } from "./types.ts";
 const brokerPattern =
   /^(?<scheme>nats|tls):\/\/(?:[^\s@/]+@)?(?<host>\[[0-9a-fA-F:.]+\]|[^\s:/@[\]]+)(?::\d{1,5})?$/;
 const risk = "any device in that network can read and change the data";
-const protectionHint =
-  'Set "secret" (openssl rand -base64 32), ' +
-  'or "tls" in "transport" (quorate tls init makes certificates), ' +
-  'or "insecure": true if any device in that network may read and change your data.';
 
 export function checkTransport(
   settings: Settings,
@@ -62,36 +58,8 @@ function checkTcp(
     });
   }
 
-  if (insecure) {
-    problems.warn(`plain TCP between the nodes: ${risk}`);
-  } else if (tls === undefined && secrets === undefined) {
-    requireLoopback(settings, members, problems);
-  }
+  if (insecure) problems.warn(`plain TCP between the nodes: ${risk}`);
   return { type: "tcp", insecure, tls, secrets };
-}
-
-/** Reports the addresses through which unprotected TCP would leave or enter this machine. */
-function requireLoopback(settings: Settings, members: Config["members"], problems: Problems): void {
-  const peerNames = [settings.peers ?? []].flat();
-  const remoteName = peerNames.find((name) => !isLoopback(name));
-  if (remoteName !== undefined) {
-    problems.add({
-      path: "secret",
-      message: `is missing, and plain TCP would send all data to ${remoteName}`,
-      hint: 'Set "secret" or QUORATE_SECRET. Create one with openssl rand -base64 32.',
-    });
-  }
-  for (const [id, { peer }] of Object.entries(members)) {
-    if (peer === undefined || isLoopback(peer.host)) continue;
-    const message = `plain TCP would send unencrypted data to ${id} at ${formatHostPort(peer)}`;
-    problems.add({ path: "transport", message, hint: protectionHint });
-    break;
-  }
-  const listenAddress = parseHostPort(settings.listen.peer ?? "", 0);
-  if (listenAddress !== undefined && !isLoopback(listenAddress.host)) {
-    const message = `plain TCP would accept unauthenticated connections at ${settings.listen.peer}`;
-    problems.add({ path: "listen.peer", message, hint: protectionHint });
-  }
 }
 
 function checkNats(transport: Settings["transport"], problems: Problems): Config["transport"] {

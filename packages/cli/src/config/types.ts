@@ -3,6 +3,7 @@
 
 import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { Advertised } from "@quorate/raft";
+import type { ClientLimits, HttpLimits } from "@quorate/server";
 import type { Access, HttpAddress } from "@quorate/server/internal";
 import type { Settings } from "./schema.ts";
 
@@ -28,6 +29,7 @@ export type Member = {
 };
 
 type Derived = {
+  readonly cluster: string;
   /** Empty if `peers` is set. */
   readonly members: Readonly<Record<string, Member>>;
   /** Set instead of `id` and `members`. */
@@ -37,15 +39,14 @@ type Derived = {
   readonly access?: Access | undefined;
   readonly client: {
     readonly tls: Settings["client"]["tls"];
-    readonly limits: Omit<Settings["client"], "tls">;
+    readonly limits: Partial<ClientLimits>;
   };
   readonly http: {
     /** In lower case. */
     readonly hosts: readonly string[];
     readonly tls: Settings["http"]["tls"];
-    readonly limits: Omit<Settings["http"], "hosts" | "tls">;
+    readonly limits: Partial<HttpLimits>;
   };
-  readonly raft: Settings["raft"] & { readonly adaptive: boolean };
 };
 
 /** How a node with a random id finds the other nodes, and how they reach it. */

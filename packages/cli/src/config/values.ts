@@ -13,7 +13,7 @@ export type Metadata = {
   readonly isSecret?: boolean;
 };
 
-/** The names of clusters, nodes and clients. */
+/** The names of nodes and clients, and of clusters with certificates. */
 export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 export const nameHint =
   "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
@@ -39,12 +39,6 @@ export function text(argument: string) {
 export const address = text("address");
 export const file = text("file");
 
-export const name = v.pipe(
-  v.string(),
-  v.regex(namePattern, ({ received }) => `${received} is not a valid name`),
-  v.metadata({ argument: "name", hint: nameHint }),
-);
-
 export const hostNames = v.pipe(
   v.array(
     v.pipe(
@@ -58,16 +52,9 @@ export const hostNames = v.pipe(
   }),
 );
 
-export const stringOrStrings = v.union(
-  [v.string(), v.array(v.string())],
-  "must be a string or an array of strings",
-);
-
-/** A boolean whose flag takes an argument, so that the flag can also turn it off. */
-export const trueOrFalse = v.pipe(v.boolean(), v.metadata({ argument: "true|false" }));
-
-/** A whole number from `min` to `max`, both inclusive. */
-export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER) {
+/** A whole number of at least `min`. */
+export function wholeNumber(min: number) {
+  const max = Number.MAX_SAFE_INTEGER;
   const expected = mustBe(`a whole number from ${min}`);
   return v.pipe(
     v.number(),
@@ -77,26 +64,6 @@ export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER) {
     v.metadata({ argument: "number" }),
   );
 }
-
-export const milliseconds = v.pipe(wholeNumber(1, 3_600_000), v.metadata({ argument: "ms" }));
-
-export const millisecondsRange = v.pipe(
-  v.strictTuple([milliseconds, milliseconds], "must be two numbers, [minimum, maximum]"),
-  v.check(
-    ([min, max]) => min < max,
-    ({ input }) => `must be [minimum, maximum] with minimum < maximum, found [${input.join(", ")}]`,
-  ),
-  v.metadata({ argument: "min,max", hint: "Use whole milliseconds, for example [150, 300]." }),
-);
-
-const mustBeShare = mustBe("a share of elapsed time from 0 to below 1");
-
-export const shareOfTime = v.pipe(
-  v.number(),
-  v.minValue(0, mustBeShare),
-  v.ltValue(1, mustBeShare),
-  v.metadata({ argument: "share" }),
-);
 
 function mustBe(expected: string) {
   return ({ received }: v.BaseIssue<unknown>) => `must be ${expected}, found ${received}`;

@@ -15,14 +15,12 @@ import {
   readClusterData,
   writeNewCluster,
 } from "@quorate/raft";
+import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { renameDurably } from "../files/output-file.ts";
 import { copyDatabase } from "./database.ts";
 import { copySqliteFile, isSqliteFile, verifySqliteFile } from "./sqlite-file.ts";
-
-/** The default of the option `cluster` of `openDatabase`. */
-const DEFAULT_CLUSTER = "quorate";
 
 /** A SQLite file brings no log and no snapshot. */
 const noData: ClusterData = {

@@ -78,7 +78,8 @@ const hints: Readonly<Record<string, string>> = {
     "then stops. Move its data directory aside, and start it again.",
   QUORATE_STATE_CORRUPT:
     "Check the memory of the machine. Then start the node again: it reads its state from disk.",
-  QUORATE_STATE_FULL: "Delete data from the state, or raise limits.maxStateBytes on every node.",
+  QUORATE_STATE_FULL:
+    "Delete data from the state, or raise stateLimits.maxStateBytes on every node.",
   QUORATE_UNAUTHENTICATED:
     "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
   "QUORATE_TLS_FAILED/required": "Give every member an https:// address.",

@@ -115,6 +115,6 @@ function withRemedy(
   }
   const hint =
     `Read back, or retry it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
-    "when limits.keyWindowMs has passed since the first attempt, by default after one minute.";
+    "when stateLimits.keyWindowMs has passed since the first attempt, by default after one minute.";
   return copyError(cause, { outcome: "unknown", cause, hint, details: { idempotencyKey } });
 }

@@ -10,20 +10,16 @@ import { nameForHost } from "@quorate/raft/internal";
 import { urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
+import { startOptions } from "quorate/internal";
 import { AccessFiles } from "./access-files.ts";
 import { checkNoDatabaseIn, composeTransport, storesIn } from "./compose.ts";
-import { stateLimitEntries } from "../config/schema.ts";
+import { offeredRows } from "../config/library-options.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
 import { startOrRebuild } from "./rebuild.ts";
-import {
-  type RunningService,
-  type ServiceDefinition,
-  type ServiceOptions,
-  startService,
-} from "./start-service.ts";
+import { type RunningService, type ServiceDefinition, startService } from "./start-service.ts";
 
 export type ServerDefinition<S extends State> = ServiceDefinition<S> & {
   /** Returns the transport that the node uses in place of the configured transport. */
@@ -73,20 +69,15 @@ export async function startServer<S extends State>(
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit);
   const start = async (): Promise<RunningService<S>> => {
-    const { listen, http, client } = config;
     const transport = await composeTransport(config);
-    const onDisconnected = (details: object): void => logger.warn(details, "clientDisconnected");
     return startService(definition, {
-      ...nodeOptionsOf(config),
+      ...sharedOptionsOf(config),
       ...placeOptionsOf(config),
       name: nameForHost(hostname()),
       version: definition.version,
       ...(await storeOptionsOf(config, logger, monitor)),
       transport: wrapTransport(transport),
-      http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
-      ...(listen.client && {
-        client: { ...listen.client, limits: client.limits, ...access.ports.client, onDisconnected },
-      }),
+      ...portOptionsOf(config, access, logger),
       access: config.access,
       onAudit: (record) => audit.info(record, "audit"),
       monitor,
@@ -123,12 +114,12 @@ export async function startServer<S extends State>(
 
 /** Also converts the data directory, if the configuration asks for that. */
 async function storeOptionsOf(
-  { data, storage, snapshots, bootstrapUntil }: Config,
+  { data, storage, snapshots }: Config,
   logger: Logger,
   monitor: NodeMonitor,
 ) {
   // Only the configuration of an ephemeral node has no directory.
-  if (data === undefined) return { ephemeral: true, snapshots } as const;
+  if (data === undefined) return {};
   await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
     onWaiting: (warning) => monitor.onEvent({ type: "condition", ...warning }),
   });
@@ -136,7 +127,7 @@ async function storeOptionsOf(
   checkNoDatabaseIn(data);
   const stores = storesIn(storage.type, data, ({ type, ...details }) => logger.warn(details, type));
   const store = stores.snapshots;
-  return { storage: stores.storage, snapshots: { ...snapshots, store }, bootstrapUntil };
+  return { storage: stores.storage, snapshots: { ...snapshots, store } };
 }
 
 function placeOptionsOf({ id, members, peers, listen }: Config) {
@@ -150,15 +141,25 @@ function placeOptionsOf({ id, members, peers, listen }: Config) {
   return { peers: names, address, advertise, listen: listen.peer && formatHostPort(listen.peer) };
 }
 
-function nodeOptionsOf({ cluster, voters, raft, limits }: Config) {
-  const entries = Object.entries(limits);
+/** Returns the keys that are options of `start`. `data` and `peers` are translated first. */
+function sharedOptionsOf({ data: _data, peers: _peers, ...config }: Config): object {
+  const offered = offeredRows(startOptions);
+  return Object.fromEntries(Object.entries(config).filter(([name]) => name in offered));
+}
+
+function portOptionsOf({ listen, http, client }: Config, { ports }: AccessFiles, logger: Logger) {
+  const onDisconnected = (details: object): void => logger.warn(details, "clientDisconnected");
+  const { hosts, limits } = http;
   return {
-    cluster,
-    voters,
-    raft,
-    limits: Object.fromEntries(entries.filter(([key]) => !(key in stateLimitEntries))),
-    stateLimits: Object.fromEntries(entries.filter(([key]) => key in stateLimitEntries)),
-  } satisfies Partial<ServiceOptions<State>>;
+    http: { ...listen.http, option: "listen.http", hosts, limits, ...ports.http },
+    client: listen.client && {
+      ...listen.client,
+      option: "listen.client",
+      limits: client.limits,
+      ...ports.client,
+      onDisconnected,
+    },
+  };
 }
 
 /** Returns the fields of the line `ready`. The logger omits fields that are undefined. */

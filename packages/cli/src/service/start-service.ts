@@ -6,7 +6,7 @@ import type { StateNode } from "@quorate/node";
 import { type RunningService as ServedNode, serve, type ServeOptions } from "@quorate/server";
 import type { CommandFailure, State } from "@quorate/state";
 import type { StartOptions } from "quorate";
-import { checkOptions, launch, startOptionNames } from "quorate/internal";
+import { checkOptions, launch, startOptions } from "quorate/internal";
 
 /** The parts of a service that are the same on all of its nodes. */
 export type ServiceDefinition<S extends State> = {
@@ -50,7 +50,7 @@ export async function startService<S extends State>(
     onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
   const ofNode = { onCommandFailed, version, ...optionsOfNode(options), limits, state };
   // The configuration has already applied the variables, which `start` would read again.
-  checkOptions(ofNode);
+  await checkOptions(ofNode);
   const node = await launch(ofNode);
   try {
     const served = await serve(node, {
@@ -92,8 +92,7 @@ async function loadRoutes(
 
 /** Drops the options that are only for `serve`, because `start` rejects unknown options. */
 function optionsOfNode<Options extends object>(options: Options): Options {
-  const { names } = startOptionNames();
-  const known = Object.entries(options).filter(([name]) => names.includes(name));
+  const known = Object.entries(options).filter(([name]) => name in startOptions);
   // The caller uses only the options of `start`, and all of them are kept.
   return Object.fromEntries(known) as Options;
 }

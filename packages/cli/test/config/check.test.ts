@@ -39,27 +39,14 @@ function check(config: unknown) {
   return checkConfig(config, "n1.json", machine);
 }
 
-test("a minimal configuration gets every default", () => {
+test("a minimal configuration gets the defaults of its own keys, and leaves the others to the node", () => {
   const { config, warnings } = check(valid());
   expect(config).toMatchObject({
     listen: { peer: { host: "127.0.0.1", port: 7101 }, http: { host: "127.0.0.1", port: 8101 } },
     transport: { type: "tcp" },
     storage: { type: "file", convert: false, onCorruption: "halt" },
-    raft: {
-      electionTimeoutMs: [150, 300],
-      heartbeatMs: 50,
-      preVote: true,
-      leaderLease: true,
-      checkQuorum: true,
-    },
   });
-  expect(config.raft).toMatchObject({ leaseReads: false, maxClockDrift: 0.1 });
-  expect(config.raft).toMatchObject({
-    diskStallMs: 1000,
-    readmission: "automatic",
-    adaptive: true,
-  });
-  expect(config).toMatchObject({ snapshots: {}, limits: {} });
+  expect(config.raft).toBeUndefined();
   expect(warnings).toEqual([]);
 });
 
@@ -118,7 +105,7 @@ test("the complete form is accepted", () => {
   expect(check(config).config).toMatchObject({
     listen: { peer: { host: "0.0.0.0", port: 7101 }, http: { host: "::1", port: 0 } },
     storage: { type: "sqlite", convert: false, onCorruption: "rebuild" },
-    raft: { electionTimeoutMs: [300, 600], preVote: false, adaptive: false },
+    raft: { electionTimeoutMs: [300, 600], preVote: false },
   });
 });
 
@@ -150,9 +137,6 @@ const bad: readonly {
     text: 'n1.json: storage.onCorruption: "ignore" is unknown',
   },
   { path: ["data"], value: undefined, text: "n1.json: data: is missing, must be a string" },
-  { path: ["members"], value: undefined, text: "n1.json: members: is missing, must be an object" },
-  { path: ["cluster"], value: 7, text: "n1.json: cluster: must be a string, found 7" },
-  { path: ["data"], value: null, text: "n1.json: data: must be a string, found null" },
   { path: ["members"], value: [], text: "n1.json: members: must be an object, found []" },
   {
     path: ["members", "n2"],
@@ -165,29 +149,10 @@ const bad: readonly {
     text: "n1.json: members.n2.http: is missing, must be a string",
   },
   {
-    path: ["raft", "preVote"],
-    value: "yes",
-    text: 'n1.json: raft.preVote: must be true or false, found "yes"',
-  },
-  {
-    path: ["raft", "heartbeatMs"],
-    value: "50",
-    text: 'n1.json: raft.heartbeatMs: must be a number, found "50"',
-  },
-  {
-    path: ["raft", "electionTimeoutMs"],
-    value: 150,
-    text: "n1.json: raft.electionTimeoutMs: must be two numbers, [minimum, maximum], found 150",
-  },
-  {
     path: ["memebers"],
     value: {},
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
-    hint:
-      "Keys of a configuration: " +
-      "cluster, id, data, members, peers, voters, secret, secretFile, ephemeral, bootstrapUntil, " +
-      "listen, advertise, transport, access, client, http, storage, raft, snapshots, limits, " +
-      "log.",
+    hint: expect.stringMatching(/^Keys of a configuration: id, members, cluster, .*, log\.$/),
   },
   { path: ["zzzzzz"], value: 1, text: 'n1.json: unknown key "zzzzzz"' },
   {
@@ -199,11 +164,6 @@ const bad: readonly {
     path: ["members", "n2", "htp"],
     value: "127.0.0.1:1",
     text: 'n1.json: members.n2: unknown key "htp"; did you mean "http"?',
-  },
-  {
-    path: ["cluster"],
-    value: "my cluster",
-    text: 'n1.json: cluster: "my cluster" is not a valid name',
   },
   { path: ["raft"], value: [], text: "n1.json: raft: must be an object, found []" },
   {
@@ -226,7 +186,6 @@ const bad: readonly {
     value: { certificates: [{ name: "a", role: "read", limit: {} }] },
     text: 'n1.json: access.certificates[0]: unknown key "limit"; did you mean "limits"?',
   },
-  { path: ["data"], value: "", text: "n1.json: data: is empty" },
   {
     path: ["id"],
     value: "n4",
@@ -267,10 +226,12 @@ const bad: readonly {
       "    Advertise an address of the node itself; " +
       'to listen on all interfaces, set "listen" instead. ' +
       "This machine's addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\n" +
-      "  transport: plain TCP would send unencrypted data to n1 at 0.0.0.0:7101\n" +
-      '    Set "secret" (openssl rand -base64 32), ' +
-      'or "tls" in "transport" (quorate tls init makes certificates), or "insecure": ' +
-      "true if any device in that network may read and change your data.",
+      "  0.0.0.0:7101 is not a loopback address, and the option secret is missing: " +
+      "every program in that network could read and change the data\n" +
+      "    create one with `openssl rand -base64 32`, " +
+      "and give it to all nodes as QUORATE_SECRET. " +
+      "Named members may instead set transport.tls (quorate tls init makes certificates), " +
+      "or transport.insecure if any device in that network may read and change your data.",
     code: "QUORATE_CONFIG_INVALID",
     reason: "advertise",
   },
@@ -295,25 +256,6 @@ const bad: readonly {
     path: ["client"],
     value: { tls: { cert: "c.pem", key: "k.pem", passphrase: "x" } },
     text: 'n1.json: client.tls: unknown key "passphrase"',
-  },
-  {
-    path: ["listen"],
-    value: { client: ":8201" },
-    text: 'n1.json: listen.client: ":8201" is not an address',
-  },
-  {
-    path: ["listen"],
-    value: { http: ":8101" },
-    text: 'n1.json: listen.http: ":8101" is not an address',
-  },
-  {
-    path: ["members", "n3", "peer"],
-    value: "10.0.0.3:7101",
-    text: "n1.json: transport: plain TCP would send unencrypted data to n3 at 10.0.0.3:7101",
-    hint:
-      'Set "secret" (openssl rand -base64 32), ' +
-      'or "tls" in "transport" (quorate tls init makes certificates), or "insecure": ' +
-      "true if any device in that network may read and change your data.",
   },
   {
     path: ["transport"],
@@ -367,13 +309,6 @@ const bad: readonly {
     text: "n1.json: transport.tls.key: is missing, must be a string",
   },
   {
-    path: ["listen"],
-    value: { peer: "0.0.0.0:7101" },
-    text:
-      "n1.json: listen.peer: " +
-      "plain TCP would accept unauthenticated connections at 0.0.0.0:7101",
-  },
-  {
     path: ["transport"],
     value: { type: "tcp", subjectPrefix: "raft" },
     text: 'n1.json: transport.subjectPrefix: belongs to the transport "nats"',
@@ -383,53 +318,6 @@ const bad: readonly {
     value: { type: "disk" },
     text: 'n1.json: storage.type: "disk" is unknown',
     hint: 'Available: "file", "sqlite".',
-  },
-  {
-    path: ["raft"],
-    value: { heartbeatMs: 100 },
-    text:
-      "n1.json: raft: electionTimeoutMs begins at 150 ms, less than 3 heartbeats of 100 ms: " +
-      "one lost heartbeat could cause an election",
-    hint: "Use heartbeatMs 50 or less, or electionTimeoutMs [300, 600] or more.",
-    code: "QUORATE_OPTIONS_INVALID",
-    reason: "timeouts",
-  },
-  {
-    path: ["raft"],
-    value: { electionTimeoutMs: [300, 300] },
-    text:
-      "n1.json: raft.electionTimeoutMs: " +
-      "must be [minimum, maximum] with minimum < maximum, found [300, 300]",
-  },
-  {
-    path: ["raft"],
-    value: { heartbeatMs: 0 },
-    text: "n1.json: raft.heartbeatMs: must be a whole number from 1, found 0",
-  },
-  {
-    path: ["raft"],
-    value: { leaseReads: true, leaderLease: false },
-    text:
-      "n1.json: raft.leaseReads: needs raft.leaderLease, which is false: " +
-      "the others could elect a new leader while this one still serves reads",
-    hint: "Set raft.leaderLease to true on every node, or raft.leaseReads to false.",
-  },
-  {
-    path: ["raft", "leaseReads"],
-    value: 1,
-    text: "n1.json: raft.leaseReads: must be true or false, found 1",
-  },
-  ...[1, -0.1, 7].map((value) => ({
-    path: ["raft", "maxClockDrift"],
-    value,
-    text:
-      "n1.json: raft.maxClockDrift: " +
-      `must be a share of elapsed time from 0 to below 1, found ${value}`,
-  })),
-  {
-    path: ["raft", "maxClockDrift"],
-    value: "10%",
-    text: 'n1.json: raft.maxClockDrift: must be a number, found "10%"',
   },
   {
     path: ["raft", "leaseRead"],
@@ -451,11 +339,43 @@ test.each(bad)("$path = $value: $text", ({ path, value, text, hint = anyHint, co
   );
 });
 
+test.each<[readonly string[], unknown, string]>([
+  [["members"], undefined, "members is missing"],
+  [["cluster"], 7, "cluster must be a string that is not empty, not 7."],
+  [["data"], null, "data must be a string that is not empty, not null."],
+  [["data"], "", 'data must be a string that is not empty, not "".'],
+  [["raft", "preVote"], "yes", 'raft.preVote is "yes", which is invalid'],
+  [["raft", "heartbeatMs"], "50", 'raft.heartbeatMs is "50", which is invalid'],
+  [["raft", "electionTimeoutMs"], 150, "raft.electionTimeoutMs is 150, which is invalid"],
+  [["cluster"], "my\uFFFD", "cluster must be text of 1 to 256 characters"],
+  [["listen", "client"], ":8201", "listen.client must be a port or host:port"],
+  [["listen", "http"], ":8101", "listen.http must be a port or host:port"],
+  [["members", "n3", "peer"], "10.0.0.3:7101", "10.0.0.3:7101 is not a loopback address"],
+  [["listen", "peer"], "0.0.0.0:7101", "0.0.0.0:7101 is not a loopback address"],
+  [["raft", "heartbeatMs"], 100, "minimum election timeout 150 ms is less than 3 heartbeats"],
+  [["raft", "electionTimeoutMs"], [300, 300], "raft.electionTimeoutMs is [300, 300], which is"],
+  [["raft", "heartbeatMs"], 0, "raft.heartbeatMs is 0, which is invalid"],
+  [
+    ["raft"],
+    { leaseReads: true, leaderLease: false },
+    "lease reads are on, but the leader lease is",
+  ],
+  [["raft", "leaseReads"], 1, "raft.leaseReads is 1, which is invalid"],
+  [["raft", "maxClockDrift"], "10%", 'raft.maxClockDrift is "10%", which is invalid'],
+  [["raft", "maxClockDrift"], 1, "raft.maxClockDrift is 1, which is invalid"],
+  [["raft", "maxClockDrift"], -0.1, "raft.maxClockDrift is -0.1, which is invalid"],
+])("%j = %j breaks a rule of the library: %s", (path, value, text) => {
+  const message: unknown = expect.stringContaining(`n1.json: ${text}`);
+  expect(() => check(withValue(path, value))).toThrow(
+    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),
+  );
+});
+
 test.each([0, 0.5, 0.999])(
   "a clock drift of %d is accepted, with lease reads on",
   (maxClockDrift) => {
     const { config } = check(withValue(["raft"], { leaseReads: true, maxClockDrift }));
-    expect(config.raft).toMatchObject({ leaseReads: true, leaderLease: true, maxClockDrift });
+    expect(config.raft).toMatchObject({ leaseReads: true, maxClockDrift });
   },
 );
 
@@ -468,8 +388,8 @@ test("all mistakes are reported at once, each with its hint", () => {
   expect(() => check(config)).toThrow(
     [
       "n1.json: 3 mistakes",
-      "data: is empty",
-      "  Set it to the directory for this node's files.",
+      'data must be a string that is not empty, not "".',
+      "  give it a value; if an environment variable sets it, fill or unset that",
       'storage.type: "tape" is unknown',
       '  Available: "file", "sqlite".',
       'id: "n9" is not a member; did you mean "n1"?',
@@ -482,8 +402,8 @@ test("all unknown keys of an object are reported, together with values out of bo
   expect(() => check(config)).toThrow(
     [
       "n1.json: 3 mistakes",
-      "raft.heartbeatMs: must be a whole number from 1, found 0",
-      "  Remove it to use the default, 50.",
+      "raft.heartbeatMs is 0, which is invalid",
+      "  use a positive number of milliseconds, for example 50",
       'raft: unknown key "prevote"; did you mean "preVote"?',
       'raft: unknown key "adaptiv"; did you mean "adaptive"?',
     ].join("\n  "),
@@ -552,7 +472,7 @@ test.each(["tomorrow", "2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z"])(
   "bootstrapUntil %j is rejected with an example",
   (bootstrapUntil) => {
     expect(() => checkConfig({ ...valid(), bootstrapUntil }, "n1.json")).toThrow(
-      `n1.json: bootstrapUntil: "${bootstrapUntil}" is not a valid time`,
+      'n1.json: bootstrapUntil must be a date and time with a zone, such as "2027-01-15T12:00Z"',
     );
   },
 );

@@ -16,8 +16,9 @@ This page lists every key of a node's configuration. A dot separates a section f
 Each key is also a flag and a variable: \`--raft-heartbeat-ms\` and \`QUORATE_RAFT_HEARTBEAT_MS\`.
 [Configure nodes](configuration.md) explains how to combine them.
 
-The keys of \`snapshots\` and \`limits\` have the defaults of [\`@quorate/node\`](../../packages/node#options),
-or those in [Set the limits of a node](limits.md#state-and-log).
+The keys of \`snapshots\`, \`limits\` and \`stateLimits\` have the defaults of
+[\`@quorate/node\`](../../packages/node#options), or those in
+[Set the limits of a node](limits.md#state-and-log).
 `;
 
 function tableOf([section, keys = []]: [string, ConfigKey[] | undefined]): string {
@@ -49,6 +50,6 @@ const rows = Array.from(limits.matchAll(/^\| `(\w+\.\w+)` \| (.*?) \|/gm), ([, n
 test.each(rows)("$name in the guide to limits is a key, and has its default", ({ name, shown }) => {
   const key = configKeys.find((each) => each.name === name);
   expect(key).toBeDefined();
-  // The defaults of the section `limits` are not in the schema.
+  // The defaults of `limits` and `stateLimits` are not in the schema.
   expect(shown).toBe(JSON.stringify(key?.schema.default) ?? shown);
 });

@@ -3,7 +3,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { defaultClientLimits, defaultHttpLimits } from "@quorate/server/internal";
 import { Command } from "commander";
 import { afterAll, expect, test } from "vitest";
 import { configOptions } from "../../src/config/flags.ts";
@@ -56,7 +55,7 @@ const everyFlag = [
   "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 " +
     "--limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
   "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 " +
-    "--limits-max-promotion-lag 11 --limits-max-state-bytes 12",
+    "--limits-max-promotion-lag 11 --state-limits-max-state-bytes 12",
   "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 " +
     "--client-max-watches 14",
   "--bootstrap-until 2027-01-15T12:00Z --access open --http-tls-cert h.pem --http-tls-key k.pem",
@@ -89,12 +88,12 @@ test("every key can be a flag, and no file is needed", () => {
     },
     client: {
       tls: { cert: "c.pem", key: "k.pem", ca: "a.pem" },
-      limits: expect.objectContaining({ maxWatches: 14, frameMs: defaultClientLimits.frameMs }),
+      limits: { maxWatches: 14 },
     },
     http: {
       hosts: ["quorate.example", "proxy"],
       tls: { cert: "h.pem", key: "k.pem" },
-      limits: { ...defaultHttpLimits, maxConnections: 512, maxWatches: 13 },
+      limits: { maxConnections: 512, maxWatches: 13 },
     },
     transport: { type: "tcp", insecure: true, tls: undefined },
     storage: { type: "sqlite", convert: false, onCorruption: "halt" },
@@ -118,8 +117,8 @@ test("every key can be a flag, and no file is needed", () => {
       maxInflightMessages: 9,
       maxInflightBytes: 10,
       maxPromotionLag: 11,
-      maxStateBytes: 12,
     },
+    stateLimits: { maxStateBytes: 12 },
     bootstrapUntil: "2027-01-15T12:00Z",
   });
 });
@@ -162,7 +161,7 @@ test("lease reads can be switched on by a flag, and their condition covers file 
     leaseReads: true,
   });
   expect(() => loadConfig(file, flags(...on))).toThrow(
-    /raft\.leaseReads: needs raft\.leaderLease, which is false/,
+    /lease reads are on, but the leader lease is off/,
   );
 });
 

@@ -57,6 +57,7 @@ test("variables give a name or a list of peers, and several secrets", () => {
   expect(load("a:1").config.peers?.names).toBe("a:1");
   expect(load('["a:1"]').config.peers?.names).toEqual(["a:1"]);
   expect(load("a:1,b:1").config.peers?.names).toEqual(["a:1", "b:1"]);
+  expect(load("[::1]:1,[::2]:1").config.peers?.names).toEqual(["[::1]:1", "[::2]:1"]);
   expect(load("a:1").config.transport).toMatchObject({ secrets: [OLD, NEW] });
   expect(load("a:1").warnings).toEqual([expect.stringContaining("two holders")]);
 });
@@ -83,26 +84,27 @@ test("a list without bootstrapUntil bootstraps a cluster only on loopback", asyn
 });
 
 test.each([
-  [{ id: "n1" }, "id: cannot be combined with peers"],
-  [{ voters: 0 }, "voters: "],
-  [{ voters: 0 }, "voters: must be a whole number from 1"],
-  [{ peers: "app.internal" }, "is not the address of a node"],
-  [{ peers: [] }, "peers: must list 1 to 64 addresses"],
-  [{ peers: ["a:1", "a:2", "a:3"] }, "listen.peer: is missing"],
+  [{ id: "n1" }, "peers cannot be combined with id"],
+  [{ voters: 0 }, "voters must be a whole number of at least 1"],
+  [{ peers: "app.internal" }, "peers must be host:port"],
+  [{ peers: "0.0.0.0:7101" }, "peers must be host:port"],
+  [{ peers: [] }, "peers must be a list of 1 to 64 addresses"],
+  [{ peers: ["a:1", "a:2", "a:3"] }, "peers has no single port"],
   [{ listen: undefined }, "listen.http: is missing"],
   [{ listen: { http: "127.0.0.1:0" } }, "which must not be 0"],
   [{ advertise: { http: "0.0.0.0:1" } }, "cannot be reached by others"],
   [{ access: undefined }, "access: is missing"],
   [{ data: "data/{id}" }, "data: contains {id}"],
   [{ data: undefined }, "data: is missing"],
-  [{ ephemeral: true }, "data: cannot be combined with ephemeral"],
+  [{ ephemeral: true }, "data and ephemeral exclude each other"],
+  [{ ephemeral: true, data: undefined, storage: {} }, "storage and ephemeral exclude each other"],
   [{ storage: { onCorruption: "rebuild" } }, "joins as a new member"],
-  [{ secret: undefined }, "secret: is missing, and plain TCP"],
+  [{ secret: undefined }, "the option secret is missing"],
   [{ secret: undefined, transport: { type: "tcp", tls } }, "tls: cannot be combined with peers"],
   [{ transport: { type: "tcp", insecure: true } }, "secret: cannot be combined"],
   [{ transport: { type: "nats", servers: ["tls://a"] } }, "accounts and TLS protect"],
-  [{ secret: [OLD, "password"] }, "secret 2 has 8 characters"],
-  [{ secret: { first: OLD } }, "secret: must be a string or an array of strings"],
+  [{ secret: [OLD, "password"] }, "secret[1] must be 32 random bytes"],
+  [{ secret: { first: OLD } }, "secret must be a string or strings"],
   [{ secret: undefined, secretFile: OLD }, "secretFile: cannot be read"],
   [{ transport: { type: "tcp", secret: OLD } }, "unknown key"],
 ])("%j is rejected, and the secret is not printed", async (changes, message) => {

@@ -102,14 +102,10 @@ test.each([
   [
     { QUORATE_STORAGE_CONVERT: "yes" },
     2,
-    "QUORATE_STORAGE_CONVERT: is invalid\n  It must be true or false.",
+    'variables: storage.convert: must be true or false, found "yes"',
   ],
   [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
-  [
-    { QUORATE_RAFT_HEARTBEAT_MS: "0" },
-    2,
-    "variables: raft.heartbeatMs: must be a whole number from 1",
-  ],
+  [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: raft.heartbeatMs is 0, which is invalid"],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
   [{ QUORATE_RAFT_HEARTBEAT: "9" }, 0, "did you mean QUORATE_RAFT_HEARTBEAT_MS?"],
 ])("config check with %j ends with %i and explains why", async (env, exitCode, text) => {
@@ -145,7 +141,10 @@ test("the schema accepts a shared file, and rejects unknown keys and incomplete 
   expect(files.map((one) => accepts(one))).toEqual([true, false, false]);
 });
 
-test.each(configKeys)("the JSON schema and the check of $name agree", ({ path, name, schema }) => {
+// The JSON schema does not know the form of an address or of a time.
+const exactKeys = configKeys.filter(({ name }) => name !== "peers" && name !== "bootstrapUntil");
+
+test.each(exactKeys)("the JSON schema and the check of $name agree", ({ path, name, schema }) => {
   const numbers = [-1, 0, 0.5, 1, 3_600_001, 2 ** 53];
   const values = [schema.default ?? null, ...numbers, true, "file", ["a"], [1, 2], [0, 2], [1]];
   const passesCheck = (value: unknown): boolean => {

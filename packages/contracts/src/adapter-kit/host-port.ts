@@ -52,3 +52,11 @@ export function isRemoteAddress(address: string | undefined): boolean {
   checkArgument(string, "address", address);
   return address.includes(":") && !isLoopback(address);
 }
+
+/**
+ * Returns true for hosts that stand for all interfaces, such as 0.0.0.0. A server can listen on
+ * them, but a client cannot connect to them.
+ */
+export function isWildcard(host: string): boolean {
+  return host === "0.0.0.0" || host === "::" || host === "*";
+}

@@ -2,9 +2,16 @@
 
 // Validation of options and arguments
 export { idSchema } from "./id-schema.ts";
+export * as row from "./option-rows.ts";
+export {
+  checkOptionNames,
+  checkOptionValues,
+  type OptionRow,
+  type OptionTable,
+} from "./option-table.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { findMalformed } from "../adapter-kit/message-fields.ts";
-export { formatHost } from "../adapter-kit/host-port.ts";
+export { formatHost, isWildcard } from "../adapter-kit/host-port.ts";
 export { originOf } from "../adapter-kit/portable.ts";
 export { nodeOf } from "./node-of.ts";
 

@@ -1,8 +1,7 @@
 // The options of the core. Each group has a type, and below it a table with the default and the
-// bounds of each option. To add an option, add a field and a row: the compiler requires both. Nodes
-// and `start` then accept it, unless `hiddenLimits` in core-options.ts of @quorate/raft lists it.
-// The compiler also requires its key for the configuration file, in
-// packages/cli/src/config/schema.ts.
+// bounds of each option. To add an option, add a field and a row: the compiler requires both. It
+// then requires the option's line of help in core-options.ts of @quorate/raft, through which nodes,
+// `start` and the command line offer the option.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";
@@ -215,10 +214,7 @@ export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random
 
 type GroupName = "timing" | "protection" | "reads" | "membership" | "limits";
 
-/**
- * The rules of all options by group. A node checks its own options with them, and the configuration
- * of a service takes its defaults from them.
- */
+/** The rules of all options by group. A node checks its own options with them. */
 export const optionRules: { readonly [Name in GroupName]: Rules<CompleteOptions[Name]> } = {
   timing: timingRules,
   protection: protectionRules,
@@ -226,9 +222,6 @@ export const optionRules: { readonly [Name in GroupName]: Rules<CompleteOptions[
   membership: membershipRules,
   limits: limitRules,
 };
-
-/** The rules of a group, by the names of its options. */
-export type OptionRules = Readonly<Record<string, Rule<unknown>>>;
 
 /** Fills in the defaults. Throws a {@link RaftOptionsError} if an option is invalid. */
 export function completeOptions(options: RaftOptions): CompleteOptions {
@@ -238,16 +231,26 @@ export function completeOptions(options: RaftOptions): CompleteOptions {
     incarnation: options.incarnation,
     configuration: options.configuration,
     random: options.random,
+    ...completeTuning(options),
+    checkInvariants: options.checkInvariants ?? false,
+  };
+  checkConfiguration(complete.configuration);
+  return complete;
+}
+
+/** Like `completeOptions`, for the groups alone. A node calls it before it opens its store. */
+export function completeTuning(
+  options: Pick<RaftOptions, GroupName>,
+): Pick<CompleteOptions, GroupName> {
+  const tuning = {
     timing: completeGroup(timingRules, options.timing),
     protection: completeGroup(protectionRules, options.protection),
     reads: completeGroup(readRules, options.reads),
     membership: completeGroup(membershipRules, options.membership),
     limits: completeGroup(limitRules, options.limits),
-    checkInvariants: options.checkInvariants ?? false,
   };
-  checkCombinations(complete);
-  checkConfiguration(complete.configuration);
-  return complete;
+  checkCombinations(tuning);
+  return tuning;
 }
 
 /** Checks the given options of a group, and fills in the rest. Ignores unknown properties. */
@@ -269,7 +272,7 @@ function completeGroup<Group>(
   return group as Group;
 }
 
-function checkCombinations({ timing, reads, protection }: CompleteOptions): void {
+function checkCombinations({ timing, reads, protection }: Pick<CompleteOptions, GroupName>): void {
   const { heartbeatMs } = timing;
   const [min] = timing.electionTimeoutMs;
   if (min < 3 * heartbeatMs) {

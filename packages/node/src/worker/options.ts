@@ -3,11 +3,10 @@
 
 import { type SnapshotStore, QuorateError } from "@quorate/contracts";
 import { type AdapterOrigin, check, schema } from "@quorate/contracts/adapter-kit";
-import { originOf } from "@quorate/contracts/internal";
+import { checkOptionValues, type OptionTable, originOf, row } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
-import { peersFields, tuningFields } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import { startFields, type StartNodeOptions } from "../options.ts";
+import { nodeOptions, type StartNodeOptions } from "../options.ts";
 
 /**
  * Names a function that makes an adapter. The worker imports it and calls it with `options`. Use it
@@ -60,7 +59,7 @@ export const DEFAULT_HANG_MS = 5000;
 /** The deepest nesting of options. It ends the check of an object that contains itself. */
 const MAX_DEPTH = 32;
 
-const { is, object, optional, text, wholeNumber } = schema;
+const { is, object, optional, text } = schema;
 
 const hint =
   "correct this option. If an adapter needs more than plain data, create it in a module of " +
@@ -78,32 +77,22 @@ const absent = is(
   "absent with the option worker, because the worker thread cannot call it",
   (value) => value === undefined,
 );
-export const workerFields: Readonly<Record<keyof WorkerOptions, schema.Schema>> = {
-  hangMs: optional(wholeNumber({ from: 1 })),
-  maxHeapBytes: optional(wholeNumber({ from: 16 * 2 ** 20 })),
-};
 const adapter: schema.Schema = (value, path) =>
   notAnObject(withModules(value), path) ?? moduleAt(0)(withModules(value), path);
-/** Extends the schema of a group of options with the check that a port can copy the group. */
-const copied =
-  (group: schema.Schema): schema.Schema =>
-  (value, path) =>
-    group(value, path) ?? plainAt(0)(withModules(value), path);
 
-const workerNodeOptions = object({
-  ...startFields,
-  worker: (value: unknown, path: string) =>
-    value === true ? undefined : object(workerFields)(value, path),
-  storage: adapter,
-  transport: optional(adapter),
-  advertise: copied(peersFields.advertise),
-  snapshots: copied(optional(object({ store: optional(adapter), ...tuningFields }))),
-  raft: copied(startFields.raft),
-  limits: copied(startFields.limits),
-  clock: absent,
-  random: absent,
-  host: optional(object({ startRaft: absent })),
-});
+const workerNodeOptions: OptionTable = {
+  ...nodeOptions,
+  storage: { check: adapter, isRequired: true },
+  transport: { check: adapter },
+  snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: adapter } }),
+  clock: { check: absent },
+  random: { check: absent },
+  host: { check: object({ startRaft: absent }) },
+};
+
+const copied: schema.Schema = (value, path) => plainAt(0)(withModules(value), path);
+/** A port copies these groups to the worker. */
+const copiedGroups = object({ advertise: copied, snapshots: copied, raft: copied, limits: copied });
 
 export function usesWorker<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S>,
@@ -114,8 +103,9 @@ export function usesWorker<S extends State>(
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option with a wrong type. */
-export function checkWorkerOptions(options: unknown): void {
-  check(workerNodeOptions, { name: "", value: options, hint });
+export function checkWorkerOptions(options: object): void {
+  checkOptionValues(workerNodeOptions, options, { hint });
+  check(copiedGroups, { name: "", value: options, hint });
 }
 
 /**

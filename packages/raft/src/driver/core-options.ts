@@ -1,16 +1,18 @@
 // The options `raft` and `limits`, which a node passes on to its core. Their types, names and
-// checks derive from the core, so a node offers every option of the core but the `hiddenLimits`.
+// checks derive from the core. This file adds their help, which a bundle of the core need not load.
 
 import { QuorateError, type StoreIdentity, type Transport } from "@quorate/contracts";
+import { type OptionRow, type OptionTable, row } from "@quorate/contracts/internal";
 import {
   type LimitOptions,
   type MembershipOptions,
   type ProtectionOptions,
   type RaftOptions,
+  RaftOptionsError,
   type ReadOptions,
   type TimingOptions,
 } from "@quorate/core";
-import { defaultLimits, type OptionRules, optionRules } from "@quorate/core/internal";
+import { completeTuning, defaultLimits, optionRules } from "@quorate/core/internal";
 import type { MembersOptions } from "../members/peers/peer-options.ts";
 import { initialConfiguration, placementOf } from "../members/peers/placement.ts";
 
@@ -26,7 +28,7 @@ export type RaftTuning = Partial<
  * The limits of a node's queues and messages, with the core's defaults. The node lowers
  * `maxCommandBytes` to the size that fits into a message of the transport.
  */
-export type NodeLimits = Partial<Omit<LimitOptions, (typeof hiddenLimits)[number]>>;
+export type NodeLimits = Partial<Omit<LimitOptions, HiddenLimit>>;
 
 type Groups = { readonly raft?: RaftTuning; readonly limits?: NodeLimits };
 
@@ -43,17 +45,103 @@ type Source = Groups &
  *
  * To offer `maxAppendBytes`, also change `coreOptions`, which sets it to fit the transport.
  */
-const hiddenLimits = ["maxAppendBytes", "maxApplyBytes", "maxCachedBytes"] as const;
+type HiddenLimit = "maxAppendBytes" | "maxApplyBytes" | "maxCachedBytes";
+
+type Rule = Omit<typeof optionRules.timing.adaptive, "default"> & { readonly default: unknown };
+type Kind = Pick<OptionRow, "json" | "argument"> & {
+  /** A node's own rule, for a value that the core accepts. */
+  readonly bounds?: Omit<Rule, "default">;
+};
+
+/** The core accepts any time, but a time beyond these bounds is in the wrong unit. */
+const duration = { type: "number", minimum: 1, maximum: 3_600_000 };
+const bounds: Omit<Rule, "default"> = {
+  isValid: (value) =>
+    [value].flat().every((ms) => Number(ms) >= duration.minimum && Number(ms) <= duration.maximum),
+  hint: `use milliseconds from ${duration.minimum} to ${duration.maximum}`,
+};
+const milliseconds: Kind = { json: duration, argument: "ms", bounds };
+const range: Kind = {
+  json: { type: "array", items: [duration, duration], minItems: 2, maxItems: 2 },
+  argument: "min,max",
+  bounds,
+};
+const share: Kind = {
+  json: { type: "number", minimum: 0, exclusiveMaximum: 1 },
+  argument: "share",
+};
+/** The flag takes an argument, so that it can also turn the option off. */
+const onOrOff: Kind = { json: { type: "boolean" }, argument: "true|false" };
+const count: Kind = row.wholeNumber({ from: 1 });
+
+const { timing, protection, reads, membership, limits } = optionRules;
+
+export const tuningOptions: OptionTable<keyof RaftTuning> = {
+  electionTimeoutMs: rowOf(timing.electionTimeoutMs, range, "bounds of the election timeout"),
+  heartbeatMs: rowOf(timing.heartbeatMs, milliseconds, "a leader's heartbeat interval"),
+  adaptive: rowOf(
+    { ...timing.adaptive, default: undefined },
+    onOrOff,
+    "extend timeouts under overload, and send fewer heartbeats when idle " +
+      "(default: true, unless the election timeout or the heartbeat interval is set)",
+  ),
+  preVote: rowOf(
+    protection.preVote,
+    onOrOff,
+    "before an election, check that a majority would vote for this node",
+  ),
+  leaderLease: rowOf(
+    protection.leaderLease,
+    onOrOff,
+    "refuse to vote while the leader is in contact",
+  ),
+  checkQuorum: rowOf(
+    protection.checkQuorum,
+    onOrOff,
+    "a leader without contact to a majority steps down",
+  ),
+  leaseReads: rowOf(
+    reads.lease,
+    onOrOff,
+    "serve lease reads without a round trip, if a majority sets this key",
+  ),
+  maxClockDrift: rowOf(
+    reads.maxClockDrift,
+    share,
+    "largest difference in clock speed, as a share of elapsed time",
+  ),
+  diskStallMs: rowOf(
+    timing.diskStallMs,
+    milliseconds,
+    "a node whose disk completes no write for this long does not lead",
+  ),
+  readmission: rowOf(
+    membership.readmission,
+    { json: { type: "string", enum: ["automatic", "manual"] } },
+    "readmission of a member that lost its disk; manual: by the command members readmit",
+  ),
+};
+
+export const limitOptions: OptionTable<keyof NodeLimits> = {
+  maxCommandBytes: limitOf("maxCommandBytes", "largest call, and largest entry of the log"),
+  maxUncommittedBytes: limitOf("maxUncommittedBytes", "bytes of writes that are not committed yet"),
+  maxPendingReads: limitOf("maxPendingReads", "reads that wait for the confirmation of a majority"),
+  maxInflightMessages: limitOf("maxInflightMessages", "messages to one node without a response"),
+  maxInflightBytes: limitOf(
+    "maxInflightBytes",
+    "bytes of entries sent to one node without a response",
+  ),
+  maxPromotionLag: limitOf(
+    "maxPromotionLag",
+    "entries that a learner may be missing when it becomes a voter",
+  ),
+};
 
 /** The room that a message needs around the entries that it carries. */
 const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
 
 /** Returns the options for the core of a node. */
 export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdentity): RaftOptions {
-  // Each group of the core gets the whole flat object, and picks its own options from it.
-  const tuning = options.raft ?? {};
-  const hasDefaultTimeouts =
-    tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
   const roomBytes = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
   return {
@@ -61,10 +149,7 @@ export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdent
     incarnation,
     configuration: initialConfiguration(placementOf(options), nodeId),
     random: options.random ?? Math.random,
-    timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
-    protection: tuning,
-    reads: { ...tuning, lease: tuning.leaseReads ?? false },
-    membership: tuning,
+    ...coreGroups(options.raft),
     limits: {
       ...options.limits,
       maxCommandBytes: Math.min(maxCommandBytes, roomBytes),
@@ -73,39 +158,56 @@ export function coreOptions(options: Source, { nodeId, incarnation }: StoreIdent
   };
 }
 
-/** Returns the core's rules for the options in `raft` and in `limits`, under the node's names. */
-export function coreRules(): Readonly<Record<keyof Groups, OptionRules>> {
-  const { timing, protection, reads, membership, limits } = optionRules;
-  const raft = Object.entries({ ...timing, ...protection, ...reads, ...membership });
-  const renamed = raft.map(
-    ([name, rule]) => [name === "lease" ? "leaseReads" : name, rule] as const,
-  );
-  const offered = Object.entries(limits).filter(
-    ([name]) => !hiddenLimits.some((hidden) => hidden === name),
-  );
-  return { raft: Object.fromEntries(renamed), limits: Object.fromEntries(offered) };
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if the options in `raft` contradict each other or `ephemeral`.
+ * The core would check them only after the node has opened its store.
+ */
+export function checkCoreOptions(
+  options: Groups & { readonly ephemeral?: boolean | undefined },
+): void {
+  if (options.ephemeral === true && options.raft?.checkQuorum === false) {
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message:
+        "raft.checkQuorum must be true with ephemeral: a leader without a majority must step down",
+      hint: "remove raft.checkQuorum, or remove ephemeral",
+      details: { option: "raft.checkQuorum" },
+    });
+  }
+  try {
+    completeTuning(coreGroups(options.raft));
+  } catch (error) {
+    if (!(error instanceof RaftOptionsError)) throw error;
+    const { code, message, hint, details } = error;
+    throw new QuorateError({ code, message, hint, details: { ...details, option: "raft" } });
+  }
 }
 
-/**
- * Throws `QUORATE_OPTIONS_INVALID` for the first invalid option in `raft` or `limits`. The core
- * would reject it too, but only after the node has opened its store.
- */
-export function checkCoreOptions(options: Groups): void {
-  const rules = coreRules();
-  for (const group of ["raft", "limits"] as const) {
-    for (const [name, { isValid, hint }] of Object.entries(rules[group])) {
-      const value: unknown = Reflect.get(options[group] ?? {}, name);
-      if (value === undefined || isValid(value)) continue;
-      const option = `${group}.${name}`;
-      const message = `${option} is ${describe(value)}, which is invalid`;
-      throw new QuorateError({
-        code: "QUORATE_OPTIONS_INVALID",
-        message,
-        hint,
-        details: { option },
-      });
-    }
-  }
+/** Each group of the core gets the whole flat object, and picks its own options from it. */
+function coreGroups(tuning: RaftTuning = {}) {
+  const hasDefaultTimeouts =
+    tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
+  return {
+    timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
+    protection: tuning,
+    reads: { ...tuning, lease: tuning.leaseReads ?? false },
+    membership: tuning,
+  };
+}
+
+/** The help shows no default, because a node may lower a limit to fit its memory or transport. */
+function limitOf(name: keyof NodeLimits, description: string): OptionRow {
+  return rowOf({ ...limits[name], default: undefined }, count, description);
+}
+
+function rowOf(rule: Rule, { bounds: own = rule, ...kind }: Kind, description: string): OptionRow {
+  const check = (value: unknown, option: string): undefined => {
+    const { hint } = [rule, own].find(({ isValid }) => !isValid(value)) ?? {};
+    if (hint === undefined) return;
+    const message = `${option} is ${describe(value)}, which is invalid`;
+    throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
+  };
+  return { ...kind, check, description, default: rule.default };
 }
 
 function describe(value: unknown): string {

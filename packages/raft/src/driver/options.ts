@@ -5,22 +5,25 @@ import {
   type DurableStateMachine,
   type Logger,
   type LogStorage,
-  QuorateError,
   type Random,
   type SnapshotStore,
   type StateMachine,
   type Transport,
 } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/adapter-kit";
-import { idSchema } from "@quorate/contracts/internal";
+import { schema } from "@quorate/contracts/adapter-kit";
+import {
+  checkOptionNames,
+  checkOptionValues,
+  idSchema,
+  type OptionTable,
+  row,
+} from "@quorate/contracts/internal";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { bootstrapUntilSchema } from "../members/bootstrap/bootstrap-until.ts";
 import {
-  listenSchema,
-  membersFields,
   type MembersOptions,
-  peersFields,
   type PeersOptions,
+  placeOptions,
 } from "../members/peers/peer-options.ts";
 import { DEFAULT_CLUSTER, placementOf, transportFor } from "../members/peers/placement.ts";
 import { withLogging } from "../monitor/logging.ts";
@@ -33,7 +36,13 @@ import {
   storageSchema,
   transportSchema,
 } from "./arguments.ts";
-import { checkCoreOptions, coreRules, type NodeLimits, type RaftTuning } from "./core-options.ts";
+import {
+  checkCoreOptions,
+  limitOptions,
+  type NodeLimits,
+  type RaftTuning,
+  tuningOptions,
+} from "./core-options.ts";
 
 /** A log storage and a snapshot store, as `files` and `sqlite` return them. */
 export type NodeStores = {
@@ -145,63 +154,83 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
 /** The options of a node with any state machine. */
 export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
 
-type Fields<Name extends string> = Readonly<Record<Name, schema.Schema>>;
+const { callback, is, port } = schema;
 
-const { callback, flag, is, object, optional, port, wholeNumber } = schema;
-
-const fromZero = optional(wholeNumber({ from: 0 }));
-const fromOne = optional(wholeNumber({ from: 1 }));
-
-export const tuningFields: Fields<keyof SnapshotTuning> = {
-  everyEntries: fromOne,
-  retainEntries: fromZero,
-  retainBytes: fromZero,
-  pinnedBytes: fromZero,
+const snapshotOptions: OptionTable<keyof SnapshotOptions> = {
+  store: { check: snapshotStoreSchema, isRequired: true },
+  everyEntries: {
+    ...row.wholeNumber({ from: 1 }),
+    description: "take a snapshot after so many entries, even if the log has grown little",
+  },
+  retainEntries: {
+    ...row.wholeNumber({ from: 0 }),
+    description: "most entries to keep in the log after a snapshot",
+  },
+  retainBytes: {
+    ...row.wholeNumber({ from: 0 }),
+    description: "most bytes of entries to keep in the log after a snapshot",
+  },
+  pinnedBytes: {
+    ...row.wholeNumber({ from: 0 }),
+    description: "bytes of entries to keep for a node that is receiving an older snapshot",
+  },
 };
 
-type OwnField = "stateMachine" | "onCall" | "measuresProposals" | "forwardsChanges";
+type OwnName = "stateMachine" | "onCall" | "measuresProposals" | "forwardsChanges";
 
-/** The schemas of the options that every way to start a node has. */
-export const sharedFields: Fields<
-  Exclude<keyof RaftStartOptions<never, unknown, unknown>, OwnField>
+/** The options that every way to start a node has. */
+export const sharedOptions: OptionTable<
+  Exclude<keyof RaftStartOptions<never, unknown, unknown>, OwnName>
 > = {
-  cluster: optional(idSchema),
-  ...membersFields,
-  ...peersFields,
-  listen: listenSchema,
-  transport: optional((value, path) =>
-    typeof value === "function" ? undefined : transportSchema(value, path),
-  ),
-  ephemeral: optional(flag),
-  bootstrapUntil: optional(bootstrapUntilSchema),
-  voters: fromOne,
-  wallClock: optional(callback),
-  storage: storageSchema,
-  snapshots: optional(object<SnapshotOptions>({ store: snapshotStoreSchema, ...tuningFields })),
-  onEvent: optional(callback),
-  logger: optional(port("a logger", "debug", "info", "warn", "error")),
-  monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
-  raft: optional(object({})),
-  limits: optional(object({})),
-  clock: optional(clockSchema),
-  random: optional(callback),
+  cluster: {
+    ...row.text("name", idSchema),
+    description: "name of the cluster",
+    default: DEFAULT_CLUSTER,
+  },
+  ...placeOptions,
+  voters: {
+    ...row.wholeNumber({ from: 1 }),
+    description: "number of members that vote; the leader adds and removes the others",
+  },
+  ephemeral: {
+    ...row.flag,
+    description: "keep all data in memory; A LOCK CAN THEN HAVE TWO HOLDERS",
+  },
+  bootstrapUntil: {
+    ...row.text("time", bootstrapUntilSchema),
+    description:
+      "empty nodes bootstrap a cluster only in the 24 hours before this time, " +
+      "such as 2027-01-15T12:00Z",
+    variable: { name: "QUORATE_BOOTSTRAP_UNTIL", unless: ["ephemeral"] },
+  },
+  transport: {
+    check: (value, path) =>
+      typeof value === "function" ? undefined : transportSchema(value, path),
+  },
+  storage: { check: storageSchema, isRequired: true },
+  raft: row.group(tuningOptions),
+  snapshots: row.group(snapshotOptions),
+  limits: row.group(limitOptions),
+  onEvent: { check: callback },
+  logger: { check: port("a logger", "debug", "info", "warn", "error") },
+  monitor: { check: port("a NodeMonitor", "attach", "onEvent") },
+  clock: { check: clockSchema },
+  wallClock: { check: callback },
+  random: { check: callback },
 };
 
-const nodeFields = {
-  ...sharedFields,
-  stateMachine: stateMachineSchema,
-  onCall: optional(callback),
-  measuresProposals: optional(flag),
-  forwardsChanges: optional(flag),
+const nodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknown>> = {
+  ...sharedOptions,
+  stateMachine: { check: stateMachineSchema, isRequired: true },
+  onCall: { check: callback },
+  measuresProposals: row.flag,
+  forwardsChanges: row.flag,
 };
 
-const noStore = is(
-  "absent, because a durable state machine has its own",
-  (store) => store === undefined,
-);
-const durableNodeFields = {
-  ...nodeFields,
-  snapshots: optional(object<SnapshotOptions>({ store: noStore, ...tuningFields })),
+const noStore = is("absent, because a durable state machine has its own", () => false);
+const durableNodeOptions = {
+  ...nodeOptions,
+  snapshots: row.group({ ...snapshotOptions, store: { check: noStore } }),
 };
 
 /**
@@ -211,13 +240,12 @@ const durableNodeFields = {
 export function resolveOptions<Query, QueryResult, Result>(
   given: RaftStartOptions<Query, QueryResult, Result>,
 ): RaftNodeOptions<Query, QueryResult, Result> {
-  const names = Object.keys(nodeFields);
-  checkOptionNames("RaftNode.start", given, { names, groups: sharedGroups() });
+  checkOptionNames("RaftNode.start", given, nodeOptions);
+  const names = Object.keys(nodeOptions);
   // The options may be inherited, such as the getters of a class. A spread would drop those.
   const values = Object.fromEntries(names.map((name) => [name, Reflect.get(given, name)]));
   const options = withSeparateStores({ ...given, ...values });
-  const fields = isDurable(options.stateMachine) ? durableNodeFields : nodeFields;
-  check(object(fields), { name: "", value: options, hint: "correct this option" });
+  checkOptionValues(isDurable(options.stateMachine) ? durableNodeOptions : nodeOptions, options);
   checkCoreOptions(options);
   const placement = placementOf(options);
   return withLogging({
@@ -239,40 +267,4 @@ export function withSeparateStores<Options extends object>(options: Options): Op
   const separated = { ...options, storage: stores.storage, snapshots: merged };
   // The options may be inherited, and a spread alone would drop those.
   return Object.setPrototypeOf(separated, options);
-}
-
-/** The names of the options of a function, and of the options within each of its groups. */
-export type OptionNames = {
-  readonly names: readonly string[];
-  readonly groups: Readonly<Record<string, readonly string[]>>;
-};
-
-/** Returns the groups of options that every node has. */
-export function sharedGroups(): OptionNames["groups"] {
-  const { raft, limits } = coreRules();
-  const snapshots = ["store", ...Object.keys(tuningFields)];
-  return { raft: Object.keys(raft), limits: Object.keys(limits), snapshots };
-}
-
-/**
- * Throws `QUORATE_OPTIONS_INVALID` unless `options` is an object with only known properties. A
- * misspelled option would be ignored: `peer` for `peers` would start one cluster for each node.
- */
-export function checkOptionNames(caller: string, options: object, known: OptionNames): void {
-  check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });
-  const checkGroup = (group: unknown, names: readonly string[], prefix: string): void => {
-    if (typeof group !== "object" || group === null) return;
-    const unknown = Object.keys(group).find((name) => !names.includes(name));
-    if (unknown === undefined) return;
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `${caller} has no option ${prefix}${unknown}`,
-      hint: `use one of ${[...new Set(names)].toSorted().join(", ")}`,
-      details: { option: prefix + unknown },
-    });
-  };
-  checkGroup(options, known.names, "");
-  for (const [group, names] of Object.entries(known.groups)) {
-    checkGroup(Reflect.get(options, group), names, `${group}.`);
-  }
 }

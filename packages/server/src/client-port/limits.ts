@@ -1,7 +1,8 @@
 // The limits of the client port.
 
 import { maxContentBytes, maxFrameBytes } from "@quorate/client/internal";
-import { schema } from "@quorate/contracts/adapter-kit";
+import { type OptionTable, row } from "@quorate/contracts/internal";
+import { defaultsOf, limit } from "../sockets/limit-rows.ts";
 
 /** Limits of a client port. */
 export type ClientLimits = {
@@ -45,27 +46,28 @@ export type ClientLimits = {
 
 const MiB = 1024 * 1024;
 
-/** The default limits of a client port. */
-export const defaultClientLimits: ClientLimits = {
-  maxConnections: 1024,
-  maxInFlight: 1024,
-  maxWatches: 1024,
-  maxRequestBytes: MiB + 64 * 1024,
-  maxFrameBytes,
-  maxUnreadBytes: 64 * MiB,
-  maxUnreadBytesTotal: 128 * MiB,
-  readingMs: 30_000,
-  handshakeMs: 5000,
-  frameMs: 30_000,
-  silenceMs: 30_000,
+export const clientLimitOptions: OptionTable<keyof ClientLimits> = {
+  maxConnections: limit(1024, "open connections of the client port"),
+  maxInFlight: limit(1024, "requests of one connection that are processed at the same time"),
+  maxWatches: limit(1024, "open watches on one connection"),
+  maxRequestBytes: {
+    ...row.wholeNumber({ from: 1, to: maxContentBytes }),
+    default: MiB + 64 * 1024,
+  },
+  maxFrameBytes: { ...row.wholeNumber({ from: 1, to: 2 ** 32 - 1 }), default: maxFrameBytes },
+  maxUnreadBytes: limit(64 * MiB, "bytes of responses that one client has not read"),
+  maxUnreadBytesTotal: limit(
+    128 * MiB,
+    "bytes of responses that all clients together have not read",
+  ),
+  readingMs: limit(
+    30_000,
+    "time after which a client that does not read its responses is disconnected",
+  ),
+  handshakeMs: limit(5000, "time limit for the handshake of a client"),
+  frameMs: limit(30_000, "time limit for receiving a frame"),
+  silenceMs: limit(30_000, "time after which a silent connection of the client port is closed"),
 };
 
-const { object, optional, wholeNumber } = schema;
-const count = optional(wholeNumber({ from: 1 }));
-
-/** Checks the option `client.limits`. */
-export const clientLimits: schema.Schema = object({
-  ...Object.fromEntries(Object.keys(defaultClientLimits).map((name) => [name, count])),
-  maxRequestBytes: optional(wholeNumber({ from: 1, to: maxContentBytes })),
-  maxFrameBytes: optional(wholeNumber({ from: 1, to: 2 ** 32 - 1 })),
-});
+/** The default limits of a client port. */
+export const defaultClientLimits: ClientLimits = defaultsOf(clientLimitOptions);

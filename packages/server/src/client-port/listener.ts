@@ -24,6 +24,12 @@ export type ClientPortOptions = HostPort & {
   readonly tls?: CertificateSet;
   readonly limits?: Partial<ClientLimits>;
   /**
+   * The option that errors name if the port cannot be opened. Default: `client`.
+   *
+   * @internal
+   */
+  readonly option?: string;
+  /**
    * Called after a client was disconnected because its token or certificate is no longer accepted.
    * Must not throw.
    */
@@ -88,7 +94,7 @@ export async function listenClients(
   server.maxConnections = 3 * maxConnections;
   let closing: Promise<unknown> | undefined;
   return {
-    address: await listenAt(server, options, "listen.client"),
+    address: await listenAt(server, options, options.option ?? "client"),
     setTls(next) {
       tls?.replace(next);
       clients.checkClients();

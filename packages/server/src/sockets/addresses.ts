@@ -49,11 +49,3 @@ export function normalAddress(
   const format = purpose === "http" ? urlOf : formatHostPort;
   return { host: address.host, text: format(address) };
 }
-
-/**
- * Returns true for hosts that stand for all interfaces, such as 0.0.0.0. A server can listen on
- * them, but a client cannot connect to them.
- */
-export function isWildcard(host: string): boolean {
-  return host === "0.0.0.0" || host === "::" || host === "*";
-}

@@ -4,7 +4,7 @@
 // is. A flag would stay set after the first start, and a command would end up in a script. A date
 // expires by itself, so it may stay in the configuration for ever.
 
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { schema } from "@quorate/contracts/adapter-kit";
 
 /**
  * Bootstrapping is permitted only for this long before `bootstrapUntil`, so a distant date permits
@@ -40,13 +40,8 @@ export const bootstrapUntilSchema: schema.Schema = schema.is(
   (value) => parseBootstrapUntil(value) !== undefined,
 );
 
-/**
- * Returns whether a value of `bootstrapUntil` lets empty nodes bootstrap a cluster at `wallMs`
- * (milliseconds since 1970). Throws `QUORATE_ARGUMENT_INVALID` if the value is not a time with a
- * zone.
- */
+/** Like `permissionAt`, for a checked value of `bootstrapUntil`. */
 export function bootstrapPermission(bootstrapUntil: string, wallMs: number): Permission {
-  checkArgument(bootstrapUntilSchema, "bootstrapUntil", bootstrapUntil);
   return permissionAt(wallMs, parseBootstrapUntil(bootstrapUntil));
 }
 

@@ -2,7 +2,7 @@
 // decides what they mean together.
 
 import { parseHostPort, schema } from "@quorate/contracts/adapter-kit";
-import { idSchema } from "@quorate/contracts/internal";
+import { idSchema, isWildcard, type OptionTable } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import {
   addressSchema,
@@ -62,9 +62,12 @@ const { is, listOf, optional } = schema;
 const isAddress = (value: unknown) =>
   typeof value === "string" && parseHostPort(value) !== undefined;
 const isSrvName = (value: unknown) => typeof value === "string" && /^_[\w-]+\.[\w.-]+$/.test(value);
+/** A node may listen on all interfaces, but no other node can connect to such an address. */
+const isReachable = (value: unknown) =>
+  isAddress(value) && !isWildcard(parseHostPort(String(value))?.host ?? "");
 const peerName = is(
   'host:port or the name of an SRV record, such as "app.internal:7100" or "_app._tcp.internal"',
-  (value) => isAddress(value) || isSrvName(value),
+  (value) => isReachable(value) || isSrvName(value),
 );
 const peerCount = is(
   `a list of 1 to ${MAX_PEERS} addresses`,
@@ -78,35 +81,30 @@ const templates = schema.exactObject<Advertised>({
   ...labelFields,
 });
 
-export const peersFields: Readonly<Record<keyof PeersOptions, schema.Schema>> = {
-  peers: optional((value, path) => {
-    const expected = Array.isArray(value) ? peerList : peerName;
-    return expected(value, path);
-  }),
-  address: optional(is('host:port, such as "10.0.0.1:7100"', isAddress)),
-  advertise: optional(
-    // The cast is safe, because `templates` has checked the type.
-    (value, path) =>
-      templates(value, path) ?? addressSchema(advertisedAt("host", value as Advertised), path),
-  ),
-};
-
-export const listenSchema: schema.Schema = optional(
-  is('a port or host:port, such as 7101 or "127.0.0.1:7101"', (value) =>
-    isAddress(typeof value === "number" ? `host:${value}` : value),
-  ),
-);
-
 const memberAddress: schema.Schema = (value, path) =>
   (typeof value === "object" ? exactAddressSchema : schema.text)(value, path);
 
-export const membersFields: Readonly<Record<keyof MembersOptions, schema.Schema>> = {
-  id: optional(idSchema),
-  members: optional((value, path) => {
-    for (const id of Object.keys(Object(value))) {
-      const mismatch = idSchema(id, path);
-      if (mismatch !== undefined) return { ...mismatch, isName: true };
-    }
-    return schema.recordOf(memberAddress)(value, path);
-  }),
+export const placeOptions: OptionTable<keyof MembersOptions | keyof PeersOptions | "listen"> = {
+  id: { check: idSchema },
+  members: {
+    check(value, path) {
+      for (const id of Object.keys(Object(value))) {
+        const mismatch = idSchema(id, path);
+        if (mismatch !== undefined) return { ...mismatch, isName: true };
+      }
+      return schema.recordOf(memberAddress)(value, path);
+    },
+  },
+  peers: { check: (value, path) => (Array.isArray(value) ? peerList : peerName)(value, path) },
+  address: { check: is('host:port, such as "10.0.0.1:7100"', isAddress) },
+  advertise: {
+    // The cast is safe, because `templates` has checked the type.
+    check: (value, path) =>
+      templates(value, path) ?? addressSchema(advertisedAt("host", value as Advertised), path),
+  },
+  listen: {
+    check: is('a port or host:port, such as 7101 or "127.0.0.1:7101"', (value) =>
+      isAddress(typeof value === "number" ? `host:${value}` : value),
+    ),
+  },
 };

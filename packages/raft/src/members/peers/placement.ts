@@ -26,7 +26,7 @@ type PlacementOptions = PeersOptions &
   };
 
 export const DEFAULT_CLUSTER = "quorate";
-export const DEFAULT_VOTERS = 3;
+const DEFAULT_VOTERS = 3;
 /** Limits the entries of a node that runs alone, so that a later transport can send them. */
 const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 

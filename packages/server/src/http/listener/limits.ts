@@ -1,6 +1,8 @@
 // The limits of the HTTP port.
 
-import { schema } from "@quorate/contracts/adapter-kit";
+import { QuorateError } from "@quorate/contracts";
+import { checkOptionValues, type OptionTable } from "@quorate/contracts/internal";
+import { defaultsOf, limit } from "../../sockets/limit-rows.ts";
 
 /** The limits of requests, responses and connections. */
 export type HttpLimits = {
@@ -36,24 +38,48 @@ export type HttpLimits = {
   readonly keepAliveTimeoutMs: number;
 };
 
-/** The default limits of the HTTP port. */
-export const defaultHttpLimits: HttpLimits = {
-  maxConnections: 1024,
-  probeConnections: 64,
-  maxPipelined: 16,
-  maxWatches: 512,
-  maxSnapshots: 4,
-  maxBufferedBytes: 128 * 1024 * 1024,
-  maxHeaderBytes: 16 * 1024,
-  headersTimeoutMs: 10_000,
-  requestTimeoutMs: 30_000,
-  responseTimeoutMs: 30_000,
-  keepAliveTimeoutMs: 60_000,
+export const httpLimitOptions: OptionTable<keyof HttpLimits> = {
+  maxConnections: limit(1024, "open HTTP connections"),
+  probeConnections: limit(64, "HTTP connections that are reserved for health checks", { from: 0 }),
+  maxPipelined: limit(16, "waiting requests on one connection"),
+  maxWatches: limit(512, "open HTTP watches", { from: 0 }),
+  maxSnapshots: limit(4, "snapshots sent to clients at the same time", { from: 0 }),
+  maxBufferedBytes: limit(
+    128 * 1024 * 1024,
+    "bytes of request bodies, and of responses that clients have not read",
+  ),
+  maxHeaderBytes: limit(16 * 1024, "bytes of a request's URL and headers"),
+  headersTimeoutMs: limit(10_000, "time limit for receiving the headers of a request"),
+  requestTimeoutMs: limit(30_000, "time limit for receiving a request"),
+  responseTimeoutMs: limit(
+    30_000,
+    "time after which a client that does not read its response is disconnected",
+  ),
+  keepAliveTimeoutMs: limit(60_000, "time after which an idle connection is closed"),
 };
 
-const limit = schema.optional(schema.wholeNumber({ from: 0 }));
+/** The default limits of the HTTP port. */
+export const defaultHttpLimits: HttpLimits = defaultsOf(httpLimitOptions);
 
-/** Checks the option `http.limits`. */
-export const httpLimits: schema.Schema = schema.object(
-  Object.fromEntries(Object.keys(defaultHttpLimits).map((name) => [name, limit])),
-);
+/** Throws `QUORATE_OPTIONS_INVALID` for a wrong limit. `prefix` precedes its name. */
+export function checkHttpLimits(prefix: string, given: Partial<HttpLimits>): void {
+  checkOptionValues(httpLimitOptions, given, { prefix });
+  const limits = { ...defaultHttpLimits, ...given };
+  const reject = (key: keyof HttpLimits, { cause, hint }: { cause: string; hint: string }) => {
+    const option = prefix + key;
+    const message = `${option} is ${limits[key]}, ${cause}`;
+    throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
+  };
+  if (limits.headersTimeoutMs > limits.requestTimeoutMs) {
+    reject("headersTimeoutMs", {
+      cause: `more than ${prefix}requestTimeoutMs, which is ${limits.requestTimeoutMs}`,
+      hint: "lower headersTimeoutMs, because the time limit of a request includes its headers",
+    });
+  }
+  if (limits.probeConnections >= limits.maxConnections) {
+    reject("probeConnections", {
+      cause: `not less than ${prefix}maxConnections, which is ${limits.maxConnections}`,
+      hint: "lower probeConnections, to leave connections for requests other than health checks",
+    });
+  }
+}

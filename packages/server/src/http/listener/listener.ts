@@ -46,7 +46,7 @@ const IDLE_CHECK_MS = 20;
 
 type ListenOptions = {
   /** Port 0 lets the system choose. */
-  readonly listen: HostPort;
+  readonly listen: HostPort & { readonly option?: string };
   readonly handler: HttpHandler;
   readonly onDefect: (error: unknown) => void;
   readonly limits?: Partial<HttpLimits>;
@@ -110,7 +110,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     );
   });
   return {
-    address: await listenAt(server, listen, "listen.http"),
+    address: await listenAt(server, listen, listen.option ?? "http"),
     setTls: (next) => tls?.replace(next),
     close(graceMs) {
       tls?.closeHandshakes();

@@ -1,11 +1,12 @@
 // The routes that list, add, change and remove members. They turn each request into changes of the
 // membership, which `member-changes.ts` commits. Thesis chapter 4.
 
+import { isWildcard } from "@quorate/contracts/internal";
 import { encodeAddress, type MembershipChange } from "@quorate/raft";
 import { emptyQuery } from "@quorate/state/internal";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import * as v from "valibot";
-import { isWildcard, normalAddress } from "../../sockets/addresses.ts";
+import { normalAddress } from "../../sockets/addresses.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { queryOptionsOf } from "../requests/parameters.ts";

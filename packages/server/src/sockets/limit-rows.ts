@@ -1,0 +1,17 @@
+// The limits of both ports are declared as rows: a whole number with a default and a line of help.
+
+import type { schema } from "@quorate/contracts/adapter-kit";
+import { type OptionRow, type OptionTable, row } from "@quorate/contracts/internal";
+
+export function limit(
+  byDefault: number,
+  description: string,
+  bounds: Parameters<typeof schema.wholeNumber>[0] = { from: 1 },
+): OptionRow {
+  return { ...row.wholeNumber(bounds), default: byDefault, description };
+}
+
+export function defaultsOf<Name extends string>(limits: OptionTable<Name>): Record<Name, number> {
+  const defaults = Object.entries<OptionRow>(limits).map(([name, each]) => [name, each.default]);
+  return Object.fromEntries(defaults);
+}
