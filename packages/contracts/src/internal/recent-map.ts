@@ -6,6 +6,8 @@
 // ms.
 
 const MIN_SLOTS = 16;
+/** The key of a slot that was never used. A valid key there would hide its displaced value. */
+const NO_KEY = -1;
 
 /**
  * Maps whole numbers, 0 or more, to objects. Optimised for increasing keys that are soon deleted.
@@ -13,7 +15,7 @@ const MIN_SLOTS = 16;
 export class RecentMap<Value extends object> {
   /** The lowest bits of a key select its slot. The number of slots is a power of two. */
   #values: (Value | undefined)[] = Array.from({ length: MIN_SLOTS });
-  #keys: number[] = Array.from({ length: MIN_SLOTS }, () => 0);
+  #keys: number[] = Array.from({ length: MIN_SLOTS }, () => NO_KEY);
   #usedSlots = 0;
   /** The values whose slot was taken by a later key. */
   readonly #displaced = new Map<number, Value>();
@@ -91,7 +93,7 @@ export class RecentMap<Value extends object> {
     const values = this.#values;
     const keys = this.#keys;
     this.#values = Array.from({ length: 2 * values.length });
-    this.#keys = Array.from({ length: 2 * values.length }, () => 0);
+    this.#keys = Array.from({ length: 2 * values.length }, () => NO_KEY);
     this.#usedSlots = 0;
     for (const [slot, value] of values.entries()) {
       if (value !== undefined) this.#put(keys[slot] ?? 0, value);

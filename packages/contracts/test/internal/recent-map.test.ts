@@ -59,3 +59,13 @@ test("keeps a value that is never removed while 100,000 others are added and rem
   expect(recent.get(0)).toEqual({ of: 0 });
   expect(sorted(recent.values())).toEqual([0, 99_997, 99_998, 99_999]);
 });
+
+test("the key 0 is found after it was displaced and the map has grown", () => {
+  const map = new RecentMap<object>();
+  const value = {};
+  map.set(0, value);
+  map.set(16, {});
+  for (let key = 1; key <= 8; key += 1) map.set(key, {});
+
+  expect(map.get(0)).toBe(value);
+});
