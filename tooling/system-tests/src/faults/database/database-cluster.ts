@@ -22,11 +22,11 @@ import type { Step } from "./stops.ts";
 export const rounds: number = byDepth({ normal: 1, deepest: 10 });
 export const ids: readonly string[] = ["n1", "n2", "n3"];
 
-/** The errors that an election, a killed process or a member that is behind can cause. */
+/** The errors that an election or a killed process can cause. */
 const usualCodes = [
   /^ended$/,
   /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER)$/,
-  /^QUORATE_(MEMBER_BEHIND|\w+_TIMEOUT)$/,
+  /^QUORATE_\w+_TIMEOUT$/,
 ];
 
 type Options = {
@@ -205,11 +205,13 @@ export class DatabaseCluster implements AsyncDisposable {
       checker.onRead({ member: id, consistency: "stale", minLength: checker.knownLength, view });
     }
     problems.push(...checker.problems(files[0]?.history ?? []));
-    for (const { code, message } of failures) {
+    for (const { code, reason, message } of failures) {
       const isQueueTimeout =
         code === "QUORATE_BUSY" && message.includes("waited behind other work");
+      const isBehindMinIndex = code === "QUORATE_MEMBER_BEHIND" && reason === "minIndex";
       const isExpected =
         isQueueTimeout ||
+        isBehindMinIndex ||
         usualCodes.some((usual) => usual.test(code)) ||
         expectedCodes.includes(code);
       if (!isExpected) problems.push(`a client has received ${code}: ${message}`);

@@ -4,7 +4,7 @@
 import { once } from "node:events";
 import { statSync } from "node:fs";
 import { flushCompileCache } from "node:module";
-import { codeOf, isQuorateError, messageOf, type Outcome } from "@quorate/contracts";
+import { codeOf, isQuorateError, messageOf, type Outcome, reasonOf } from "@quorate/contracts";
 import { type Database, openDatabase, type Transaction } from "@quorate/sqlite";
 import type { Order } from "./adapters.ts";
 import { runTransfer, schema, type Transfer, VIEW_QUERY, type View } from "./bank.ts";
@@ -23,6 +23,7 @@ export type Methods = typeof methods;
 export type Request = { readonly number: number; readonly method: keyof Methods; argument: never };
 export type Failure = {
   readonly code: string;
+  readonly reason?: string | undefined;
   readonly message: string;
   readonly outcome: Outcome;
 };
@@ -135,7 +136,8 @@ async function handle({ number, method, argument }: Request): Promise<void> {
     send({ type: "reply", number, reply: { value: await methods[method](argument) } });
   } catch (error) {
     const outcome = isQuorateError(error) ? error.outcome : "unknown";
-    const failure = { code: codeOf(error) ?? "uncoded", message: messageOf(error), outcome };
+    const code = codeOf(error) ?? "uncoded";
+    const failure = { code, reason: reasonOf(error), message: messageOf(error), outcome };
     send({ type: "reply", number, reply: { failure } });
   }
 }
