@@ -23,7 +23,7 @@ export {
   keyWindowHeader,
   streamHeartbeat,
 } from "./protocol/http.ts";
-export { decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
+export { cancelKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
 export type { ClientRequest } from "./protocol/requests.ts";
 export {
   decodeHttpRequest,

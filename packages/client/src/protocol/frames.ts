@@ -146,6 +146,11 @@ export class MessageReader {
     this.#view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   }
 
+  /** The kind of the message that `next` would return. Undefined if there is none. */
+  get nextKind(): number | undefined {
+    return this.#bytes[this.#offset + lengthBytes + 8];
+  }
+
   /**
    * Returns the next message, or undefined at the end. Its content is a view into the frame. Throws
    * `QUORATE_DECODE_FAILED`.

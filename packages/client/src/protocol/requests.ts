@@ -80,6 +80,8 @@ const anyState = {
 export const responseKind = 0;
 /** The kind of a request that starts a watch. */
 export const watchKind: number = kinds.indexOf("watch");
+/** The kind of a request that cancels another. */
+export const cancelKind: number = kinds.indexOf("cancel");
 /** The kind of a message with a cluster id. A node also sends it, if its welcome had no id. */
 export const clusterKind: number = kinds.indexOf("cluster");
 

@@ -8,6 +8,7 @@
 
 import type { ByteChannel } from "@quorate/client";
 import {
+  cancelKind,
   decodeRequest,
   encodeRequest,
   maxContentBytes,
@@ -61,6 +62,9 @@ export type ConnectionParts = {
   readonly onEnd: () => void;
 };
 
+/** A request in flight. Its id does not identify it, because a client may use an id again. */
+type OpenRequest = { readonly id: number; isCancelled: boolean };
+
 const beforeHello: FrameLimits = { hello: maxHandshakeBytes };
 /** How often a connection is checked for silence, unread responses and an expired certificate. */
 const CHECK_MS = 1000;
@@ -81,7 +85,7 @@ export class ClientConnection {
   readonly #frames = new MessageWriter("responses");
   readonly #watches = new Map<number, Watch>();
   /** The requests in flight that the client has not cancelled, by id. */
-  readonly #awaited = new RecentMap<SingleRequest>();
+  readonly #awaited = new RecentMap<OpenRequest>();
   /** Frames with requests that are not processed yet. */
   #unprocessed: MessageReader[] = [];
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
@@ -91,6 +95,8 @@ export class ClientConnection {
   #expectedClusterId: string | undefined;
   #sentClusterId: string | undefined;
   #inFlight = 0;
+  /** The number of requests in flight that the client has cancelled. */
+  #cancelled = 0;
   /** Settles when all commands so far are allowed or rejected. */
   #decided: Promise<unknown> = Promise.resolve();
   /** True while the socket's buffer is full, because the client reads too slowly. */
@@ -273,9 +279,10 @@ export class ClientConnection {
     let requests = 0;
     let bytes = 0;
     try {
-      while (this.#state === "open" && this.#inFlight < this.#parts.limits.maxInFlight) {
+      while (this.#state === "open") {
         const [frame] = this.#unprocessed;
         if (frame === undefined || this.#caller === undefined) break;
+        if (this.#mustWait(frame.nextKind)) break;
         if (requests >= SLICE.requests || bytes >= SLICE.bytes) {
           this.#scheduleSlice();
           break;
@@ -293,6 +300,18 @@ export class ClientConnection {
     } catch (error) {
       this.#rejectError(error);
     }
+  }
+
+  /**
+   * Returns true if the next request must wait for a response.
+   *
+   * A client replaces a request that it has cancelled. If that one waited, the cancellations behind
+   * it would wait too, and their commands would run. So cancelled requests have their own room.
+   */
+  #mustWait(nextKind: number | undefined): boolean {
+    if (nextKind === undefined || nextKind === cancelKind) return false;
+    const { maxInFlight } = this.#parts.limits;
+    return this.#inFlight - this.#cancelled >= maxInFlight || this.#inFlight >= 2 * maxInFlight;
   }
 
   #scheduleSlice(): void {
@@ -314,9 +333,7 @@ export class ClientConnection {
     }
     const request = decodeRequest(message);
     if (request.type === "cancel") {
-      this.#watches.get(id)?.end();
-      this.#watches.delete(id);
-      this.#awaited.delete(id);
+      this.#cancel(id);
       return;
     }
     if (request.type === "cluster") {
@@ -336,15 +353,26 @@ export class ClientConnection {
         return;
       }
       this.#inFlight += 1;
-      this.#awaited.set(id, request);
-      const hasLeft = () => this.#state === "ended" || this.#awaited.get(id) === undefined;
+      const open: OpenRequest = { id, isCancelled: false };
+      this.#awaited.set(id, open);
+      const hasLeft = () => this.#state === "ended" || open.isCancelled;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
       const handling = handler.handle(asked, { audit, hasLeft });
-      void handling.then((response) => this.#onResponse(id, response));
+      void handling.then((response) => this.#onResponse(open, response));
     } catch (error) {
       this.#send(id, encodeFailure(error));
     }
+  }
+
+  #cancel(id: number): void {
+    this.#watches.get(id)?.end();
+    this.#watches.delete(id);
+    const open = this.#awaited.get(id);
+    if (open === undefined) return;
+    this.#awaited.delete(id);
+    open.isCancelled = true;
+    this.#cancelled += 1;
   }
 
   /** Commands must run in the order of their arrival, even if an earlier decision takes longer. */
@@ -356,10 +384,13 @@ export class ClientConnection {
     return inOrder;
   }
 
-  #onResponse(id: number, response: Uint8Array): void {
+  #onResponse(open: OpenRequest, response: Uint8Array): void {
+    const { id } = open;
     this.#inFlight -= 1;
-    this.#awaited.delete(id);
-    this.#send(id, response);
+    if (this.#awaited.get(id) === open) this.#awaited.delete(id);
+    // The outcome `none` of a dropped command would be false for a later command with its id.
+    if (open.isCancelled) this.#cancelled -= 1;
+    else this.#send(id, response);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
     if (this.#state === "ending") this.#endIfDone();
   }

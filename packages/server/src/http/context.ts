@@ -59,6 +59,8 @@ export type RequestScope = {
   /** When the request arrived, if it has an idempotency key. Its body or handler may be slow. */
   readonly start: CallStart | undefined;
   readonly writes: RequestWrites;
+  /** True once the handler and all middleware have returned the response. */
+  hasResponded: boolean;
   /** The latest error, if its response reports that the request has had no effect. */
   errorWithoutEffect: QuorateError | undefined;
 };
@@ -76,6 +78,7 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     isAdminRoute: false,
     start: hasKey ? service.node.machine.layer.noteStart() : undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
+    hasResponded: false,
     errorWithoutEffect: undefined,
   };
   c.set(SCOPE_KEY, scope);
@@ -100,8 +103,10 @@ export function scopeOf(c: Context | undefined): RequestScope {
   });
 }
 
-/** Returns true if the client no longer waits for the response. */
+/** Returns true if the client has left before the response. */
 export function hasClientLeft(c: Context): boolean {
+  // A complete response looks like a lost client. But that client may have been promised the work.
+  if (findScope(c)?.hasResponded === true) return false;
   const { outgoing }: ServiceEnv["Bindings"] = c.env ?? {};
   // The listener creates the signal of a request on demand, which is slow.
   return outgoing?.destroyed ?? c.req.raw.signal.aborted;
@@ -110,7 +115,10 @@ export function hasClientLeft(c: Context): boolean {
 /**
  * Throws `QUORATE_ABORTED` if the client has left. Call it after a wait that precedes the handler.
  * A handler that begins without its client would queue a command that no caller awaits.
+ *
+ * A request that has already written continues. Otherwise a client could cut a series in half.
  */
 export function rejectIfClientLeft(c: Context): void {
-  if (hasClientLeft(c)) throw aborted(undefined, "none");
+  const hasWritten = findScope(c)?.writes.mayHaveEffect === true;
+  if (!hasWritten && hasClientLeft(c)) throw aborted(undefined, "none");
 }

@@ -20,9 +20,9 @@ export class RequestWrites {
     return this.#count > 0 || this.unattributed?.hasSeenAny === true;
   }
 
-  /** True if more than one tracked write may have an effect. */
+  /** True if more than one write may have an effect. */
   get areSeveral(): boolean {
-    return this.#count > 1;
+    return this.#count > 1 || this.unattributed?.hasSeenAny === true;
   }
 
   /** Begins a write, and returns its promise. Throws `QUORATE_ABORTED` after `close`. */

@@ -78,6 +78,13 @@ export class RawClient {
     this.near.channel.write(frames.take());
   }
 
+  /** Sends requests in one frame, all with the same id. */
+  sendWithId(id: number, ...requests: readonly ClientRequest[]): void {
+    const frames = new MessageWriter("requests");
+    for (const { kind, content } of requests.map(encodeRequest)) frames.add(id, kind, content);
+    this.near.channel.write(frames.take());
+  }
+
   #readResponses(messages: MessageReader): void {
     for (let message = messages.next(); message !== undefined; message = messages.next()) {
       this.responses += 1;

@@ -49,7 +49,8 @@ export class StartQueue {
     while (calls.length < count) {
       const submission = this.#waiting.take();
       if (submission === undefined) break;
-      if (!submission.isCancelled && start(submission)) calls.push(submission);
+      if (submission.isCancelled) submission.onDropped?.();
+      else if (start(submission)) calls.push(submission);
     }
     if (calls.length > 0) this.#starting = { calls, counter };
   }
@@ -82,6 +83,7 @@ export function clearingStart(submission: Submission): Submission {
     get isCancelled() {
       return submission.isCancelled;
     },
+    onDropped: () => submission.onDropped?.(),
     onResult: (result) => submission.onResult(result),
     onFailure(error) {
       const details = { ...error.details, clearedStarts };

@@ -4,6 +4,7 @@
 
 import type { MiddlewareHandler } from "hono";
 import { replaceResponse } from "../responses/success.ts";
+import { findScope } from "../context.ts";
 import { errorResponse, settleOutcome } from "../responses/errors.ts";
 import type { Service } from "../service.ts";
 
@@ -16,6 +17,8 @@ export function finishResponse(service: Service): MiddlewareHandler {
       replaceResponse(c, errorResponse(c, service, error));
     }
     settleOutcome(c, service);
+    const scope = findScope(c);
+    if (scope !== undefined) scope.hasResponded = true;
     // A connection that is kept alive would delay the shutdown.
     if (service.isDraining()) c.header("connection", "close");
     // Hono drops the body of a response to HEAD without cancelling it, so a watch would stay open.
