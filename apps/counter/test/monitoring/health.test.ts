@@ -3,7 +3,7 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { memoryDisk, memoryLogStorage } from "@quorate/memory";
+import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { brokerDown, ids, unreachable, VirtualCluster } from "./virtual-cluster.ts";
 
@@ -295,4 +295,74 @@ test.each([
   for (const { signal, machine } of ["n2", scenario.healthy].map(nodeOf)) {
     expect([signal.reason, machine.divergence]).toEqual([undefined, undefined]);
   }
+});
+
+/** Starts a node on an empty disk. If the others have compacted their logs, it gets a snapshot. */
+async function startWithSnapshots(cluster: VirtualCluster, id: string): Promise<void> {
+  const disk = memoryDisk();
+  const snapshots = { store: memorySnapshotStore(disk), retainEntries: 0, retainBytes: 0 };
+  await cluster.startEmpty(id, { storage: memoryLogStorage(disk), snapshots });
+}
+
+async function clusterWithSnapshots(): Promise<VirtualCluster> {
+  const cluster = new VirtualCluster();
+  for (const id of ids) await startWithSnapshots(cluster, id);
+  await cluster.clock.run(1000);
+  await cluster.lead("n1");
+  await cluster.write();
+  return cluster;
+}
+
+/** Gives a node an empty disk, which n1 fills with a snapshot. */
+async function copyLeaderTo(cluster: VirtualCluster, id: string): Promise<void> {
+  await cluster.kill(id);
+  await cluster.settle(cluster.service("n1").node.raft.takeSnapshot());
+  await startWithSnapshots(cluster, id);
+  await cluster.clock.run(3000);
+  await cluster.write();
+  await cluster.clock.run(3000);
+}
+
+function stoppedNodes(cluster: VirtualCluster): readonly string[] {
+  return ids.filter((id) => cluster.service(id).node.signal.aborted);
+}
+
+test("a wrong leader and its copy do not outvote the only intact node", async () => {
+  await using cluster = await clusterWithSnapshots();
+  await cluster.kill("n3");
+  await cluster.corrupt("n1", "corrupted");
+
+  await copyLeaderTo(cluster, "n3");
+  expect(stoppedNodes(cluster)).toEqual([]);
+  expect(cluster.service("n2").node.machine.divergence).toBeDefined();
+
+  // The way out of the guide: the intact node leads, and the others copy it, one after the other.
+  await cluster.lead("n2");
+  await cluster.write();
+  await cluster.clock.run(3000);
+  expect(stoppedNodes(cluster)).toEqual([]);
+  for (const id of ["n1", "n3"]) {
+    await startWithSnapshots(cluster, id);
+    await cluster.clock.run(5000);
+  }
+  await cluster.write();
+  await cluster.clock.run(3000);
+  expect(stoppedNodes(cluster)).toEqual([]);
+  expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 0 });
+  const reading = cluster.service("n1").node.read.registers.get("corrupted");
+  expect(await cluster.settle(reading)).toBeUndefined();
+});
+
+test("an outvoted node recovers on an empty disk, and then helps to outvote another", async () => {
+  await using cluster = await clusterWithSnapshots();
+  await cluster.corrupt("n3", "corrupted");
+  await cluster.clock.run(1000);
+  expect(stoppedNodes(cluster)).toEqual(["n3"]);
+
+  await copyLeaderTo(cluster, "n3");
+  expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 0 });
+
+  await cluster.corrupt("n2", "corrupted");
+  await cluster.clock.run(1000);
+  expect(stoppedNodes(cluster)).toEqual(["n2"]);
 });

@@ -75,7 +75,8 @@ const hints: Readonly<Record<string, string>> = {
   QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_STATE_DIVERGED:
     "Start all voters. The node that differs from the majority, which may be the leader, " +
-    "then stops. Move its data directory aside, and start it again.",
+    "then stops. Move its data directory aside, and start it again. If none stops, transfer " +
+    "the leadership to the node whose records are right, and do that with each node that differs.",
   QUORATE_STATE_CORRUPT:
     "Check the memory of the machine. Then start the node again: it reads its state from disk.",
   QUORATE_STATE_FULL:

@@ -3,6 +3,10 @@
 // A follower notices that its hash differs from the leader's, but either of the two may be wrong.
 // So it asks all voters for their hashes at one revision. The request has its own hash, so that a
 // wrong leader learns of the difference, and asks too. A node stops only itself.
+//
+// A node that has received a snapshot has the records of its leader, right or wrong. If it counted,
+// a wrong leader and its copy would stop the only intact node. So a copy counts only after all
+// other voters have agreed with it once.
 
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -12,16 +16,20 @@ import type { LeaderChanges } from "../leader-changes.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 type Sample = { readonly revision: number; readonly hash: string };
+type Report = { readonly hash: string; readonly isCopy: boolean };
 
 /** The time that the other voters get to apply a revision, before they are asked about it. */
 const CATCH_UP_MS = 250;
 const TIMEOUT_MS = 1000;
 const sampleSchema = schema.object<Sample>({ revision: schema.count, hash: schema.text });
+const reportSchema = schema.object<Report>({ hash: schema.text, isCopy: schema.flag });
 
 export class DivergenceCheck {
   readonly #parts: NodeParts;
   readonly #leaderChanges: LeaderChanges;
   #isRunning = false;
+  /** True from a snapshot until all other voters have agreed with this node. */
+  #isCopy = false;
 
   constructor(parts: NodeParts, leaderChanges: LeaderChanges) {
     this.#parts = parts;
@@ -30,7 +38,12 @@ export class DivergenceCheck {
     const onCommit = (): void => {
       if (tables.divergence !== undefined) void this.#run();
     };
-    tables.subscribe({ onCommit });
+    const onReplaced = (): void => {
+      // Before the first write, there is no record that could be wrong, and no hash to compare.
+      this.#isCopy = tables.lastRevision > 0;
+      if (this.#isCopy) void this.#run();
+    };
+    tables.subscribe({ onCommit, onReplaced });
     onCommit();
   }
 
@@ -39,11 +52,12 @@ export class DivergenceCheck {
     // `decodeJson` validates the value.
     const sample = decodeJson(request.subarray(1), sampleSchema) as Sample | undefined;
     const hash = sample && this.#parts.machine.tables.hashAt(sample.revision);
-    if (hash !== undefined && hash !== sample?.hash) void this.#run();
-    return encodeJson(hash ?? null);
+    if (hash === undefined) return encodeJson(null);
+    if (hash !== sample?.hash) void this.#run();
+    return encodeJson({ hash, isCopy: this.#isCopy } satisfies Report);
   }
 
-  /** Repeats while the difference lasts, because the deciding voter may be down at first. */
+  /** Repeats while the doubt lasts, because the deciding voter may be down at first. */
   async #run(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
@@ -53,21 +67,23 @@ export class DivergenceCheck {
       const sample = { revision: tables.lastRevision, hash: tables.hash };
       await this.#leaderChanges.pause(clock, CATCH_UP_MS, ending.signal);
       if (ending.signal.aborted) return;
-      await this.#stopIfOutvoted(sample);
-    } while (tables.divergence !== undefined && !ending.signal.aborted);
+      await this.#compare(sample);
+    } while ((tables.divergence !== undefined || this.#isCopy) && !ending.signal.aborted);
     this.#isRunning = false;
   }
 
-  async #stopIfOutvoted(sample: Sample): Promise<void> {
+  async #compare(sample: Sample): Promise<void> {
     const { id, raft, peers, machine } = this.#parts;
     const { voters } = raft.currentStatus().configuration;
     const others = voters.filter((voter) => voter !== id);
     const request = { type: callTypes.stateHash, about: sample, timeoutMs: TIMEOUT_MS };
-    const hashes = await Promise.all(
-      others.map((to) => ask<string>(peers, { ...request, to, expected: schema.text })),
+    const reports = await Promise.all(
+      others.map((to) => ask<Report>(peers, { ...request, to, expected: reportSchema })),
     );
     // A snapshot may have replaced the state meanwhile.
     if (machine.tables.hashAt(sample.revision) !== sample.hash) return;
+    if (reports.every((report) => report?.hash === sample.hash)) this.#isCopy = false;
+    const hashes = reports.map((report) => (report?.isCopy === false ? report.hash : undefined));
     for (const hash of new Set(hashes)) {
       if (hash === undefined || hash === sample.hash) continue;
       const witnesses = others.filter((_, at) => hashes[at] === hash);

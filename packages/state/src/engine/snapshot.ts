@@ -112,7 +112,7 @@ class Loader {
   }
 
   #loadEnd(reader: Decoder): void {
-    const { store, feed, hashes } = this.#state;
+    const { store, feed } = this.#state;
     feed.loadSummary(reader);
     const expected = readChecksum(reader);
     reader.end();
@@ -120,7 +120,6 @@ class Loader {
       const actual = describeChecksum(store.checksum);
       throw corrupt(`its records have the checksum ${actual}, not ${describeChecksum(expected)}`);
     }
-    hashes.add(feed.lastRevision, expected);
     this.hasEnded = true;
   }
 }

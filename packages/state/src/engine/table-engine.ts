@@ -168,6 +168,8 @@ export class TableEngine implements Engine<Call> {
     this.undo();
     this.#committed = new CommittedTables();
     await loadSnapshot(this.#committed, chunks);
+    // Not earlier: no node may learn this hash before the listeners know that it is a copy.
+    this.#committed.hashes.add(this.lastRevision, this.#committed.store.checksum);
     this.undo();
     this.#migrations = undefined;
     this.#divergence = undefined;
