@@ -1,4 +1,4 @@
-// The codes that only conditions have. No call fails with one of them.
+// The codes that only conditions and incidents have. No call fails with one of them.
 
 import type { ErrorDescription } from "./error-catalogue.ts";
 
@@ -56,14 +56,6 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
     title: "A page of the database is corrupted, and is being repaired",
     hint: "Check the disk of this node.",
   },
-  QUORATE_PAGE_REPAIRED: {
-    title: "Corrupted pages of the database were repaired",
-    hint: "Check the disk of this node, and replace it if the corruption returns.",
-  },
-  QUORATE_CLOSE_HOOK_FAILED: {
-    title: "A hook of beforeClose failed",
-    hint: "Handle the error in the hook. The node closes anyway.",
-  },
   QUORATE_SLOW: {
     title: "A part of the cluster is slow",
     hint: "Check disks, network and CPU load.",
@@ -85,5 +77,17 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
         hint: "Wait: the timeouts grow until a leader is elected. Check disks, network and CPU load.",
       },
     },
+  },
+};
+
+/** The same for incidents. An incident may also have the code of an error or of a condition. */
+export const incidentCatalogue: Readonly<Record<string, ErrorDescription>> = {
+  QUORATE_PAGE_REPAIRED: {
+    title: "Corrupted pages of the database were repaired",
+    hint: "Check the disk of this node, and replace it if the corruption returns.",
+  },
+  QUORATE_CLOSE_HOOK_FAILED: {
+    title: "A hook of beforeClose failed",
+    hint: "Handle the error in the hook. The node closes anyway.",
   },
 };

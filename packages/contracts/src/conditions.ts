@@ -22,10 +22,22 @@ export type Condition = {
   readonly lacksInitialVoters?: boolean;
 };
 
-/** A condition has begun. The node continues to run. */
-export type ConditionEvent = { readonly type: "condition" } & Condition;
+/** A condition has begun. The node continues to run, and its health lists the condition. */
+export type ConditionEvent = Condition & {
+  readonly type: "condition";
+  /**
+   * The end of a condition that the health cannot derive from the node's state. `restart` means
+   * that an option causes the condition. `certificateLoaded` is an event of the transport.
+   */
+  readonly until?: "restart" | "certificateLoaded";
+};
 
-/** Returns the condition of a node on which this error recurs. */
+/** Something that has happened and needs attention, such as a repair. The health never lists it. */
+export type Incident = Pick<Condition, "code" | "reason" | "detail" | "hint" | "peer">;
+
+export type IncidentEvent = Incident & { readonly type: "incident" };
+
+/** Returns the fields with which a condition or an incident reports an error. */
 export function conditionOf(error: QuorateError): Condition {
   const { code, message: detail, hint } = error;
   return { code, reason: reasonOf(error), detail, hint };

@@ -1,7 +1,7 @@
 // The port that carries messages between nodes. Raft tolerates lost, duplicated and reordered
 // messages, so a transport needs no acknowledgements and no retries.
 
-import type { ConditionEvent } from "./conditions.ts";
+import type { ConditionEvent, IncidentEvent } from "./conditions.ts";
 import type { Codec } from "./codec.ts";
 import type { Message, MessageType } from "./message.ts";
 
@@ -133,7 +133,9 @@ export type TransportEvent =
    */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
   /** The transport works but needs attention, for example because a certificate expires soon. */
-  | ConditionEvent
+  | (ConditionEvent & Required<Pick<ConditionEvent, "until">>)
+  /** Something has happened that needs attention, such as a port that is still in use. */
+  | IncidentEvent
   /** Messages were dropped. `count` is their number since the previous event of this kind. */
   | {
       readonly type: "messagesDropped";

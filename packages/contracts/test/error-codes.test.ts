@@ -1,7 +1,13 @@
 // Codes and their reasons: the checks of the compiler, their defaults, and copies.
 
 import { expect, test } from "vitest";
-import { conditionCatalogue, errorCatalogue, fullCodeOf, QuorateError } from "../src/index.ts";
+import {
+  conditionCatalogue,
+  errorCatalogue,
+  fullCodeOf,
+  incidentCatalogue,
+  QuorateError,
+} from "../src/index.ts";
 import { copyError } from "../src/internal/copy-error.ts";
 
 test("a code of Quorate must exist, and other codes are free", () => {
@@ -49,6 +55,7 @@ test("a copy with other details keeps the reason and all other fields", () => {
   expect(copy).toMatchObject({ ...fields, details: { a: 1, reason: "rejected" } });
 });
 
-test("no code is in both catalogues", () => {
-  expect(Object.keys(conditionCatalogue).filter((code) => code in errorCatalogue)).toEqual([]);
+test("no code is in two catalogues", () => {
+  const codes = [errorCatalogue, conditionCatalogue, incidentCatalogue].flatMap(Object.keys);
+  expect(codes).toEqual([...new Set(codes)]);
 });

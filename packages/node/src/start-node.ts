@@ -3,7 +3,7 @@
 
 import { type Logger, type LogStorage, QuorateError, systemClock } from "@quorate/contracts";
 import { checkOptionNames, inEmptyContext, remedyOf } from "@quorate/contracts/internal";
-import { type NodeEvent, NodeMonitor, type ConditionEvent, RaftNode } from "@quorate/raft";
+import { type NodeEvent, NodeMonitor, RaftNode } from "@quorate/raft";
 import {
   AddressBook,
   checkCoreOptions,
@@ -25,6 +25,7 @@ import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephe
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
+import type { Publish } from "./state/node-parts.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
 import type { CommonSetup, RaftSetup, StateRaft } from "./state/state-raft.ts";
 import { StateNode } from "./state-node.ts";
@@ -83,11 +84,12 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
   const { onEvent = (event: NodeEvent) => printEvent(monitor.names.inEvent(event)) } = options;
   monitor.names.own = labelOf(options);
   if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
-  const onCondition = (condition: ConditionEvent): void => {
-    monitor.onEvent(condition);
-    onEvent(condition);
+  const publish: Publish = (report) => {
+    const event = { ...report, hint: remedyOf(report) };
+    monitor.onEvent(event);
+    onEvent(event);
   };
-  const machine = newMachine(options, onCondition);
+  const machine = newMachine(options, publish);
   // Other nodes may call this node before its `StateNode` exists. Their calls wait.
   const started = Promise.withResolvers<StateNode<S>>();
   const ending = new AbortController();
@@ -134,7 +136,7 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
     ending,
     snapshots: store,
     closeTimeoutMs: options.closeTimeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS,
-    onCondition,
+    publish,
   });
   started.resolve(stateNode);
   return stateNode;
@@ -158,10 +160,7 @@ function addressBookOf(raft: StateRaft, placement: Placement): AddressBook {
   });
 }
 
-function newMachine<S extends State>(
-  options: AnyOptions<S>,
-  onCondition: (condition: ConditionEvent) => void,
-): ReplicatedState {
+function newMachine<S extends State>(options: AnyOptions<S>, publish: Publish): ReplicatedState {
   const { clock = systemClock, wallClock = Date.now, random = secureRandom, host } = options;
   return new ReplicatedState(options.state, {
     ...host,
@@ -171,8 +170,8 @@ function newMachine<S extends State>(
     random,
     onCommandFailed:
       options.onCommandFailed ?? ((failure) => logCommandFailure(failure, options.monitor?.logger)),
-    onCondition: (condition) =>
-      onCondition({ type: "condition", ...condition, hint: remedyOf(condition) }),
+    onCondition: (condition) => publish({ type: "condition", ...condition }),
+    onIncident: (incident) => publish({ type: "incident", ...incident }),
   });
 }
 

@@ -4,12 +4,13 @@
 
 import {
   type ChecksummedSnapshot,
-  type Condition,
+  type ConditionEvent,
+  type Incident,
   isQuorateError,
   type StoredSnapshot,
 } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { conditionOf, remedyOf, rethrowAtCaller } from "@quorate/contracts/internal";
+import { conditionOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,
@@ -229,15 +230,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
     );
     parts.machine.clusterId = () => parts.raft.clusterId;
     stepAsideIfOutdated(parts, this.#leaderChanges);
+    this.peerHandlers = this.#newPeerHandlers(parts);
+  }
+
+  #newPeerHandlers(parts: NodeParts): CallHandlers {
     const divergence = new DivergenceCheck(parts, this.#leaderChanges);
-    this.peerHandlers = {
+    return {
       [callTypes.requests]: (data) => this.#calls.respond(data),
       [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
       [callTypes.leaderReport]: () => this.#reports.respond(),
       [callTypes.migrationSteps]: () => ownSteps(parts),
       [callTypes.stateHash]: (data) => divergence.respond(data),
-      [callTypes.hangNotice]: (data) =>
-        parts.machine.longWork.notices.receive(data, parts.onCondition),
+      [callTypes.hangNotice]: (data) => parts.machine.longWork.notices.receive(data, parts.publish),
       ...parts.machine.database?.peerHandlers,
     };
   }
@@ -334,12 +338,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Reports a condition as the event `condition`.
+   * Reports that a condition has begun. Without `until`, the caller's diagnostics must list it in
+   * the health.
    *
    * @internal
    */
-  warn(condition: Condition): void {
-    this.#parts.onCondition({ type: "condition", ...condition, hint: remedyOf(condition) });
+  reportCondition(condition: Omit<ConditionEvent, "type">): void {
+    this.#parts.publish({ type: "condition", ...condition });
+  }
+
+  /** @internal */
+  reportIncident(incident: Incident): void {
+    this.#parts.publish({ type: "incident", ...incident });
   }
 
   /**
@@ -394,10 +404,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
       return { snapshot, chunks: () => chunksOf(reader) };
     } catch (error) {
       await reader.close();
-      // The operator must learn of the corruption, and the condition makes a database repair its
+      // The operator must learn of the corruption, and the incident makes a database repair its
       // pages.
       if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") {
-        this.warn(conditionOf(error));
+        this.reportIncident(conditionOf(error));
       }
       throw error;
     }
@@ -409,7 +419,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * All hooks run concurrently. Their signal aborts after nine tenths of the time limit, or if the
    * node fails. After the abort, they have half of the remaining time. An error of a hook becomes
-   * the condition `QUORATE_CLOSE_HOOK_FAILED`.
+   * the incident `QUORATE_CLOSE_HOOK_FAILED`.
    */
   beforeClose(hook: CloseHook): () => void {
     checkArgument(schema.callback, "hook", hook);
@@ -478,7 +488,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const suspicion = this.#wasReady ? undefined : this.machine.tables.suspectedRename;
     if (suspicion?.isEvident === true) throw suspicion.error;
     this.#wasReady = true;
-    if (suspicion !== undefined) this.warn(conditionOf(suspicion.error));
+    if (suspicion !== undefined) this.reportIncident(conditionOf(suspicion.error));
   }
 
   #callCommand(call: Call, options: StateCallOptions, traceparent?: string): Promise<unknown> {

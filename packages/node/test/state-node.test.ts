@@ -223,7 +223,7 @@ test("a node does nothing while its transport waits for the port", async () => {
   const transport = waiting.network.transport("a");
   transport.start = async (receiver) => {
     receiver.onEvent({
-      type: "condition",
+      type: "incident",
       code: "QUORATE_ADDRESS_IN_USE",
       detail: "in use",
     });
@@ -237,5 +237,5 @@ test("a node does nothing while its transport waits for the port", async () => {
     onEvent: ({ type }) => void types.push(type),
   });
   await expect(starting).rejects.toThrow("still in use");
-  expect(types).toEqual(["condition"]);
+  expect(types).toEqual(["incident"]);
 });

@@ -34,9 +34,11 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
       // A virtual clock does not move while its test awaits the start.
       if (options.clock === undefined) await node.ready();
     } else if (placement.type === "alone" && options.secret !== undefined) {
-      node.warn(meantForCluster());
+      node.reportCondition({ ...meantForCluster(), until: "restart" });
     }
-    if (usesBroker(options) && hasSecretVariable()) node.warn(unusedSecret());
+    if (usesBroker(options) && hasSecretVariable()) {
+      node.reportCondition({ ...unusedSecret(), until: "restart" });
+    }
     return node;
   } catch (error) {
     await node.close({ timeoutMs: 0 });

@@ -5,10 +5,19 @@ import { readdirSync } from "node:fs";
 import { jsonCodec } from "@quorate/codec-json";
 import { findFreePorts } from "./ports.ts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { fileLogStorage } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
 import { nats } from "@quorate/transport-nats";
+import { tcp } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { defineState, type NodeEvent, start, type StartOptions, table } from "../src/index.ts";
+import {
+  defineState,
+  healthOf,
+  type NodeEvent,
+  start,
+  type StartOptions,
+  table,
+} from "../src/index.ts";
 import { newFolder } from "./processes.ts";
 
 const hits = defineState({
@@ -87,6 +96,23 @@ test("without peers, the options of a cluster are ignored, and a secret is repor
   expect(warnings()).toEqual([]);
   await countOnce({ ...place, data: newFolder(), secret, onEvent });
   expect(warnings()).toMatchObject([{ code: "QUORATE_RUNS_ALONE" }]);
+});
+
+test.each<[string, () => Promise<Options>]>([
+  ["QUORATE_RUNS_ALONE", async () => ({ data: newFolder(), secret })],
+  ["QUORATE_NO_SNAPSHOTS", async () => ({ storage: fileLogStorage({ directory: newFolder() }) })],
+  [
+    "QUORATE_PLAIN_TEXT",
+    async () => {
+      const [address = ""] = await threeAddresses();
+      const transport = tcp({ codec: jsonCodec(), insecure: true });
+      return { data: newFolder(), id: "a", members: { a: address }, transport };
+    },
+  ],
+])("the health lists %s for as long as the node runs", async (code, optionsOf) => {
+  const node = await member({ ...(await optionsOf()), onEvent: () => {} });
+  await node.ready();
+  expect(healthOf(node).conditions).toMatchObject([{ code }]);
 });
 
 test("the data of a node alone grows into a cluster of three voters", async () => {

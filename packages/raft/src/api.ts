@@ -4,6 +4,7 @@
 import type {
   Condition,
   ConditionEvent,
+  IncidentEvent,
   EntryId,
   SnapshotStore,
   TransportEvent,
@@ -11,7 +12,7 @@ import type {
 import type { Consistency } from "@quorate/contracts/internal";
 import type { ChangeRequest, Configuration, NodeId, RaftEvent, RaftStatus } from "@quorate/core";
 
-export type { Condition, ConditionEvent, Consistency };
+export type { Condition, ConditionEvent, Consistency, IncidentEvent };
 
 /**
  * The result of a proposal that took effect. Pass its index as `minIndex` to read your own write on
@@ -100,6 +101,7 @@ export type NodeEvent =
   /** The log's disk is nearly full, or has space again. While it is full, commands are rejected. */
   | { readonly type: "spaceChanged"; readonly isDiskLow: boolean }
   | ConditionEvent
+  | IncidentEvent
   | NodeFailed;
 
 /**

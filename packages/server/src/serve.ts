@@ -205,7 +205,7 @@ function whenFree<S extends State, Listener>(
 ): Promise<Listener> {
   return afterPredecessor(open, {
     signal: node.signal,
-    onWaiting: (condition) => node.warn(condition),
+    onWaiting: (incident) => node.reportIncident(incident),
   });
 }
 

@@ -105,7 +105,9 @@ test("a follower that cannot redirect, because the nodes have no HTTP addresses,
 
 test("if a port stays in use for 30 s, nothing listens and the node goes on", async () => {
   const { port } = new URL((await start({ http: 0 })).url ?? "");
-  const warned = new Promise((resolve) => vi.spyOn(node, "warn").mockImplementation(resolve));
+  const warned = new Promise((resolve) =>
+    vi.spyOn(node, "reportIncident").mockImplementation(resolve),
+  );
   const serving = serve(node, { http: 0, client: Number(port) });
   await warned;
   const now = performance.now.bind(performance);

@@ -128,7 +128,9 @@ async function openIn<S extends State>(
   } else {
     opened.catch((error: unknown) => {
       // A program that awaits nothing of the database would otherwise stop without any output.
-      if (error === node.signal.reason && isQuorateError(error)) node.warn(conditionOf(error));
+      if (error === node.signal.reason && isQuorateError(error)) {
+        node.reportIncident(conditionOf(error));
+      }
     });
   }
   return database;

@@ -50,7 +50,8 @@ export class Certificates {
     this.files = new CertificateFiles(options, {
       check: ({ identities }) => checkOwnName(identities, ownName),
       onLoaded: (credentials) => this.#use(credentials),
-      onCondition: (warning) => owner.emit({ type: "condition", ...warning }),
+      onCondition: (condition) =>
+        owner.emit({ type: "condition", ...condition, until: "certificateLoaded" }),
       onFilesRead: () => this.#checkWatched(),
     });
   }

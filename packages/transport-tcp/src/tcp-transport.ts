@@ -239,7 +239,7 @@ class RunningTransport implements TcpTransport {
     if (this.#settings.insecure) {
       const detail =
         "plain TCP between the nodes: any device in that network can read and change the data";
-      context.emit({ type: "condition", code: "QUORATE_PLAIN_TEXT", detail });
+      context.emit({ type: "condition", code: "QUORATE_PLAIN_TEXT", detail, until: "restart" });
     }
     await context.certificates?.files.start();
     const listen = (): Promise<TcpAddress> => {
@@ -248,7 +248,7 @@ class RunningTransport implements TcpTransport {
     };
     return afterPredecessor(listen, {
       clock: this.#settings.clock,
-      onWaiting: (warning) => context.emit({ type: "condition", ...warning }),
+      onWaiting: (incident) => context.emit({ type: "incident", ...incident }),
     });
   }
 

@@ -134,6 +134,18 @@ describe("files that change while a node runs", () => {
   });
 });
 
+test("the previous files are loaded again if they replace unusable files", async () => {
+  await using stage = new Stage();
+  const files = filesOf("n1");
+  const own = older.issue({ nodeId: "n1" });
+  files.write(own);
+  const n1 = await stage.start("n1", tlsOf(files));
+  files.write({ key: "nothing" });
+  await eventually(() => expect(eventOf(n1, "condition")?.until).toBe("certificateLoaded"));
+  files.write(own);
+  await eventually(() => expect(loads(n1)).toBe(2));
+});
+
 test("a new certificate that names another node is unusable", async () => {
   await using stage = new Stage();
   const { n1, n2, files } = await pair(stage);

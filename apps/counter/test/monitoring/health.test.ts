@@ -16,6 +16,14 @@ test("a healthy cluster tolerates one failure and has no conditions", async () =
   expect(await cluster.cli(["doctor"])).toEqual({ exitCode: 0, stdout, stderr: "" });
 });
 
+test("doctor lists plain text without failing, because the operator has chosen it", async () => {
+  await using cluster = await VirtualCluster.start();
+  const condition = { code: "QUORATE_PLAIN_TEXT", detail: "plain TCP", until: "restart" } as const;
+  cluster.report("n1", { type: "condition", ...condition });
+  const stdout = expect.stringMatching(/Conditions\n {2}n1 {2}plain TCP/);
+  expect(await cluster.cli(["doctor"])).toEqual({ exitCode: 0, stdout, stderr: "" });
+});
+
 test("a leader that no majority confirms does not count, although it still claims to lead", async () => {
   await using cluster = await VirtualCluster.start({
     raft: { checkQuorum: false, leaderLease: false },

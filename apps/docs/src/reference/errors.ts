@@ -1,6 +1,11 @@
 // Joins the catalogues of codes: of errors, of conditions, of HTTP and of the command line.
 import { catalogueCodes, describeCode } from "@quorate/cli/src/program/exit-codes.ts";
-import { conditionCatalogue, errorCatalogue, type Outcome } from "@quorate/contracts";
+import {
+  conditionCatalogue,
+  errorCatalogue,
+  incidentCatalogue,
+  type Outcome,
+} from "@quorate/contracts";
 import { descriptionOf } from "@quorate/contracts/internal";
 import {
   describeProblem,
@@ -27,14 +32,14 @@ export interface Explanation {
 export interface ErrorEntry extends Explanation {
   readonly code: string;
   readonly topic: string;
-  readonly isCondition: boolean;
+  readonly isError: boolean;
   readonly reasons: readonly (Explanation & { readonly reason: string })[];
   readonly occurrences: readonly Occurrence[];
   /** The paths of the documents that mention the code. */
   readonly documents: readonly string[];
 }
 
-const library = { ...errorCatalogue, ...conditionCatalogue };
+const library = { ...errorCatalogue, ...conditionCatalogue, ...incidentCatalogue };
 const libraryCodes = Object.entries(library).flatMap(([code, { reasons = {} }]) => [
   code,
   ...Object.keys(reasons).map((reason) => `${code}/${reason}`),
@@ -60,7 +65,7 @@ function readEntries(): ErrorEntry[] {
   ]);
   return Array.from(codes, (code) => {
     const explanation = explain(code);
-    const isCondition = code in conditionCatalogue;
+    const isError = !(code in conditionCatalogue || code in incidentCatalogue);
     const topic = topics.get(code) ?? (explanation.status === undefined ? "Command line" : "HTTP");
     const reasons = listed
       .filter((fullCode) => fullCode.startsWith(`${code}/`))
@@ -71,8 +76,8 @@ function readEntries(): ErrorEntry[] {
     return {
       ...explanation,
       code,
-      topic: isCondition ? "Conditions" : topic,
-      isCondition,
+      topic: isError ? topic : "Conditions and incidents",
+      isError,
       reasons,
       outcome: isUnknown ? "unknown" : explanation.outcome,
       occurrences: [...new Map(own.map((each) => [each.message, each])).values()],

@@ -26,6 +26,7 @@ import type { NodeReport } from "./node-reports.ts";
  * - `symptom`: a condition that many faults cause.
  * - `job`: a scheduled job is failing.
  * - `minor`: the cluster still works as usual.
+ * - `accepted`: the operator has chosen this risk with an option, so it is no failure.
  */
 const kinds = [
   "data",
@@ -37,6 +38,7 @@ const kinds = [
   "symptom",
   "job",
   "minor",
+  "accepted",
 ] as const;
 type Kind = (typeof kinds)[number];
 
@@ -52,6 +54,9 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_MEMBER_BEHIND: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",
   QUORATE_CERTIFICATE_EXPIRING: "minor",
+  QUORATE_NO_SNAPSHOTS: "minor",
+  QUORATE_OPTIONS_INVALID: "minor",
+  QUORATE_PLAIN_TEXT: "accepted",
 };
 
 export type Finding = {

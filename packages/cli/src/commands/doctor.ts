@@ -37,7 +37,8 @@ export function addDoctorCommand(cli: Cli): void {
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health, findings) ?? null, findings };
       cli.print(result, cli.forPeople(textOf(health, findings, events)));
-      const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.length > 0;
+      const needsAttention = findings.some(({ kind }) => kind !== "accepted");
+      const hasOnlyFindings = health.exitCode === exitCodes.ok && needsAttention;
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;
       const contents = {
@@ -54,7 +55,7 @@ export function addDoctorCommand(cli: Cli): void {
 /** Returns the one cause to repair first, with its remedy. */
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
   if (health.leaderId === undefined) return explainMissingLeader(health);
-  if (first === undefined || first.kind === "minor") return undefined;
+  if (first === undefined || first.kind === "minor" || first.kind === "accepted") return undefined;
   const fact = `${first.node}: ${first.detail.replace(/\.$/, "")}.`;
   return first.hint === undefined ? fact : `${fact} To do: ${first.hint}`;
 }

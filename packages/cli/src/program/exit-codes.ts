@@ -1,7 +1,7 @@
 // The exit code of every error, and the titles and remedies of the errors that only the command
 // line has. The exit codes are a published interface.
 
-import { conditionCatalogue } from "@quorate/contracts";
+import { conditionCatalogue, incidentCatalogue } from "@quorate/contracts";
 import { descriptionOf } from "@quorate/contracts/internal";
 import { describeProblem } from "@quorate/server/internal";
 
@@ -129,7 +129,10 @@ export function describeCode(fullCode: string): Description {
   if (/^E[A-Z]+$/.test(code)) {
     return { ...systemError, hint: systemHints[code] ?? systemError.hint };
   }
-  const { title, hint } = descriptionOf(fullCode, conditionCatalogue) ?? describeProblem(fullCode);
+  const { title, hint } =
+    descriptionOf(fullCode, conditionCatalogue) ??
+    descriptionOf(fullCode, incidentCatalogue) ??
+    describeProblem(fullCode);
   const key = catalogueCodes.includes(fullCode) ? fullCode : code;
   if (!catalogueCodes.includes(key)) return { title, hint, exitCode: failure };
   const exitCode = exitCodesOfErrors[key] ?? exitCodesOfErrors[code] ?? failure;

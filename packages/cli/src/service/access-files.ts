@@ -5,6 +5,7 @@ import { statSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { CertificateFiles, type CertificateSet } from "@quorate/connection/certificates";
 import { messageOf } from "@quorate/contracts";
+import type { NodeMonitor } from "@quorate/raft";
 import type { Access, RunningService } from "@quorate/server";
 import type { Logger } from "pino";
 import type { CheckedConfig } from "../config/types.ts";
@@ -20,6 +21,7 @@ export class AccessFiles {
   readonly ports: Record<Port, { tls?: CertificateSet }> = { http: {}, client: {} };
   readonly #checked: CheckedConfig;
   readonly #logger: Pick<Logger, "info" | "warn">;
+  readonly #monitor: NodeMonitor;
   readonly #certificates: CertificateFiles[] = [];
   #service: Service | undefined;
   #access: Access | undefined;
@@ -29,15 +31,17 @@ export class AccessFiles {
   /** The warning that was logged last. It is not logged again while the file has this mistake. */
   #problem: string | undefined;
 
-  constructor(checked: CheckedConfig, logger: Pick<Logger, "info" | "warn">) {
+  constructor(checked: CheckedConfig, logger: Pick<Logger, "info" | "warn">, monitor: NodeMonitor) {
     this.#checked = checked;
     this.#access = checked.config.access;
     this.#logger = logger;
+    this.#monitor = monitor;
   }
 
   /** Loads the certificates. Rejects with `QUORATE_TLS_FAILED/unusable`. */
   async load(): Promise<void> {
     const { config } = this.#checked;
+    const { keptConditions } = this.#monitor;
     for (const port of ["http", "client"] as const) {
       const files = config[port].tls;
       if (files === undefined || config.listen[port] === undefined) continue;
@@ -47,11 +51,15 @@ export class AccessFiles {
           onLoaded: ({ loaded }, tls) => {
             this.ports[port].tls = tls;
             this.#applyTls();
+            keptConditions.end(port);
             const expiry = new Date(loaded.validUntilMs).toJSON();
             const text = `the ${port} certificate expires ${expiry}`;
             this.#logger.info({ ...loaded, text }, `${port}CertificateLoaded`);
           },
-          onCondition: (warning) => this.#logger.warn(warning, `${port}CertificateCondition`),
+          onCondition: (condition) => {
+            keptConditions.begin(port, condition);
+            this.#logger.warn(condition, `${port}CertificateCondition`);
+          },
         },
       );
       this.#certificates.push(certificate);

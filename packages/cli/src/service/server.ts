@@ -67,7 +67,7 @@ export async function startServer<S extends State>(
   const failed = Promise.withResolvers<Failure>();
   // Audit lines and `ready` are written at every `log.level`.
   const audit = logger.child({}, { level: "info" });
-  const access = new AccessFiles(checked, audit);
+  const access = new AccessFiles(checked, audit, monitor);
   const start = async (): Promise<RunningService<S>> => {
     const transport = await composeTransport(config);
     return startService(definition, {
@@ -121,7 +121,7 @@ async function storeOptionsOf(
   // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return {};
   await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
-    onWaiting: (warning) => monitor.onEvent({ type: "condition", ...warning }),
+    onWaiting: (incident) => monitor.onEvent({ type: "incident", ...incident }),
   });
   // A conversion keeps the database, and this command is the only one that converts.
   checkNoDatabaseIn(data);

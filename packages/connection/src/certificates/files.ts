@@ -72,6 +72,8 @@ export class CertificateFiles {
    * just be being replaced.
    */
   #suspected: string | undefined;
+  /** True from the report of unusable files until the next load. */
+  #isUnusable = false;
 
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
     checkArgument(
@@ -121,7 +123,9 @@ export class CertificateFiles {
       const texts = await this.#read();
       if (this.#isClosed) return;
       const isOutdated = this.#inUse?.credentials.isOutdated(this.#options.wallClock()) === true;
-      if (isOutdated || !isDeepStrictEqual(texts, this.#inUse?.texts)) this.#use(texts);
+      const hasChanged = !isDeepStrictEqual(texts, this.#inUse?.texts);
+      // Only `onLoaded` ends the condition, even if the previous files were put back.
+      if (isOutdated || hasChanged || this.#isUnusable) this.#use(texts);
       this.#suspected = undefined;
     } catch (error) {
       if (this.#isClosed) return;
@@ -151,12 +155,14 @@ export class CertificateFiles {
     this.#events.check?.(credentials);
     this.#inUse = { texts, credentials };
     this.#reported = undefined;
+    this.#isUnusable = false;
     this.#events.onLoaded(credentials, texts);
     this.#warnOfExpiry();
   }
 
   #suspect(problem: string): void {
     if (this.#suspected === problem) {
+      this.#isUnusable = true;
       this.#warn({
         code: "QUORATE_TLS_FAILED",
         reason: "unusable",

@@ -4,7 +4,7 @@
 // process gave up at once, the deploy would stop the old one anyway, and so every node in turn.
 
 import { type Clock, systemClock } from "../clock.ts";
-import type { Condition } from "../conditions.ts";
+import type { Incident } from "../conditions.ts";
 import { codeOf, fullCodeOf, isQuorateError, type QuorateError } from "../errors.ts";
 import { anyObject, callback, checkArgument } from "./schema.ts";
 
@@ -18,7 +18,7 @@ export type PredecessorOptions = {
   /** Ends the wait early, with the same error as the time limit. */
   readonly signal?: AbortSignal | undefined;
   /** Called once, if the first attempt finds the directory or the port in use. */
-  readonly onWaiting?: ((condition: Condition) => void) | undefined;
+  readonly onWaiting?: ((incident: Incident) => void) | undefined;
 };
 
 /** Retries `acquire` while its directory or port is in use. Rejects with that error after 30 s. */
@@ -46,13 +46,13 @@ export async function afterPredecessor<Acquired>(
   }
 }
 
-/** Returns true for an error or a condition about a directory or a port that is in use. */
+/** Returns true for an error or an incident about a directory or a port that is in use. */
 export function isInUse(report: unknown): boolean {
   const code = codeOf(report);
   return code === "QUORATE_DATA_LOCKED" || code === "QUORATE_ADDRESS_IN_USE";
 }
 
-function waitingFor({ code, message, hint }: QuorateError): Condition {
+function waitingFor({ code, message, hint }: QuorateError): Incident {
   return {
     code,
     detail: `${message} The start waits up to ${MAX_WAIT_MS / 1000} s for its release`,

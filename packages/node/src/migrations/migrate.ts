@@ -59,7 +59,11 @@ async function runSteps(migrator: Migrator, options: CallOptions): Promise<void>
   for (const step of machine.tables.migrations.steps) {
     let isDone = step.status === "done";
     while (!isDone) {
-      isDone = await runSliceWithRetries(migrator, step, options);
+      try {
+        isDone = await runSliceWithRetries(migrator, step, options);
+      } finally {
+        migrator.parts.monitor.keptConditions.end(migrator);
+      }
     }
   }
   // Wait until this node has applied the last slice. Its status and its stale reads then show the
@@ -72,7 +76,7 @@ async function runSteps(migrator: Migrator, options: CallOptions): Promise<void>
  * through leaders whose release lacks the step.
  */
 async function runSliceWithRetries(migrator: Migrator, step: Step, options: CallOptions) {
-  const { clock, ending, machine, onCondition } = migrator.parts;
+  const { clock, ending, machine, monitor, publish } = migrator.parts;
   const { timeoutMs = Infinity, signal } = options;
   const deadlineMs = clock.now() + timeoutMs;
   for (let attempts = 0; ; attempts += 1) {
@@ -87,7 +91,9 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
       if (attempts === 0) {
         const detail = `the migration ${step.name} waits: ${error.message}`;
         const hint = "it continues when a node with this step leads; complete the rollout";
-        onCondition({ type: "condition", ...conditionOf(error), detail, hint });
+        const condition = { ...conditionOf(error), detail, hint };
+        monitor.keptConditions.begin(migrator, condition);
+        publish({ type: "condition", ...condition });
       }
       await migrator.leaderChanges.pause(clock, PAUSE_MS, signal);
     }

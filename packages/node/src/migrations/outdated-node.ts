@@ -12,13 +12,13 @@ const PAUSE_MS = 1000;
 
 /** Warns once when this node becomes outdated, and from then on transfers its leadership. */
 export function stepAsideIfOutdated(parts: NodeParts, leaderChanges: LeaderChanges): void {
-  const { id, machine, onCondition } = parts;
+  const { id, machine, publish } = parts;
   const check = (): void => {
     if (machine.outdated === undefined) return;
     unsubscribe();
     const { code, message, hint } = machine.outdated;
     const detail = `${id} rejects commands and queries: ${message}`;
-    onCondition({ type: "condition", code, detail, hint });
+    publish({ type: "condition", code, detail, hint });
     void avoidLeading(parts, leaderChanges);
   };
   const unsubscribe = machine.tables.subscribe({ onReplaced: check });

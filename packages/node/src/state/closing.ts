@@ -6,8 +6,7 @@
 //
 // One time limit covers all steps, because a supervisor kills a slow process.
 
-import { type Clock, type Engine, messageOf } from "@quorate/contracts";
-import type { ConditionEvent } from "@quorate/raft";
+import { type Clock, type Engine, type IncidentEvent, messageOf } from "@quorate/contracts";
 import type { StateRaft } from "./state-raft.ts";
 
 /** Work that must end before the node stops. The signal aborts when the time is over. */
@@ -40,7 +39,7 @@ type Parts = {
   readonly clock: Clock;
   /** Aborted when the node is closed or has failed. */
   readonly ending: AbortController;
-  readonly onCondition: (condition: ConditionEvent) => void;
+  readonly publish: (event: IncidentEvent) => void;
 };
 
 export class Closing {
@@ -158,7 +157,7 @@ export class Closing {
       await run(this.#hookTime.signal);
     } catch (error) {
       if (!this.#hookTime.signal.aborted) {
-        this.#parts.onCondition(hookFailed(error));
+        this.#parts.publish(hookFailed(error));
       }
     }
   }
@@ -189,9 +188,9 @@ export class Closing {
   }
 }
 
-function hookFailed(error: unknown): ConditionEvent {
+function hookFailed(error: unknown): IncidentEvent {
   return {
-    type: "condition",
+    type: "incident",
     code: "QUORATE_CLOSE_HOOK_FAILED",
     detail: `a hook of beforeClose has failed: ${messageOf(error)}`,
     hint: "handle this error in the hook. The node closes anyway",

@@ -9,6 +9,7 @@ import {
   type Engine,
   type EngineContext,
   type EntryId,
+  type Incident,
   QuorateError,
   type Random,
   type SnapshotParts,
@@ -38,6 +39,7 @@ export type ReplicatedStateParts = GuardOptions & {
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
   readonly onCondition: (condition: Condition) => void;
+  readonly onIncident?: (incident: Incident) => void;
 };
 
 /** The size of a state. */

@@ -6,7 +6,7 @@
 //   a write of SQL    its own limit    a transfer discards the write
 //   other code        `worker.hangMs`
 
-import type { ConditionEvent } from "@quorate/raft";
+import type { IncidentEvent } from "@quorate/contracts";
 import type { Culprit } from "./hang-notices.ts";
 import type { RunningWork } from "./long-work.ts";
 
@@ -99,16 +99,16 @@ type BlockDetails = Pick<Block, "durationMs" | "isHang"> & {
   readonly work: Pick<RunningWork, "kind" | "name"> | undefined;
 };
 
-export function blockCondition(
+export function blockIncident(
   id: string,
   { work, durationMs, isHang }: BlockDetails,
-): ConditionEvent {
+): IncidentEvent {
   const cause = work === undefined ? "the application" : `a ${work.kind}`;
   const fact = `${cause} has blocked the thread of ${id} for ${Math.round(durationMs)} ms`;
   const consequence = isHang ? `, so ${id} must not lead` : "";
   const name = work?.name === undefined ? "" : `: ${work.name}`;
   return {
-    type: "condition",
+    type: "incident",
     code: "QUORATE_SLOW",
     reason: "eventLoop",
     detail: fact + consequence + name,

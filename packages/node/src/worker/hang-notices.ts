@@ -2,21 +2,20 @@
 // on them. Their applications respond to the notice, not their workers. It has three purposes:
 //
 // - A response proves that the node can lead. See watchdog.ts.
-// - The receivers log the condition. The sender's application may never be able to do so.
+// - The receivers log the incident. The sender's application may never be able to do so.
 // - The receivers do not run the write that blocks the sender. Its caller retries it, and every
 //   node of a release sends the same migration. It would otherwise block each leader in turn.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import { type Clock, type IncidentEvent, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { concatBytes } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import type { ConditionEvent } from "@quorate/raft";
 import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
 
 /** A write that no other leader may run. */
 export type Culprit = { readonly fingerprint: number; readonly limitMs: number };
 
-type Notice = Pick<ConditionEvent, "detail" | "hint"> & {
+type Notice = Pick<IncidentEvent, "detail" | "hint"> & {
   readonly peer: NodeId;
   readonly culprit: Culprit | undefined;
 };
@@ -45,8 +44,8 @@ export class HangNotices {
     this.#clock = clock;
   }
 
-  /** Records a notice. Calls `onCondition` unless it repeats the previous notice of its sender. */
-  receive(data: Uint8Array, onCondition: (condition: ConditionEvent) => void): void {
+  /** Records a notice. Calls `onIncident` unless it repeats the previous notice of its sender. */
+  receive(data: Uint8Array, onIncident: (incident: IncidentEvent) => void): void {
     // `decodeJson` validates the value.
     const notice = decodeJson(data.subarray(1), noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
@@ -55,8 +54,8 @@ export class HangNotices {
     const isNew = this.#latest.get(peer)?.detail !== detail;
     this.#latest.set(peer, { ...notice, untilMs: this.#clock.now() + VALID_MS });
     if (!isNew) return;
-    onCondition({
-      type: "condition",
+    onIncident({
+      type: "incident",
       code: "QUORATE_SLOW",
       reason: "eventLoop",
       detail,

@@ -138,7 +138,7 @@ export class RaftHost {
         reporter.report();
         channel.notify("ping", undefined);
       },
-      onCondition: (condition) => reporter.onEvent(condition),
+      onIncident: (incident) => reporter.onEvent(incident),
     });
     this.#machine.hasStarted = true;
     this.#running = { raft, reporter, watchdog };

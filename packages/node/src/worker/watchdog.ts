@@ -5,10 +5,10 @@
 //   block.ts          decides when a block is a hang
 //   hang-notices.ts   reports a hang to the other nodes
 
-import type { Clock, Transport } from "@quorate/contracts";
+import type { Clock, IncidentEvent, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { ConditionEvent, RaftNode } from "@quorate/raft";
-import { Block, blockCondition, type Sample } from "./block.ts";
+import type { RaftNode } from "@quorate/raft";
+import { Block, blockIncident, type Sample } from "./block.ts";
 import { type Culprit, encodeNotice } from "./hang-notices.ts";
 import { runningWork, type SharedLongWork } from "./long-work.ts";
 
@@ -22,7 +22,7 @@ type WatchdogParts = {
   readonly longWork: SharedLongWork;
   readonly pingEveryMs: number;
   readonly sendPing: () => void;
-  readonly onCondition: (condition: ConditionEvent) => void;
+  readonly onIncident: (incident: IncidentEvent) => void;
 };
 
 const NOTICE_EVERY_MS = 500;
@@ -31,8 +31,8 @@ export class Watchdog {
   readonly #parts: WatchdogParts;
   /** Begins with each ping, and ends with its pong. */
   #block: Block | undefined;
-  /** The latest condition about that block. */
-  #condition: ConditionEvent | undefined;
+  /** The latest incident about that block. */
+  #incident: IncidentEvent | undefined;
   #nextNoticeMs = 0;
   #hasNamedCulprit = false;
   /** The voters to which a transfer has failed during that block. */
@@ -53,7 +53,7 @@ export class Watchdog {
     if (this.#hasNamedCulprit && !this.isHanging) this.#sendNotices(undefined);
     this.#hasNamedCulprit = false;
     this.#block = undefined;
-    this.#condition = undefined;
+    this.#incident = undefined;
     this.#failedTargets.clear();
   }
 
@@ -62,7 +62,7 @@ export class Watchdog {
   }
 
   #tick(): void {
-    const { raft, clock, hangMs, pingEveryMs, sendPing, onCondition } = this.#parts;
+    const { raft, clock, hangMs, pingEveryMs, sendPing, onIncident } = this.#parts;
     this.#cancelTimer = clock.schedule(clock.now() + pingEveryMs, () => this.#tick());
     const sample = this.#sample();
     const block = this.#block;
@@ -75,10 +75,10 @@ export class Watchdog {
     block.extend(sample);
     const isNewHang = block.isHang && !wasHang;
     // A write within its limit is no hang, but an operator must learn why all writes wait.
-    const isNewLongWrite = this.#condition === undefined && block.isLongWrite;
+    const isNewLongWrite = this.#incident === undefined && block.isLongWrite;
     if (isNewHang || isNewLongWrite) {
-      this.#condition = blockCondition(raft.currentStatus().id, block);
-      onCondition(this.#condition);
+      this.#incident = blockIncident(raft.currentStatus().id, block);
+      onIncident(this.#incident);
       this.#sendNotices(block.culprit);
       return;
     }
@@ -95,10 +95,10 @@ export class Watchdog {
   }
 
   #sendNotices(culprit: Culprit | undefined): void {
-    if (this.#condition === undefined) return;
+    if (this.#incident === undefined) return;
     const { raft, clock } = this.#parts;
     const { id, configuration } = raft.currentStatus();
-    const { detail, hint } = this.#condition;
+    const { detail, hint } = this.#incident;
     const hang = this.isHanging ? this.#block : undefined;
     const notice = encodeNotice({ peer: id, detail, hint, culprit });
     this.#nextNoticeMs = clock.now() + NOTICE_EVERY_MS;

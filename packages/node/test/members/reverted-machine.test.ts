@@ -34,7 +34,7 @@ test("a peer that knows a later generation stops the machine before it votes", a
   const { a, b, c } = await revert({ cSeesLaterLife: true });
   expect(failureOf(b)).toMatchObject({ code: "QUORATE_STORE_OUTDATED", details: { peer: "c" } });
   expect(c.events).toContainEqual(
-    expect.objectContaining({ type: "condition", code: "QUORATE_STORE_OUTDATED", peer: "b" }),
+    expect.objectContaining({ type: "incident", code: "QUORATE_STORE_OUTDATED", peer: "b" }),
   );
   a.plugIn();
   expect(await site.hitsAt(c)).toBe(10);

@@ -76,8 +76,11 @@ test("a migration waits for a leader that has its steps, and warns meanwhile", a
   await cluster.clock.run(12_000);
   expect(await hitsAt("a")).toBe(1);
   expect(cluster.problems).toMatchObject([{ id: "a", event: { type: "condition" } }]);
+  const codes = () => healthOf(cluster.node("a")).conditions.map(({ code }) => code);
+  expect(codes()).toContain("QUORATE_NOT_DEFINED");
   await lead("a");
   await cluster.settle(migrating);
+  expect(codes()).not.toContain("QUORATE_NOT_DEFINED");
   expect(await hitsAt("c")).toBe(3);
 });
 

@@ -93,11 +93,13 @@ describe("beforeClose", () => {
     expect(b.raft.currentStatus().state).toBe("closed");
   });
 
-  test("an error of a hook is a warning", async () => {
+  test("an error of a hook is an incident", async () => {
     const [, b] = await site.bootstrap(0, graceful);
     b.beforeClose(() => Promise.reject(new Error("no luck")));
     await b.close();
-    expect(b.events).toContainEqual(expect.objectContaining({ code: "QUORATE_CLOSE_HOOK_FAILED" }));
+    expect(b.events).toContainEqual(
+      expect.objectContaining({ type: "incident", code: "QUORATE_CLOSE_HOOK_FAILED" }),
+    );
   });
 });
 

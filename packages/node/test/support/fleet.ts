@@ -12,6 +12,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import type { NodeEvent } from "@quorate/raft";
+import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
 import { startNode, type StartNodeOptions } from "../../src/index.ts";
 import { seededRandom } from "./seeded-random.ts";
 import { WALL_START } from "./site.ts";
@@ -60,6 +61,7 @@ export class Fleet {
   async start(number: number, options: InstanceOptions = {}): Promise<Instance> {
     const { disk = memoryDisk(), sees, ...others } = options;
     const events: NodeEvent[] = [];
+    const listed = new ListedConditions();
     const node = await startNode({
       cluster: "app",
       peers: NAME,
@@ -70,12 +72,16 @@ export class Fleet {
       snapshots: { store: memorySnapshotStore(disk) },
       transport: () => this.transport(number, sees),
       closeTimeoutMs: 0,
-      onEvent: (event) => events.push(event),
+      onEvent(event) {
+        events.push(event);
+        listed.check(event);
+      },
       clock: this.clock,
       wallClock: () => Date.parse(WALL_START) + this.clock.now(),
       random: this.#random,
       ...others,
     });
+    listed.node = node;
     const instance = Object.assign(node, { number, disk, events });
     this.instances.push(instance);
     return instance;
@@ -178,7 +184,9 @@ export class Fleet {
 /** Returns the warnings that an instance has reported, each with its hint. */
 export function reported({ events }: Pick<Instance, "events">): readonly string[] {
   return events.flatMap((event) =>
-    event.type === "condition" ? `${event.code}: ${event.detail}. ${event.hint}` : [],
+    event.type === "condition" || event.type === "incident"
+      ? `${event.code}: ${event.detail}. ${event.hint}`
+      : [],
   );
 }
 

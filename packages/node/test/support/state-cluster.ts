@@ -8,7 +8,8 @@ import {
   memoryNetwork,
   VirtualClock,
 } from "@quorate/memory";
-import type { NodeFailed, ConditionEvent } from "@quorate/raft";
+import type { NodeEvent } from "@quorate/raft";
+import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
 import { defineState, rejection, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import { startNode, type StartNodeOptions, type StateNode } from "../../src/index.ts";
@@ -47,7 +48,7 @@ export function newState(state: State, clock: Clock = systemClock): ReplicatedSt
 
 type Problem = {
   readonly id: string;
-  readonly event: NodeFailed | ConditionEvent;
+  readonly event: Extract<NodeEvent, { type: "failed" | "condition" | "incident" }>;
   readonly leader: string;
 };
 
@@ -75,12 +76,13 @@ export class Cluster {
   }
 
   /** Starts a member with any state. It is not listed in `nodes`. */
-  startWith<S extends State>(
+  async startWith<S extends State>(
     id: string,
     state: S,
     options: Partial<StartNodeOptions<S>> = {},
   ): Promise<StateNode<S>> {
-    return startNode({
+    const listed = new ListedConditions();
+    const node = await startNode({
       cluster: "counting",
       id,
       members: Object.fromEntries(members.map((member) => [member, member])),
@@ -88,7 +90,8 @@ export class Cluster {
       storage: memoryLogStorage(this.#disk(id)),
       transport: this.#transport(id),
       onEvent: (event) => {
-        if (event.type === "failed" || event.type === "condition") {
+        listed.check(event);
+        if (event.type === "failed" || event.type === "condition" || event.type === "incident") {
           this.problems.push({ id, event, leader: this.leader });
         }
       },
@@ -99,6 +102,8 @@ export class Cluster {
       random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
       ...options,
     });
+    listed.node = node;
+    return node;
   }
 
   /** Replaces the disk of a member that does not run by an empty one. */

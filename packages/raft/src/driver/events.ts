@@ -67,6 +67,7 @@ export function endlessLog(nodeId: string): ConditionEvent {
   return {
     type: "condition",
     code: "QUORATE_NO_SNAPSHOTS",
+    until: "restart",
     detail:
       `${nodeId} keeps its whole log: ` +
       "it grows until the disk is full, and every start applies all of it",
@@ -81,7 +82,7 @@ export function toDo(hint: string): string {
 
 /** The default of `onEvent`. A node must not stop, or fill its disk, without any output. */
 export function printEvent(event: NodeEvent): void {
-  if (event.type === "condition") printCondition(event);
+  if (event.type === "condition" || event.type === "incident") printCondition(event);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
   if (event.type === "peerRejected" && fullCodeOf(event) !== "QUORATE_NODE_MISMATCH/peer") {
     printCondition({ ...event, detail: `rejected ${event.peer}: ${event.detail}` });

@@ -60,8 +60,8 @@ function loadWhenFree<Content>(
 ): Promise<Content> {
   return afterPredecessor(() => store.load(), {
     clock,
-    onWaiting(condition) {
-      const event = { type: "condition", ...condition } as const;
+    onWaiting(incident) {
+      const event = { type: "incident", ...incident } as const;
       monitor?.onEvent(event);
       onEvent(event);
     },

@@ -335,7 +335,8 @@ export class Members {
     publish(event);
     // These events also arrive while the transport waits for its port. A review would start the
     // turns of a node that does not listen yet.
-    if (event.type === "condition" || event.type === "certificateLoaded") return;
+    if (event.type === "condition" || event.type === "incident") return;
+    if (event.type === "certificateLoaded") return;
     this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
       // A new connection may lead to another process, or to a machine that was set back.

@@ -38,7 +38,8 @@ export class DisplayNames {
 
   /** Returns an event with names in its description and its remedy, for printing. */
   inEvent(event: NodeEvent): NodeEvent {
-    if (event.type !== "condition" && event.type !== "failed") return event;
+    const { type } = event;
+    if (type !== "condition" && type !== "incident" && type !== "failed") return event;
     const { detail, hint } = event;
     return { ...event, detail: this.inText(detail), ...(hint && { hint: this.inText(hint) }) };
   }

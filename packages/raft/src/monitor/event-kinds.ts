@@ -227,6 +227,7 @@ const kinds: {
     describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
   },
   condition: { level: "warn", sampling: "always", describe: coded },
+  incident: { level: "warn", sampling: "always", describe: coded },
   failed: {
     level: "error",
     sampling: "always",

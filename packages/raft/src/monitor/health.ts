@@ -46,6 +46,7 @@ export type Health = {
 const MAX_COMMIT_WAIT_MS = 3000;
 export const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
+const EXPIRY_CODES = ["QUORATE_CERTIFICATE_EXPIRING", "QUORATE_CERTIFICATE_EXPIRED"];
 
 /** Returns the current health of a node. It sends no messages. */
 export function healthOf<More = unknown>(
@@ -58,13 +59,19 @@ export function healthOf<More = unknown>(
   const ids = new Set([...voters, ...outgoing, ...learners]);
   const members = Array.from(ids, (id) => memberHealth(id, status, node.monitor));
   const diagnostics = node.machine?.diagnostics;
-  const conditions = [
+  const derived = [
     ...nodeConditions(node.monitor, status),
     ...(diagnostics?.conditions(status.id) ?? []),
     ...connectionConditions(node.monitor, status.id),
     ...members.flatMap((member) => memberConditions(member, status)),
     ...slowConditions(status, node.monitor),
   ];
+  // The transport reports an expiring certificate too, with a limit of its own.
+  const isRepeated = ({ code }: Condition): boolean =>
+    EXPIRY_CODES.includes(code) &&
+    derived.some((condition) => EXPIRY_CODES.includes(condition.code));
+  const kept = node.monitor.keptConditions.all().filter((condition) => !isRepeated(condition));
+  const conditions = [...derived, ...kept];
   // Without a machine, nothing is inferred for `More`.
   const health = { members, conditions, ...(diagnostics?.health() as More) };
   if (status.role !== "leader") return { ...health, tolerates: undefined };

@@ -9,6 +9,7 @@
 //   links.ts, commit-times.ts            the errors of connections, and the progress of commits
 //   metrics.ts                           all measurements in the form for Prometheus
 //   health.ts                            the current conditions, and the state of each node
+//   kept-conditions.ts                   the conditions that only their events reveal
 //   slowness.ts, slowness-events.ts      slow disks, links and event loops
 //   display-names.ts                     the host names and versions of the nodes
 //   elections.ts                         the summary of an election
@@ -24,6 +25,7 @@ import { DisplayNames } from "./display-names.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
 import type { ServerEvent } from "./event-kinds.ts";
+import { KeptConditions } from "./kept-conditions.ts";
 import { Links } from "./links.ts";
 import { Measurements } from "./measurements.ts";
 import { Traffic } from "./traffic.ts";
@@ -62,6 +64,8 @@ export class NodeMonitor {
   readonly traffic: Traffic = new Traffic();
   /** @internal */
   readonly links: Links = new Links();
+  /** @internal */
+  readonly keptConditions: KeptConditions = new KeptConditions();
   /**
    * The certificates by their use. The transport's use is `peer`, and programs may add others.
    *
@@ -260,6 +264,7 @@ export class NodeMonitor {
       this.certificates.set("peer", certificate);
     }
     if (event.type === "configurationChanged") this.names.follow(event.configuration);
+    this.keptConditions.onEvent(event);
     this.measurements.onEvent(event);
     this.history.add(event, this.wallClock() - Math.round(delayMs));
   }

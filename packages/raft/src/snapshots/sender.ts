@@ -211,10 +211,10 @@ export class SnapshotSender {
       this.#end(transfer.peer, transfer);
       this.begin(transfer.peer);
     } else if (code === "QUORATE_SNAPSHOT_CORRUPT" && isQuorateError(error) && error.retryable) {
-      // The condition makes the state machine repair its snapshot.
+      // The incident makes the state machine repair its snapshot.
       this.#end(transfer.peer, transfer);
       this.#pausedUntilMs = clock.now() + RETRY_AFTER_CORRUPTION_MS;
-      publish({ type: "condition", code, detail: error.message, hint: error.hint });
+      publish({ type: "incident", code, detail: error.message, hint: error.hint });
       scheduleTurn();
     } else {
       onStorageFailed(error);

@@ -1,6 +1,6 @@
-// The conditions and errors of a repair.
+// The condition, the incident and the errors of a repair.
 
-import { type Condition, messageOf, QuorateError } from "@quorate/contracts";
+import { type Condition, type Incident, messageOf, QuorateError } from "@quorate/contracts";
 import { exportStep, rebuildOrExport } from "../pages/remedies.ts";
 
 /** A page, and the file in which it is corrupted. */
@@ -14,7 +14,7 @@ export function corruptionFound(page: CorruptedPage): Condition {
   };
 }
 
-export function corruptionRepaired(count: number, directory: string): Condition {
+export function corruptionRepaired(count: number, directory: string): Incident {
   return {
     code: "QUORATE_PAGE_REPAIRED",
     detail: `the database in ${directory} is in use again. Repaired pages: ${count}`,

@@ -123,7 +123,9 @@ export class Repair {
     if (pageNumber === undefined) {
       this.#scrub.restart();
     } else {
-      node.warn(corruptionFound({ pageNumber, path: engine.corruption.pathOf(pageNumber) }));
+      node.reportCondition(
+        corruptionFound({ pageNumber, path: engine.corruption.pathOf(pageNumber) }),
+      );
       // Corruption is rarely limited to one page.
       this.#scrub.hurry();
     }
@@ -169,7 +171,7 @@ export class Repair {
     this.#isRepairing = false;
     this.repairedPages += count;
     this.#cancelTransfer();
-    if (count > 0) node.warn(corruptionRepaired(count, directory));
+    if (count > 0) node.reportIncident(corruptionRepaired(count, directory));
     engine.wake();
     this.#waiters.wake();
     checkpoint();

@@ -44,7 +44,7 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
     if (obstacle === undefined) continue;
     if (obstacle !== reported && clock.now() >= warnAtMs) {
       engine.monitor.notCreated = notCreated(obstacle);
-      driver.link.node.warn(engine.monitor.notCreated);
+      driver.link.node.reportCondition(engine.monitor.notCreated);
       reported = obstacle;
     }
     await pause(clock);

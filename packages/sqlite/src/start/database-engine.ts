@@ -99,7 +99,8 @@ export class DatabaseEngine extends SqlEngine {
       onCheckpointDue: () => void this.#checkpoint(),
       onUnblocked: () => this.#node?.machine.layer.wake(),
       onLocked: () => this.#holderWatch?.start(),
-      onCondition: (condition) => void this.#started.promise.then((node) => node.warn(condition)),
+      onCondition: (condition) =>
+        void this.#started.promise.then((node) => node.reportCondition(condition)),
       onCorruption: (pageNumber) => {
         void this.#started.promise.then(() => this.repair.onCorruption(pageNumber));
       },
@@ -177,7 +178,7 @@ export class DatabaseEngine extends SqlEngine {
         this.#space.refresh();
       }
       // The store has met a corrupted page while it read the database for a peer or a backup.
-      if (event.type === "condition") this.#repair?.suspect(event.code);
+      if (event.type === "incident") this.#repair?.suspect(event.code);
     });
     const close = (): void => {
       unsubscribe();
@@ -235,7 +236,7 @@ export class DatabaseEngine extends SqlEngine {
       node.raft.fail(new QuorateError({ code, reason: reasonOf(cause), message, cause }));
       return;
     }
-    node.warn({ code: "QUORATE_STORAGE_FULL", detail: message });
+    node.reportCondition({ code: "QUORATE_STORAGE_FULL", detail: message });
     this.#cancelRetry = clock.schedule(clock.now() + RETRY_WHEN_FULL_MS, () => {
       this.#isCheckpointRequested = false;
       void this.#checkpoint();

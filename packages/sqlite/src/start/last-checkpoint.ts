@@ -39,7 +39,7 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
     if (engine.isSuspended) throw new Error("it may be corrupted");
     return (await node.raft.takeSnapshot()) !== undefined;
   } catch (cause) {
-    node.warn(conditionOf(incomplete(cause)));
+    node.reportIncident(conditionOf(incomplete(cause)));
     return false;
   }
 }

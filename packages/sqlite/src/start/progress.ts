@@ -1,7 +1,7 @@
 // Reports the progress of a node that catches up after its start. The copy of a large
 // database takes minutes, and a silent start looks like a hung process.
 
-import type { Clock, Condition } from "@quorate/contracts";
+import type { Clock } from "@quorate/contracts";
 import { describeProgress } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -11,12 +11,19 @@ const REPORT_EVERY_MS = 3000;
 /** Every start applies a few entries. Only this much between two reports means a long way. */
 const MANY_ENTRIES = 1000;
 const MANY_PAGES = (16 * 2 ** 20) / PAGE_BYTES;
+const HINT = "wait: the database is ready when this node has caught up";
 
-/** Emits the condition `QUORATE_MEMBER_BEHIND` at intervals, until the result is disposed of. */
+/** Reports the condition `QUORATE_MEMBER_BEHIND` at intervals, until the result is disposed of. */
 export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clock): Disposable {
   let previous = {
     lastApplied: node.raft.currentStatus().lastApplied,
     pageCount: engine.summary.pageCount,
+  };
+  const { keptConditions } = node.monitor;
+  const behind = (detail: string): void => {
+    const condition = { code: "QUORATE_MEMBER_BEHIND", detail, hint: HINT };
+    keptConditions.begin(engine, condition);
+    node.reportCondition(condition);
   };
   const report = (): void => {
     cancelTimer = clock.schedule(clock.now() + REPORT_EVERY_MS, report);
@@ -27,18 +34,20 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
       pageCount - previous.pageCount >= MANY_PAGES;
     // A node that waits for a leader makes no progress. It has conditions of its own.
     if (incomingSnapshot !== undefined) {
-      node.warn(behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`));
+      behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`);
     } else if (isFarBehind) {
       const size = `${((pageCount * PAGE_BYTES) / 2 ** 20).toFixed(1)} MiB`;
-      node.warn(behind(`${node.id} applies the log: entry ${lastApplied}, database of ${size}`));
+      behind(`${node.id} applies the log: entry ${lastApplied}, database of ${size}`);
+    } else {
+      keptConditions.end(engine);
     }
     previous = { lastApplied, pageCount };
   };
   let cancelTimer = clock.schedule(clock.now() + REPORT_EVERY_MS, report);
-  return { [Symbol.dispose]: () => cancelTimer() };
-}
-
-function behind(detail: string): Condition {
-  const hint = "wait: the database is ready when this node has caught up";
-  return { code: "QUORATE_MEMBER_BEHIND", detail, hint };
+  return {
+    [Symbol.dispose]() {
+      cancelTimer();
+      keptConditions.end(engine);
+    },
+  };
 }

@@ -13,6 +13,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
+import { ListedConditions } from "@quorate/raft/test/support/listed-conditions.ts";
 import { VirtualThread } from "@quorate/node/test/support/threads.ts";
 import type { NodeEvent, SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
@@ -87,6 +88,7 @@ export class VirtualCluster {
     const random = () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647;
     const wrapped = memorySnapshotStore(disk);
     const store = databaseStore({ directory, store: wrapped, fileSystem: immediateFileSystem });
+    const listed = new ListedConditions();
     const { database, opened } = await startDatabase({
       ...options,
       directory,
@@ -101,7 +103,9 @@ export class VirtualCluster {
           storage: memoryLogStorage(disk),
           transport: this.#transport(id),
           onEvent: (event) => {
-            const isProblem = event.type === "failed" || event.type === "condition";
+            listed.check(event);
+            const isProblem =
+              event.type === "failed" || event.type === "condition" || event.type === "incident";
             if (isProblem) this.problems.push({ ...event, member: id });
           },
           // Time stands still while a test awaits `close()`, which stands for a crash there.
@@ -114,6 +118,7 @@ export class VirtualCluster {
           host: { database: engine, ...(thread && { startRaft: (setup) => thread.start(setup) }) },
         }),
     });
+    listed.node = database.node;
     this.#own(database.node);
     options.onRunning?.(database);
     await opened;

@@ -4,17 +4,17 @@
 // would so block all nodes. The client therefore marks those attempts as retries, and they run
 // under the time limit of retried commands.
 
-import { type Clock, type Condition, QuorateError } from "@quorate/contracts";
+import { type Clock, type Incident, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
 import type { GuardOptions } from "./poison-guard.ts";
 import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
-import { blockCondition, READ_LIMIT_MS } from "../../worker/block.ts";
+import { blockIncident, READ_LIMIT_MS } from "../../worker/block.ts";
 import type { LongWork } from "../../worker/long-work.ts";
 
 type GuardParts = GuardOptions & {
   readonly clock: Clock;
   readonly longWork: LongWork;
-  readonly onCondition: (condition: Condition) => void;
+  readonly onIncident?: (incident: Incident) => void;
 };
 
 export class QueryGuard {
@@ -41,7 +41,7 @@ export class QueryGuard {
       longWork.end();
       const durationMs = clock.now() - startMs;
       // A worker has already warned during the query.
-      if (durationMs >= READ_LIMIT_MS && !longWork.isShared) this.#warn(call, durationMs);
+      if (durationMs >= READ_LIMIT_MS && !longWork.isShared) this.#report(call, durationMs);
     }
   }
 
@@ -51,7 +51,7 @@ export class QueryGuard {
       this.#proven.add(call);
       return ended.result;
     }
-    this.#warn(call, TIME_LIMIT_MS);
+    this.#report(call, TIME_LIMIT_MS);
     throw new QuorateError({
       code: "QUORATE_POISON_COMMAND",
       message:
@@ -61,8 +61,8 @@ export class QueryGuard {
     });
   }
 
-  #warn({ path }: Call, durationMs: number): void {
+  #report({ path }: Call, durationMs: number): void {
     const work = { kind: "read", name: path } as const;
-    this.#parts.onCondition(blockCondition("this node", { work, durationMs, isHang: false }));
+    this.#parts.onIncident?.(blockIncident("this node", { work, durationMs, isHang: false }));
   }
 }

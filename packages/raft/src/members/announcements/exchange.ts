@@ -187,7 +187,7 @@ export class AnnouncementExchange {
     const { nodeId, announcement } = received;
     if (announcement.isOlderCopy) {
       succession.onCopyStopped(received);
-      loop.publish({ type: "condition", ...peerWasOlderCopy(nodeId) });
+      loop.publish({ type: "incident", ...peerWasOlderCopy(nodeId) });
       return false;
     }
     duplicates.onAnnouncement(nodeId, currentRun(announcement.history), nowMs);

@@ -1,6 +1,6 @@
 // The descriptions and remedies of the conditions of a node's membership.
 
-import { QuorateError } from "@quorate/contracts";
+import { type Incident, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../../api.ts";
@@ -98,7 +98,7 @@ export function forked(id: NodeId, rivals: readonly Contact[]): Condition {
   };
 }
 
-export function peerWasOlderCopy(peer: NodeId): Condition {
+export function peerWasOlderCopy(peer: NodeId): Incident {
   return {
     code: "QUORATE_STORE_OUTDATED",
     peer,
