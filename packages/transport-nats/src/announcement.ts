@@ -12,6 +12,8 @@ export type Announcement = {
   readonly address: string;
   /** The host name of the sender's machine. */
   readonly machine: string;
+  /** The working directory of a sender that has no `subjectPrefix`. */
+  readonly directory?: string | undefined;
   /** In a request: the only address that must respond. */
   readonly wanted?: string | undefined;
 };
@@ -24,8 +26,18 @@ const announcementSchema = schema.object<Announcement>({
   incarnation: idSchema,
   address: schema.is("process@host", (value) => typeof value === "string" && ADDRESS.test(value)),
   machine: schema.string,
+  directory: schema.optional(schema.string),
   wanted: schema.optional(schema.string),
 });
+
+/**
+ * True if the nodes may join one cluster. Nodes without `subjectPrefix` share their subjects with
+ * every other application, so they must run on one machine and in one working directory.
+ */
+export function areOfOneApplication(one: Announcement, other: Announcement): boolean {
+  if (one.directory !== other.directory) return false;
+  return one.directory === undefined || one.machine === other.machine;
+}
 
 export function encodeAnnouncement(announcement: Announcement): Uint8Array {
   return Buffer.from(JSON.stringify(announcement));

@@ -10,7 +10,12 @@ import {
   type TransportIdentity,
 } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import { type Announcement, decodeAnnouncement, encodeAnnouncement } from "./announcement.ts";
+import {
+  type Announcement,
+  areOfOneApplication,
+  decodeAnnouncement,
+  encodeAnnouncement,
+} from "./announcement.ts";
 import { type BrokerLink, within } from "./broker-link.ts";
 import type { Subjects } from "./subjects.ts";
 
@@ -18,6 +23,8 @@ type Running = {
   readonly identity: TransportIdentity;
   readonly link: BrokerLink;
   readonly subjects: Subjects;
+  /** The working directory of a node that has no `subjectPrefix`. */
+  readonly directory: string | undefined;
 };
 
 /** A call of `identify` that waits for its response. */
@@ -36,6 +43,8 @@ export class BrokerDiscovery implements Discovery {
   hasFoundOtherMachine = false;
   /** The addresses that have responded since the end of the previous `resolve`. */
   readonly #responded = new Set<string>();
+  /** A node of another application that has responded in that time. */
+  #foreign: Announcement | undefined;
   readonly #probes = new Set<Probe>();
   /** Each function ends one wait for responses. */
   readonly #waits = new Set<() => void>();
@@ -77,9 +86,11 @@ export class BrokerDiscovery implements Discovery {
     const running = this.#running;
     if (sender === undefined) return false;
     if (running === undefined || !running.link.isUp) return true;
-    this.hasFoundOtherMachine ||= sender.machine !== this.#ownAnnouncement(running).machine;
+    const own = this.#ownAnnouncement(running);
+    this.hasFoundOtherMachine ||= sender.machine !== own.machine;
     if (subject === running.subjects.discoveryRequests) this.#onRequest(sender, running);
-    else this.#onResponse(sender);
+    else if (areOfOneApplication(sender, own)) this.#onResponse(sender);
+    else this.#foreign = sender;
     return true;
   }
 
@@ -104,9 +115,14 @@ export class BrokerDiscovery implements Discovery {
 
   async #collect(): Promise<readonly string[]> {
     await this.#request({ wanted: undefined, waitMs: COLLECT_MS });
-    this.#responded.add(this.#ownAnnouncement(this.#connected()).address);
-    const addresses = [...this.#responded];
+    const own = this.#ownAnnouncement(this.#connected());
+    const addresses = [...this.#responded.add(own.address)];
+    const foreign = this.#foreign;
     this.#responded.clear();
+    this.#foreign = undefined;
+    // That node may also be one of ours, started elsewhere. If the result only omitted it, both
+    // would bootstrap a cluster.
+    if (foreign !== undefined && own.directory !== undefined) throw sharedSubjects(foreign);
     return addresses;
   }
 
@@ -180,15 +196,25 @@ export class BrokerDiscovery implements Discovery {
     return this.#running;
   }
 
-  #ownAnnouncement({ identity, link }: Running): Announcement {
+  #ownAnnouncement({ identity, link, directory }: Running): Announcement {
     this.#own ??= {
       nodeId: identity.nodeId,
       incarnation: identity.incarnation,
       address: `${randomBytes(6).toString("hex")}@${link.ownHost ?? hostname()}`,
       machine: hostname(),
+      directory,
     };
     return this.#own;
   }
+}
+
+/** The message has the remedy, because a node reports only the message of a failed lookup. */
+function sharedSubjects({ machine, directory }: Announcement): QuorateError {
+  const place = directory === undefined ? machine : `${machine}:${directory}`;
+  const message =
+    "set a subjectPrefix of nats for each application, because another application may be using " +
+    `the default subjects, at ${printable(place)}`;
+  return new QuorateError({ code: "QUORATE_LOOKUP_FAILED", message });
 }
 
 function lookupFailed(message: string): QuorateError {

@@ -28,6 +28,7 @@ import { BrokerDiscovery } from "./discovery.ts";
 import type { Failure } from "./failure.ts";
 import { readMessage } from "./inbox.ts";
 import {
+  brokersOf,
   maxControlBytes,
   type NatsTransportOptions,
   readOptions,
@@ -57,7 +58,8 @@ export type NatsTransport = Transport & {
  * - `QUORATE_BROKER_FAILED/rejected` if the broker rejects the login or the subscription,
  * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker
+ * beyond loopback has no `subjectPrefix`.
  */
 export function nats(options: NatsTransportOptions): NatsTransport {
   const origin = { meta: import.meta, file: "nats-transport", export: "nats", options };
@@ -108,9 +110,7 @@ class RunningTransport implements NatsTransport {
   }
 
   get isRemote(): boolean {
-    const { connectTo } = this.#settings;
-    const given =
-      "connection" in connectTo ? [connectTo.connection.getServer()] : connectTo.servers;
+    const given = brokersOf(this.#settings.connectTo);
     const brokers = [...given, ...(this.#parts?.link.otherBrokers ?? [])];
     return brokers.some(isRemoteAddress) || this.#discovery.hasFoundOtherMachine;
   }
@@ -150,7 +150,8 @@ class RunningTransport implements NatsTransport {
     });
     const parts: Parts = { receiver, codec, subjects, link, outflow };
     this.#parts = parts;
-    this.#discovery.start({ identity: receiver.identity, link, subjects });
+    const { directory } = settings;
+    this.#discovery.start({ identity: receiver.identity, link, subjects, directory });
     try {
       await link.start();
     } catch (error) {

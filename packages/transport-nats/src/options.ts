@@ -7,7 +7,7 @@ import type {
   TlsOptions,
 } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
-import { check, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
+import { check, isRemoteAddress, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 
 /** Size limits of messages and queues. Messages that exceed a limit are dropped. */
 export type NatsLimits = {
@@ -64,9 +64,13 @@ type CommonOptions = {
   /** The same on all nodes. `start` and `openDatabase` supply msgpack. Required elsewhere. */
   readonly codec?: Codec | undefined;
   /**
-   * First tokens of every subject: letters, digits, "_" and "-", with dots between. Default `raft`.
+   * Names the application and its environment, such as `orders.staging`. Nodes with the same prefix
+   * and the same cluster name join each other. Letters, digits, "_" and "-", with dots between.
+   *
+   * Required unless the broker is on loopback, and all nodes run on one machine and in one working
+   * directory. The default is then `raft`.
    */
-  readonly subjectPrefix?: string;
+  readonly subjectPrefix?: string | undefined;
   readonly limits?: NatsLimits;
   readonly timeouts?: NatsTimeouts;
   readonly reconnect?: NatsReconnect;
@@ -107,6 +111,8 @@ export type Settings = {
   readonly connectTo: { readonly connection: NatsConnection } | BrokerOptions;
   readonly codec: Codec | undefined;
   readonly subjectPrefix: string;
+  /** The working directory, if it stands in for a missing `subjectPrefix`. */
+  readonly directory: string | undefined;
   readonly limits: Required<NatsLimits>;
   readonly timeouts: Required<NatsTimeouts>;
   readonly reconnect: Required<NatsReconnect>;
@@ -158,17 +164,38 @@ export function readOptions(options: NatsTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
   if (options.connection !== undefined) checkNoOwnConnection(options);
   const carriedBytes = options.connection?.info?.max_payload ?? MiB;
+  const { connection, subjectPrefix } = options;
+  const connectTo = connection === undefined ? readOwnConnection(options) : { connection };
+  if (subjectPrefix === undefined) checkIsOnLoopback(connectTo);
   return {
-    connectTo:
-      options.connection === undefined
-        ? readOwnConnection(options)
-        : { connection: options.connection },
+    connectTo,
     codec: options.codec,
-    subjectPrefix: options.subjectPrefix ?? "raft",
+    subjectPrefix: subjectPrefix ?? "raft",
+    directory: subjectPrefix === undefined ? process.cwd() : undefined,
     limits: readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB)),
     timeouts: readTimeouts(options.timeouts),
     reconnect: readReconnect(options.reconnect),
   };
+}
+
+/** Returns the `host:port` of each broker that the options name. */
+export function brokersOf(connectTo: Settings["connectTo"]): readonly string[] {
+  return "connection" in connectTo ? [connectTo.connection.getServer()] : connectTo.servers;
+}
+
+/**
+ * Over TCP, `peers` and `secret` keep clusters apart. On a broker only the subjects do. With a
+ * default, the empty nodes of staging would join production, and write to its data.
+ */
+function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
+  const remote = brokersOf(connectTo).find(isRemoteAddress);
+  if (remote === undefined) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `subjectPrefix is missing, and other applications can use the broker ${remote}.`,
+    hint: 'Name the application and its environment, such as subjectPrefix: "orders.staging".',
+    details: { option: "subjectPrefix" },
+  });
 }
 
 /** An open connection would ignore these options, so `tls` would not encrypt it. */

@@ -3,7 +3,8 @@
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
+import { nats } from "../src/index.ts";
 import { eventually } from "./eventually.ts";
 import { type Actor, eventsOf, Stage } from "./stage.ts";
 
@@ -52,4 +53,42 @@ test("noise is reported, and a node on another machine makes a local broker remo
   await other.drain();
   await eventually(() => expect(n1.transport.isRemote).toBe(true));
   await eventually(() => expect(eventsOf(n1, "garbageReceived")).not.toEqual([]));
+});
+
+test("a broker beyond loopback requires subjectPrefix, because others may use it too", () => {
+  const servers = ["nats://127.0.0.1", "tls://broker.internal"];
+  expect(() => nats({ servers })).toThrow("subjectPrefix is missing");
+  expect(nats({ servers, subjectPrefix: "orders-staging" }).isRemote).toBe(true);
+});
+
+test("without subjectPrefix, nodes of different directories do not find each other", async () => {
+  await using stage = await Stage.open();
+  const shop = await stage.start("n1", { isDiscoverable: true });
+  const cwd = vi.spyOn(process, "cwd").mockReturnValue("/srv/blog");
+  const blog = stage.prepare("n2", { isDiscoverable: true });
+  cwd.mockRestore();
+  await blog.start();
+
+  await expect(resolveAt(blog)).rejects.toThrow("subjectPrefix");
+  await expect(resolveAt(shop)).rejects.toThrow("/srv/blog");
+  await blog.transport.close();
+  await expect.poll(() => resolveAt(shop)).toHaveLength(1);
+});
+
+test("without subjectPrefix, a node does not find the nodes behind a relaying broker", async () => {
+  await using stage = await Stage.open();
+  const n1 = await stage.start("n1", { isDiscoverable: true });
+  const relay = await connect({ servers: stage.broker.url });
+  const node = { nodeId: "n2", incarnation: "i", address: "1@10.0.0.2", machine: "elsewhere" };
+  relay.publish("raft.c-1.n1.=nodes", JSON.stringify({ ...node, directory: process.cwd() }));
+  await relay.drain();
+  await expect(resolveAt(n1)).rejects.toThrow("elsewhere");
+});
+
+test("a node that names the default prefix ignores the nodes that have not chosen it", async () => {
+  await using stage = await Stage.open();
+  const chosen = await stage.start("n1", { isDiscoverable: true, subjectPrefix: "raft" });
+  const stray = await stage.start("n2", { isDiscoverable: true });
+  expect(await resolveAt(chosen)).toHaveLength(1);
+  await expect(resolveAt(stray)).rejects.toThrow("subjectPrefix");
 });

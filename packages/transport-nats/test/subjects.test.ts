@@ -93,7 +93,7 @@ test.each([
   { timeouts: { startMs: Number.NaN } },
   { reconnect: { minMs: 100, maxMs: 50 } },
 ])("rejects the options %j", (options) => {
-  expect(() => nats({ servers: "nats://a", codec: plainCodec(), ...options })).toThrow(
+  expect(() => nats({ servers: "nats://localhost", codec: plainCodec(), ...options })).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
   );
 });

@@ -90,13 +90,12 @@ export const transportEntries = {
           /^[\w-]+(?:\.[\w-]+)*$/,
           ({ received }) => `${received} is not a valid subject prefix`,
         ),
-        v.description("first tokens of every NATS subject"),
+        v.description("first tokens of every NATS subject; required beyond loopback"),
         v.metadata({
           argument: "prefix",
           hint: "Use letters, digits, '_' and '-', with dots between.",
         }),
       ),
-      "raft",
     ),
   },
 };

@@ -7,7 +7,7 @@ import { checkSecret } from "./secret.ts";
 import type { Config } from "./types.ts";
 
 const brokerPattern =
-  /^(?<scheme>nats|tls):\/\/(?:[^\s@/]+@)?(?<host>\[[0-9a-fA-F:.]+\]|[^\s:/@[\]]+)(?::\d{1,5})?$/;
+  /^(?:nats|tls):\/\/(?:[^\s@/]+@)?(?<host>\[[0-9a-fA-F:.]+\]|[^\s:/@[\]]+)(?::\d{1,5})?$/;
 const risk = "any device in that network can read and change the data";
 
 export function checkTransport(
@@ -79,13 +79,20 @@ function checkNats(transport: Settings["transport"], problems: Problems): Config
         "with USER:PASSWORD@ before the host if needed.",
     });
   }
-  if (servers.some(isRemoteWithoutTls)) {
+  if (subjectPrefix === undefined && servers.some(isRemoteBroker)) {
+    problems.add({
+      path: "transport.subjectPrefix",
+      message: "is missing, and other applications can use the broker",
+      hint: 'Name the application and its environment, such as "counters.staging".',
+    });
+  }
+  if (servers.some((server) => server.startsWith("nats:") && isRemoteBroker(server))) {
     problems.warn(`NATS without tls:// beyond this machine: ${risk}`);
   }
   return { type: "nats", servers, subjectPrefix };
 }
 
-function isRemoteWithoutTls(server: string): boolean {
-  const { scheme, host = "" } = brokerPattern.exec(server)?.groups ?? {};
-  return scheme === "nats" && !isLoopback(host);
+function isRemoteBroker(server: string): boolean {
+  const host = brokerPattern.exec(server)?.groups?.["host"];
+  return host !== undefined && !isLoopback(host);
 }

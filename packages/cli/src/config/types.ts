@@ -71,5 +71,5 @@ type TcpTransport = {
 type NatsTransport = {
   readonly type: "nats";
   readonly servers: readonly string[];
-  readonly subjectPrefix: string;
+  readonly subjectPrefix: string | undefined;
 };

@@ -276,7 +276,7 @@ const bad: readonly {
   },
   {
     path: ["transport"],
-    value: { type: "nats", servers: ["nats://n1:secret@h:4222", "n1:secret@h"] },
+    value: { type: "nats", servers: ["nats://n1:secret@localhost:4222", "n1:secret@h"] },
     text: "n1.json: transport.servers[1]: is not the address of a NATS server",
     hint:
       "Write brokers as nats://HOST:PORT or tls://HOST:PORT, " +
@@ -294,7 +294,7 @@ const bad: readonly {
   },
   {
     path: ["transport"],
-    value: { type: "nats", servers: ["nats://h:4222"], insecure: true },
+    value: { type: "nats", servers: ["nats://localhost:4222"], insecure: true },
     text: 'n1.json: transport.insecure: belongs to the transport "tcp"',
     hint: "Remove it, or change the type.",
   },
@@ -442,13 +442,14 @@ test("NATS accepts members with and without peer addresses", () => {
   const transport = {
     type: "nats",
     servers: ["nats://n1:secret@127.0.0.1:4222", "tls://b.example"],
+    subjectPrefix: "prod",
   };
   const without = { ...withValue(["members", "n2", "peer"], undefined), transport };
   expect(check(without)).toMatchObject({
     config: {
       listen: { peer: { host: "127.0.0.1", port: 7101 } },
       members: { n2: { peer: undefined, http: { host: "127.0.0.1", port: 8102 } } },
-      transport: { ...transport, subjectPrefix: "raft" },
+      transport,
     },
     warnings: [],
   });

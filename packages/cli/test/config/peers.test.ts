@@ -39,7 +39,7 @@ test("a node listens at the port of peers, and advertises the ports at which it 
 });
 
 test.each([valid.peers, undefined])("with NATS, a node uses no peers and no port: %s", (peers) => {
-  const transport = { type: "nats", servers: ["tls://a"] };
+  const transport = { type: "nats", servers: ["tls://a"], subjectPrefix: "prod" };
   const { config } = checkConfig({ ...valid, peers, secret: undefined, transport }, "test");
   expect(config).toMatchObject({ listen: { peer: undefined }, peers: { names: undefined } });
 });
@@ -105,6 +105,7 @@ test.each([
   [{ transport: { type: "nats", servers: ["tls://a"] } }, "accounts and TLS protect"],
   [{ secret: [OLD, "password"] }, "secret[1] must be 32 random bytes"],
   [{ secret: { first: OLD } }, "secret must be a string or strings"],
+  [{ transport: { type: "nats", servers: ["tls://a"] } }, "subjectPrefix: is missing"],
   [{ secret: undefined, secretFile: OLD }, "secretFile: cannot be read"],
   [{ transport: { type: "tcp", secret: OLD } }, "unknown key"],
 ])("%j is rejected, and the secret is not printed", async (changes, message) => {

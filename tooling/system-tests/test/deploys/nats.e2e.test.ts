@@ -87,10 +87,24 @@ test("an empty node says why it bootstraps no cluster", async () => {
   await using broker = await NatsServer.start();
   const single = await startOne({ transport: nats({ servers: broker.url }) });
   // This address leads to the same broker, but is not a loopback address.
-  const transport = nats({ servers: `0.0.0.0:${broker.port}` });
-  const remote = await startOne({ transport, cluster: "remote", voters: 1 });
+  const transport = nats({ servers: `0.0.0.0:${broker.port}`, subjectPrefix: "remote" });
+  const remote = await startOne({ transport, voters: 1 });
   await expect.poll(single.conditions, patient).toMatch(/through the broker.*set voters to 1/);
   await expect.poll(remote.conditions, patient).toContain("requires bootstrapUntil");
+});
+
+test("an empty node does not join the cluster of another application on its broker", async () => {
+  await using broker = await NatsServer.start();
+  const shop = await startOne({ transport: nats({ servers: broker.url }), voters: 1 });
+  await shop.node.call.hits.add(1, { timeoutMs: 30_000 });
+  const elsewhere = vi.spyOn(process, "cwd").mockReturnValue("/srv/blog");
+  onTestFinished(() => elsewhere.mockRestore());
+
+  const blog = await startOne({ transport: nats({ servers: broker.url }), voters: 1 });
+
+  await expect.poll(blog.conditions, patient).toContain("subjectPrefix");
+  expect(blog.node.raft.currentStatus().lastIndex).toBe(0);
+  expect(await shop.node.call.hits.add(1)).toBe(2);
 });
 
 test("empty databases bootstrap one cluster", async () => {

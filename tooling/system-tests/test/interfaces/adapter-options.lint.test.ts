@@ -13,7 +13,7 @@ import { expect, test } from "vitest";
 const typo: object = { typo: 1 };
 const codec = msgpackCodec();
 const store = { directory: "unused", ...typo };
-const overNats = (more: object) => () => nats({ servers: "broker", codec, ...more });
+const overNats = (more: object) => () => nats({ servers: "localhost", codec, ...more });
 const overTcp = (more: object) => () => tcp({ codec, ...more })("127.0.0.1:7100");
 
 test.each<[string, () => unknown]>([
