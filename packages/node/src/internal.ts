@@ -8,3 +8,4 @@ export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
 export { LongWork } from "./worker/long-work.ts";
 export { memoryOfProcess } from "./state/memory.ts";
+export type { DatabaseNode } from "./state-node.ts";

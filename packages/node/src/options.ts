@@ -9,6 +9,7 @@ import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import { stateLimitOptions } from "@quorate/state/internal";
 import type { ReplicatedStateParts } from "./state/replicated-state.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
+import type { DatabaseNode } from "./state-node.ts";
 
 /** The options that `startNode` takes over from `RaftNode.start`. */
 type SharedOption =
@@ -80,13 +81,16 @@ export type StartNodeOptions<S extends State> = Pick<
 };
 
 /** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
-export type NodeHost = Pick<
-  ReplicatedStateParts,
-  "database" | "fixedContext" | "around" | "timeLimit"
-> & {
+export type NodeHost = Pick<ReplicatedStateParts, "fixedContext" | "around" | "timeLimit"> & {
+  readonly database?: (ReplicatedStateParts["database"] & Attachable) | undefined;
   /** Ends the start of a worker, which may wait for the directory of another process. */
   readonly startSignal?: AbortSignal | undefined;
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
+};
+
+type Attachable = {
+  /** Called before the start resolves, and before the node responds to the calls of its peers. */
+  attach?(node: DatabaseNode): void;
 };
 
 const { callback, duration, is, object, optional } = schema;

@@ -138,8 +138,22 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
     closeTimeoutMs: options.closeTimeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS,
     publish,
   });
+  await attachDatabase(stateNode, options);
   started.resolve(stateNode);
   return stateNode;
+}
+
+/**
+ * The node already follows or leads, although its start may still wait 30 s for a port. An engine
+ * without its node would meanwhile make no checkpoint, and check no transaction against the disks.
+ */
+async function attachDatabase<S extends State>(node: StateNode<S>, { host }: AnyOptions<S>) {
+  try {
+    host?.database?.attach?.(node);
+  } catch (error) {
+    await node.close({ timeoutMs: 0 });
+    throw error;
+  }
 }
 
 function checkOptions<S extends State>(options: AnyOptions<S>): void {

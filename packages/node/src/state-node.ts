@@ -97,6 +97,12 @@ const watchOptions = schema.exactObject(boundFields);
 /** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
 const readOptions = schema.object({ timeoutMs: boundFields.timeoutMs });
 
+/** The part of a node that a database uses. It does not depend on the node's tables. */
+export type DatabaseNode = Omit<
+  StateNode<State>,
+  "call" | "batch" | "read" | "watch" | "changes" | "state"
+>;
+
 /** A running node of a cluster with a replicated state. `startNode` creates it. */
 export class StateNode<S extends State> implements AsyncDisposable {
   /**

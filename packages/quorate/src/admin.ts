@@ -56,7 +56,7 @@ export function advertiseAdmin(admin: Admin, options: OwnOptions & Advertising):
   return { members: { ...members, [id]: { http: http.replace("{host}", ownHost), ...own } } };
 }
 
-/** Opens the port. Every `close()` of the node closes it. `signal` aborts the start. */
+/** Opens the port. It closes when the node is closed or fails. `signal` aborts the start. */
 export async function serveAdmin<S extends State>(
   node: StateNode<S>,
   admin: Admin,
@@ -76,6 +76,11 @@ export async function serveAdmin<S extends State>(
   // Requests in flight still need the node. But a node that stops at once runs no hooks.
   node.beforeClose(() => service.stopServing());
   node.afterClose(() => service.stopServing());
+  // A failed node must not keep its process alive, or its platform would never restart it. Any
+  // error of this step reaches the caller of `close()`.
+  const closePort = (): void => void service.stopServing().catch(() => {});
+  if (node.signal.aborted) closePort();
+  node.signal.addEventListener("abort", closePort);
   node.adminUrl = service.url;
 }
 
@@ -92,7 +97,9 @@ async function closingOnAbort<S extends State, Service>(
     signal?.throwIfAborted();
     return await open();
   } catch (error) {
-    throw signal?.aborted === true ? aborted(signal.reason, "none") : error;
+    if (signal?.aborted === true) throw aborted(signal.reason, "none");
+    // The busy port must not hide the failure that has ended the wait.
+    throw node.raft.currentStatus().state === "failed" ? node.signal.reason : error;
   } finally {
     signal?.removeEventListener("abort", close);
   }

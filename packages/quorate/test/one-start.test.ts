@@ -2,6 +2,7 @@
 
 import { readdirSync } from "node:fs";
 import { jsonCodec } from "@quorate/codec-json";
+import { QuorateError } from "@quorate/contracts";
 import { RaftNode } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
@@ -103,6 +104,14 @@ test.each([0, 10_000])("close with a limit of %i ms closes the admin port", asyn
   expect(await statusOf(`${node.adminUrl}/metrics`)).toBe(200);
   await node.close({ timeoutMs });
   await expect(statusOf(`${node.adminUrl}/metrics`)).rejects.toThrow("fetch failed");
+});
+
+test.each([false, true])("a failed node closes its admin port (worker: %s)", async (worker) => {
+  const node = await startWith({ admin: 0, worker, onEvent: () => {} });
+  await node.ready();
+  node.raft.fail(new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "the disk is gone" }));
+  await expect.poll(() => statusOf(`${node.adminUrl}/livez`).catch(() => "closed")).toBe("closed");
+  expect(node.raft.currentStatus().state).toBe("failed");
 });
 
 test("each node in memory is private, ignores the environment, and grants locks at once", async () => {

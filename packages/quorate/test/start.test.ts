@@ -76,9 +76,15 @@ test("a node alone accepts a log storage without a snapshot store", async () => 
   expect(await node.call.hits.add(1)).toBe(1);
 });
 
-test("a broker inside a function does not let each node run alone", async () => {
-  const starting = member({ data: newFolder(), transport: () => nats({ servers: ["nats://a"] }) });
-  await expect(starting).rejects.toMatchObject({ hint: expect.stringContaining("itself") });
+test.each<[string, Options]>([
+  ["a broker inside a function", { transport: (_address) => nats({ servers: "127.0.0.1:1" }) }],
+  ["TCP", { transport: tcp({ codec: jsonCodec() }) }],
+  ["TCP in a worker", { transport: tcp({ codec: jsonCodec() }), worker: true }],
+  ["a network in memory", { transport: memoryNetwork().transport("a") }],
+])("a node with %s and without peers does not run alone", async (_name, options) => {
+  const data = newFolder();
+  await expect(member({ ...options, data })).rejects.toThrow("no way to find the other nodes");
+  expect(readdirSync(data)).toEqual([]);
 });
 
 test("without peers, the options of a cluster are ignored, and a secret is reported", async () => {

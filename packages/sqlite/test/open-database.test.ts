@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { healthOf, locks, start } from "quorate";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { findFreePorts } from "../../../apps/demo/src/ports.ts";
 import { type Database, openDatabase } from "../src/index.ts";
 import { temporaryDirectory } from "./support/directories.ts";
 import { sqliteFile } from "./support/plain-sqlite.ts";
@@ -88,6 +89,25 @@ describe("a node that runs alone", () => {
     });
 
     await expect(opening).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
+  });
+
+  it("makes checkpoints while it waits for its admin port", async () => {
+    await using predecessor = await start({ state: {}, data: ":memory:", admin: 0 });
+    const [a = "", b = ""] = (await findFreePorts(2)).map((port) => `127.0.0.1:${port}`);
+    const shared = { members: { a, b }, closeTimeoutMs: 0, onEvent() {} };
+    const data = temporaryDirectory();
+    const admin = new URL(predecessor.adminUrl ?? "").host;
+    const pageLimits = { checkpointFrames: 16 };
+    const opening = openDatabase({ ...shared, id: "a", data, admin, pageLimits });
+    await using other = await openDatabase({ ...shared, id: "b", data: temporaryDirectory() });
+
+    await other.migrate(steps);
+    await other.sql`insert into orders (item) values (${"tea".repeat(50_000)})`;
+
+    await expect.poll(() => readdirSync(data).join(), { timeout: 10_000 }).toMatch(/snapshot-\d/);
+    await predecessor.close();
+    await using waited = await opening;
+    expect(await waited.sql`select id from orders`).toHaveLength(1);
   });
 
   it("writes a backup that SQLite opens, and that begins a new cluster", async () => {

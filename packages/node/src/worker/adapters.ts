@@ -15,7 +15,6 @@ import {
   snapshotStoreSchema,
   storageSchema,
   transportSchema,
-  usesBroker,
 } from "@quorate/raft/internal";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
@@ -50,13 +49,9 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
 }
 
 async function makeTransport({ transport, address }: AdapterModules): Promise<unknown> {
-  if (transport === undefined) return noTransport();
+  if (transport === undefined) return noTransport;
   const made = await make(transport, "transport");
-  if (address !== undefined) return typeof made === "function" ? made(address) : made;
-  if (!usesBroker({ transport: made })) return noTransport();
-  // Otherwise each node would be a cluster of its own.
-  const message = "the module creates a transport with a broker, but does not declare that";
-  throw invalid("transport", { message, hint: "pass { module, export, usesBroker: true }" });
+  return typeof made === "function" ? made(address) : made;
 }
 
 async function make(adapter: AdapterModule, option: string): Promise<unknown> {

@@ -8,6 +8,7 @@
 import type { Clock, IncidentEvent, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { RaftNode } from "@quorate/raft";
+import { noTransport } from "@quorate/raft/internal";
 import { Block, blockIncident, type Sample } from "./block.ts";
 import { type Culprit, encodeNotice } from "./hang-notices.ts";
 import { runningWork, type SharedLongWork } from "./long-work.ts";
@@ -132,6 +133,8 @@ export class Watchdog {
  * be the only one with the whole log, and it transfers leadership as soon as it has won.
  */
 export function rejectingTransfers(transport: Transport, isHanging: () => boolean): Transport {
+  // A node that runs alone accepts no other object.
+  if (transport === noTransport) return transport;
   return {
     get maxMessageBytes() {
       return transport.maxMessageBytes;

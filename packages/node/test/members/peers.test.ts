@@ -18,16 +18,14 @@ import { hit } from "../support/state-cluster.ts";
 useFleet();
 
 describe("a member without peers", () => {
-  test("makes no transport, ignores bootstrapUntil, and keeps its id and its data", async () => {
-    const transport = vi.fn<(address: string) => never>((address) => expect.unreachable(address));
-    const first = await fleet.start(1, { ...ALONE, transport, bootstrapUntil: YESTERDAY });
+  test("ignores bootstrapUntil, and keeps its id and its data", async () => {
+    const first = await fleet.start(1, { ...ALONE, bootstrapUntil: YESTERDAY });
     await fleet.settle(first.call.counters.add(hit));
     await first.close();
     const second = await fleet.start(1, { ...ALONE, disk: first.disk });
     expect(await fleet.settle(second.read.counters.get("hits"))).toBe(1);
     expect(second.id).toBe(first.id);
     expect((await fleet.start(2, ALONE)).id).not.toBe(first.id);
-    expect(transport).not.toHaveBeenCalled();
   });
 
   test("says that it needs peers if its data has other voters", async () => {

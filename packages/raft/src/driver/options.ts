@@ -61,7 +61,7 @@ export type RaftStartOptions<Query, QueryResult, Result> = Omit<
   readonly storage: NodeStores | LogStorage;
   /**
    * A transport, or a function of the address to listen on, such as `tcp({ codec })`. A node that
-   * runs alone needs no transport, and does not start a given one.
+   * runs alone must have no transport.
    */
   readonly transport?: Transport | ((address: string) => Transport) | undefined;
   /**

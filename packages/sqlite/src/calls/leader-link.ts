@@ -1,18 +1,14 @@
 // Sends requests to the engine on the leader. The node forwards and retries them, so that each
 // takes effect once.
 
-import type { StateCallOptions, StateNode } from "@quorate/node";
+import type { StateCallOptions } from "@quorate/node";
+import type { DatabaseNode } from "@quorate/node/internal";
 import type { CallOptions } from "@quorate/raft";
-import type { State } from "@quorate/state";
 import { type CallResult, traceparentsOf } from "@quorate/state/internal";
 import { unwrap } from "../engine/completions.ts";
 import { encodeRequest, OVERHEAD_BYTES, type SqlRequest } from "../engine/requests.ts";
 
-/** The part of a node that a database uses. It does not depend on the node's tables. */
-export type DatabaseNode = Omit<
-  StateNode<State>,
-  "call" | "batch" | "read" | "watch" | "changes" | "state"
->;
+export type { DatabaseNode };
 
 /** The options of a request, with the caller's span. */
 export type SendOptions = StateCallOptions & { readonly traceparent?: string | undefined };

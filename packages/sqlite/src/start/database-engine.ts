@@ -168,7 +168,7 @@ export class DatabaseEngine extends SqlEngine {
     };
   }
 
-  /** Call it once, when the node has started. The engine then closes with the node. */
+  /** `startNode` calls this once, when the node exists. The engine then closes with the node. */
   attach(node: DatabaseNode): void {
     const holderWatch = new HolderWatch({ node, engine: this, clock: this.#settings.clock });
     this.#holderWatch = holderWatch;

@@ -12,7 +12,7 @@ import { type DatabaseSettings, DatabaseEngine } from "./database-engine.ts";
 import { reportProgress } from "./progress.ts";
 
 type StartSettings<S extends State> = DatabaseSettings & {
-  /** Starts the node. Its snapshot store must be a `databaseStore` in `directory`. */
+  /** Starts the node with `host.database`, and with a `databaseStore` in `directory`. */
   readonly startNode: (engine: DatabaseEngine) => Promise<StateNode<S>>;
   readonly timeoutMs?: number | undefined;
   readonly statementHangMs?: number | undefined;
@@ -37,12 +37,10 @@ export async function startDatabase<S extends State>(
   const { statementHangMs = DEFAULT_STATEMENT_HANG_MS } = settings;
   const engine = new DatabaseEngine(settings);
   const { runId } = engine;
-  let node: StateNode<S> | undefined;
+  let node: StateNode<S>;
   try {
     node = await settings.startNode(engine);
-    engine.attach(node);
   } catch (error) {
-    await node?.close({ timeoutMs: 0 });
     engine.close();
     throw error;
   }

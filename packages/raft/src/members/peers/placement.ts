@@ -30,22 +30,41 @@ const DEFAULT_VOTERS = 3;
 /** Limits the entries of a node that runs alone, so that a later transport can send them. */
 const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 
-/** Throws `QUORATE_OPTIONS_INVALID` if the options mix fixed names with random ids. */
+/** The transport of a node that runs alone. */
+export const noTransport: Transport = {
+  maxMessageBytes: ALONE_MESSAGE_BYTES,
+  start: async () => {},
+  setPeers: () => {},
+  send: () => {},
+  close: async () => {},
+};
+
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if the options mix fixed names with random ids, or if a node
+ * with a transport would run alone.
+ */
 export function placementOf(options: PlacementOptions): Placement {
   const { id, members, peers, voters = DEFAULT_VOTERS } = options;
   if (id !== undefined || members !== undefined) return namedPlacement(options);
   // `peers` may stay beside a broker, so that a swap of the transport changes one option.
   if (usesBroker(options)) return { type: "broker", voters };
   if (peers !== undefined) return { type: "peers", peers, voters };
-  checkNoHiddenBroker(options);
+  checkHasNoTransport(options);
   return { type: "alone" };
 }
 
-/** With `() => nats(…)`, each node would silently be a cluster of its own. */
-function checkNoHiddenBroker({ transport }: PlacementOptions): void {
-  if (typeof transport !== "function" || transport.length > 0) return;
-  const message = "transport is a function that takes no address, and the node has no peers";
-  throw invalid("transport", { message, hint: "pass the transport itself: nats({ servers })" });
+/**
+ * A transport shows that the node is meant for a cluster. If `peers` is forgotten, or a function
+ * hides the broker, each node would be a cluster of its own, and would grant every lock.
+ */
+function checkHasNoTransport({ transport = noTransport }: PlacementOptions): void {
+  if (transport === noTransport) return;
+  throw invalid("transport", {
+    message: "the node has a transport, but no way to find the other nodes",
+    hint:
+      "set peers or members. For a broker, pass nats({ servers }) itself, or a module with " +
+      "usesBroker: true. To run alone, remove transport",
+  });
 }
 
 function namedPlacement(options: PlacementOptions): Placement {
@@ -95,9 +114,7 @@ export function transportFor(
   },
 ): Transport {
   const { transport } = options;
-  if (placement.type === "alone") {
-    return noTransport(typeof transport === "function" ? undefined : transport);
-  }
+  if (placement.type === "alone") return noTransport;
   if (transport === undefined) throw transportMissing();
   return typeof transport === "function" ? transport(listenAddress(placement, options)) : transport;
 }
@@ -137,17 +154,6 @@ export function checkDiscovery({ peers }: PlacementOptions, transport: Transport
       "TCP with a certificate for each node cannot",
     hint: "use tcp({ codec, secret }), or name the members instead of peers",
   });
-}
-
-/** Returns a transport that sends nothing, for a node that runs alone. It closes `unused`. */
-export function noTransport(unused?: Transport): Transport {
-  return {
-    maxMessageBytes: unused?.maxMessageBytes ?? ALONE_MESSAGE_BYTES,
-    start: async () => {},
-    setPeers: () => {},
-    send: () => {},
-    close: async () => unused?.close(),
-  };
 }
 
 function invalid(option: string, fields: { readonly message: string; readonly hint: string }) {
