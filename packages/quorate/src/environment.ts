@@ -99,7 +99,7 @@ function parseNumber(text: string): unknown {
   return text.trim() === "" || Number.isNaN(Number(text)) ? text : Number(text);
 }
 
-/** Returns undefined unless the text is an array or an object. `[::1]:7101` only begins like one. */
+/** Returns undefined unless the text is an array or an object. `[::1]:7101` is neither. */
 function parseJson(text: string): unknown {
   try {
     return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;

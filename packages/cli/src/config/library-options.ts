@@ -29,7 +29,7 @@ export function entriesOf(table: OptionTable): v.ObjectEntries {
   return Object.fromEntries(entries);
 }
 
-/** Reports every wrong value of an offered row. `prefix` is the path of `values`, such as `http.`. */
+/** Reports every wrong value of an offered row. `prefix` precedes its name, as `http.` does. */
 export function checkValues(
   table: OptionTable,
   { values, prefix }: { readonly values: unknown; readonly prefix: string },

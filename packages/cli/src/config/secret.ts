@@ -7,7 +7,7 @@ import { codeOf } from "@quorate/contracts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 
-/** Returns the secrets in their order, or undefined if neither key is set or a problem is reported. */
+/** Returns the secrets in their order, or undefined if neither key has a valid value. */
 export function checkSecret(
   { secret, secretFile }: Settings,
   problems: Problems,

@@ -1,5 +1,5 @@
-// A mistake has the same code, cause and remedy, whether it comes from code, a variable, a flag or a
-// file. The cases for single values are enumerated from the rows, so a new row needs no new case.
+// A mistake has the same code, cause and remedy, whether it comes from code, a variable, a flag or
+// a file. The cases for single values are enumerated from the rows, so a new row needs no new case.
 
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -72,7 +72,7 @@ async function errorOfStart(options: object): Promise<QuorateError> {
   return error as QuorateError;
 }
 
-/** Returns the errors of the command line for one value in the file, in a variable and in a flag. */
+/** Returns the errors of the command line for one value in the file, a variable and a flag. */
 function errorsOfService(file: Unchecked, { name, value }: { name: string; value: unknown }) {
   const key = keyOf(name);
   const flag = flagOf(key);
