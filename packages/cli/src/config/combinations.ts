@@ -28,6 +28,8 @@ const OTHER_PROTECTIONS =
 export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placement | undefined {
   // The rules trust the values.
   if (Object.keys(offeredRows(startOptions)).some((name) => problems.has(name))) return undefined;
+  // `checkOwnCombinations` has reported that. `start` would suggest to run alone.
+  if (wouldRunAlone(parsed.unchecked)) return undefined;
   const options = optionsOfStart(parsed, problems);
   const furtherHints = {
     id: "Select one of the members with --id ID or QUORATE_ID.",
@@ -40,7 +42,7 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
 /** Applies the rules that only the command line has. */
 export function checkOwnCombinations(unchecked: Unchecked, problems: Problems): void {
   // Unlike `start`, a service neither runs alone nor chooses a directory by default.
-  if (!isNamed(unchecked) && !hasRandomId(unchecked)) {
+  if (wouldRunAlone(unchecked)) {
     const hint = 'List every node in "members" and set "id", or set "peers" instead.';
     problems.add({ path: "members", message: "is missing, must be an object", hint });
   }
@@ -56,6 +58,10 @@ export function checkOwnCombinations(unchecked: Unchecked, problems: Problems): 
 export function hasRandomId(unchecked: Unchecked): boolean {
   const usesBroker = valueAt(unchecked, ["transport", "type"]) === "nats";
   return unchecked["peers"] !== undefined || (usesBroker && !isNamed(unchecked));
+}
+
+function wouldRunAlone(unchecked: Unchecked): boolean {
+  return !isNamed(unchecked) && !hasRandomId(unchecked);
 }
 
 function isNamed(unchecked: Unchecked): boolean {

@@ -410,6 +410,12 @@ test("all unknown keys of an object are reported, together with values out of bo
   );
 });
 
+test("a transport without members or peers is one mistake", () => {
+  expect(() => check({ data: "d", transport: { insecure: true } })).toThrow(
+    "n1.json: members: is missing, must be an object",
+  );
+});
+
 test("an even number of nodes is accepted with a warning", () => {
   expect(check(withValue(["members", "n3"], undefined)).warnings).toEqual([
     "2 nodes tolerate 0 failures, no more than 1 nodes would: prefer an odd number",

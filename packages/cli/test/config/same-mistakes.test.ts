@@ -23,7 +23,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
 
 const secret = "a1".repeat(32);
-const servers = ["tls://broker"];
+const servers = ["nats://127.0.0.1:4222"];
 const valid = { peers: "127.0.0.1:7101", data: directory, admin: 8101 };
 
 /** Each of these values can be written as text too. */
