@@ -75,7 +75,7 @@ async function restore(cli: Cli, file: string, flags: RestoreFlags): Promise<voi
 async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
   const node = await firstNodeOf(flags);
   const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
-  const origin = await readOrigin(directoryOf(flags));
+  const origin = await readOrigin(directoryOf(flags), flags.into);
   const initialVoter = { ...node, cluster: flags.cluster ?? origin.cluster };
   cli.io.stderr(describeRisks(origin, initialVoter));
   if (flags.yes !== true) {

@@ -4,8 +4,9 @@
 // All work happens in a scratch directory beside the target, with the subdirectories `old` and
 // `new`. One rename makes `new` the target, so a crash leaves no incomplete data directory.
 
+import { existsSync } from "node:fs";
 import { cp, mkdir, mkdtemp, readdir, rm, stat } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { restoreCommand } from "@quorate/node";
 import {
@@ -17,9 +18,10 @@ import {
 } from "@quorate/raft";
 import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
-import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
+import { type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { renameDurably } from "../files/output-file.ts";
 import { copyDatabase } from "./database.ts";
+import { rejectRunning } from "./running-node.ts";
 import { copySqliteFile, isSqliteFile, verifySqliteFile } from "./sqlite-file.ts";
 
 /** A SQLite file brings no log and no snapshot. */
@@ -54,9 +56,15 @@ export type NewCluster = {
   readonly term: number;
 };
 
-/** Describes the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
-export async function readOrigin(data: string): Promise<Origin> {
-  await using scratch = await createScratch(`${resolve(data)}.reading-`);
+/**
+ * Describes the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs.
+ *
+ * It reads a copy on the volume of `into`, because the volume of `data` may be read-only or full.
+ */
+export async function readOrigin(data: string, into: string): Promise<Origin> {
+  let parent = dirname(resolve(into));
+  while (!existsSync(parent) && parent !== dirname(parent)) parent = dirname(parent);
+  await using scratch = await createScratch(join(parent, `${basename(into)}.reading-`));
   await using copy = await openCopy(data, scratch.path);
   return originOf(await readClusterData(copy));
 }
@@ -146,7 +154,7 @@ async function createScratch(prefix: string): Promise<AsyncDisposable & { readon
 async function openCopy(data: string, scratch: string) {
   const type = storeFiles.typeOf(await storeFilesIn(data));
   await rejectRunning(data, type);
-  // List the files again: opening an SQLite database may have removed its write-ahead log.
+  // List the files again: the node may have changed them before it stopped.
   const names = await storeFilesIn(data);
   const copy = join(scratch, "old");
   await mkdir(copy);
@@ -162,18 +170,6 @@ async function storeFilesIn(data: string): Promise<readonly string[]> {
     return names.filter(storeFiles.isOne);
   }
   throw noStore(data);
-}
-
-/** Rejects if a running node has locked the directory. */
-async function rejectRunning(data: string, type: StorageType): Promise<void> {
-  if (type === "file") {
-    await inspectFileLog(data);
-    return;
-  }
-  // The lock of SQLite shows only when the database is opened. SQLite may then recover from a
-  // crash, as at every start, but the content stays the same.
-  await using stores = storesIn(type, data);
-  await stores.storage.load();
 }
 
 function originOf({ clusterId, identity, configuration, last }: ClusterData): Origin {

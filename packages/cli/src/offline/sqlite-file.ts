@@ -7,7 +7,8 @@ import { createReadStream, realpathSync, statSync } from "node:fs";
 import { open, writeFile } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import { messageOf, QuorateError } from "@quorate/contracts";
+import { pathToFileURL } from "node:url";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import {
   checkNoWalIsMissing,
   DATABASE_FOLDER,
@@ -77,13 +78,18 @@ function findProblem(file: string, sizeBytes: number): string | undefined {
   let database: DatabaseSync | undefined;
   try {
     checkNoWalIsMissing(file);
-    database = new sqlite.DatabaseSync(file, { readOnly: true });
+    // Otherwise SQLite creates a WAL and its index beside the file, or fails on a read-only volume.
+    const immutable = new URL("?immutable=1", pathToFileURL(file));
+    database = new sqlite.DatabaseSync(immutable, { readOnly: true });
     // SQLite fills the missing end of a page with zeros, and no check notices that inside a value.
     if (sizeBytes % Number(pragma(database, "page_size")) !== 0) return "it is cut short";
     const result = checkIntegrity(database);
     return result === "ok" ? undefined : result;
   } catch (error) {
-    return messageOf(error);
+    if (codeOf(error) !== "ERR_INVALID_ARG_TYPE") return messageOf(error);
+    const message = "this version of Node cannot check a SQLite file without writing beside it";
+    const hint = "Use Node 24 or later, as openDatabase requires.";
+    throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message, hint, cause: error });
   } finally {
     database?.close();
   }

@@ -1,9 +1,8 @@
 // Imports an existing SQLite file: makes a plain copy, and sends it. The file itself is only read.
 
-import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
@@ -15,6 +14,7 @@ import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { DatabaseSettings } from "./database-engine.ts";
 import { checkImport } from "./import-check.ts";
+import { readWithoutTrace, removeSqliteFile } from "./read-without-trace.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
 type Parts = DatabaseSettings & Sender;
@@ -26,6 +26,7 @@ type Copying = {
 };
 
 const COPY_NAME = "scratch-import";
+const SOURCE_SUFFIX = "-source";
 const PAGES_PER_STEP_OF_COPY = 4096;
 const SQLITE_READONLY_ROLLBACK = 776;
 
@@ -50,32 +51,28 @@ export async function importFile(from: string, parts: Parts, options: CallOption
 
 /** Removes the copy of an import. A process that was killed may have left one. */
 export function removeCopy(directory: string): void {
-  for (const suffix of ["", "-wal", "-shm", "-journal"]) {
-    rmSync(join(directory, COPY_NAME + suffix), { force: true });
-  }
+  removeSqliteFile(join(directory, COPY_NAME));
+  removeSqliteFile(join(directory, COPY_NAME + SOURCE_SUFFIX));
 }
 
 /** The file may have a WAL or another size of pages, so SQLite makes a plain copy first. */
 async function copyDatabase(from: string, copying: Copying) {
   try {
-    const before = statSync(from);
     // SQLite would take it for a new database, and delete its WAL.
-    if (before.size === 0) throw new Error("it has 0 bytes");
+    if (statSync(from).size === 0) throw new Error("it has 0 bytes");
     checkNoWalIsMissing(from);
-    const isImmutable = canOpenAsImmutable(from);
-    const location = isImmutable ? new URL("?immutable=1", pathToFileURL(from)) : from;
-    using source = new (nodeSqlite().DatabaseSync)(location, {
-      readOnly: true,
-      allowExtension: true,
-      // A copy to another size of pages compiles the schema again, which may be that old.
-      enableDoubleQuotedStringLiterals: true,
+    const place = { scratch: copying.to + SOURCE_SUFFIX, isEnded: copying.isEnded };
+    await readWithoutTrace(from, place, async (location) => {
+      using source = new (nodeSqlite().DatabaseSync)(location, {
+        readOnly: true,
+        allowExtension: true,
+        // A copy to another size of pages compiles the schema again, which may be that old.
+        enableDoubleQuotedStringLiterals: true,
+      });
+      setUp(source, copying.setup);
+      checkImport(from, source);
+      await writeCopy(source, copying);
     });
-    setUp(source, copying.setup);
-    checkImport(from, source);
-    await writeCopy(source, copying);
-    if (isImmutable && statSync(from).mtimeMs !== before.mtimeMs) {
-      throw new Error("another program has changed it during the copy");
-    }
   } catch (cause) {
     if (copying.isEnded()) return;
     throw new QuorateError({
@@ -126,22 +123,4 @@ async function writeCopy(source: DatabaseSync, { to, isEnded }: Copying) {
   }
   source.exec(`pragma page_size = ${PAGE_BYTES}`);
   source.prepare("vacuum into ?").run(to);
-}
-
-/**
- * SQLite would create a WAL beside a closed file in WAL mode, and fail on a read-only volume. It
- * does neither for an immutable file, but it cannot copy such a file to another size of pages.
- */
-function canOpenAsImmutable(path: string): boolean {
-  if (existsSync(`${realpathSync(path)}-wal`)) return false;
-  // "Database File Format", section 1.3.
-  const header = Buffer.alloc(20);
-  const descriptor = openSync(path, "r");
-  try {
-    readSync(descriptor, header);
-  } finally {
-    closeSync(descriptor);
-  }
-  const isInWalMode = header[19] === 2;
-  return isInWalMode && header.readUInt16BE(16) === PAGE_BYTES;
 }

@@ -45,6 +45,11 @@ function withWal(change: (wal: Buffer) => Buffer, rolledBack = ""): (path: strin
   };
 }
 
+function inWalMode(pageBytes: number): (path: string) => void {
+  const pragmas = `pragma page_size = ${pageBytes}; pragma journal_mode = wal`;
+  return (path) => copyFileSync(sqliteFile(`${pragmas}; ${oneRow}`), path);
+}
+
 function loseWal(path: string): void {
   const original = sqliteFile("pragma journal_mode = wal");
   using running = new DatabaseSync(original);
@@ -78,12 +83,18 @@ describe("the file of from", () => {
     expect(readFileSync(from).equals(before)).toBe(true);
   });
 
-  it("gets no WAL beside it, so it may be on a read-only volume", async () => {
-    const from = sqliteFile(`pragma journal_mode = wal; ${oneRow}`);
+  it.each<[string, (path: string) => void]>([
+    ["in WAL mode", inWalMode(4096)],
+    ["in WAL mode with another size of pages", inWalMode(1024)],
+    ["with a WAL", withWal((wal) => wal)],
+  ])("%s gets no file beside it, so it may be on a read-only volume", async (_, write) => {
+    const from = join(temporaryDirectory(), "plain.db");
+    write(from);
+    const before = readdirSync(dirname(from));
 
     await VirtualCluster.start([], { from });
 
-    expect(readdirSync(dirname(from))).toEqual(["plain.db"]);
+    expect(readdirSync(dirname(from))).toEqual(before);
   });
 
   it("includes the rows that are only in its WAL", async () => {

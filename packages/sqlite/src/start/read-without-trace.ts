@@ -1,0 +1,83 @@
+// Lets SQLite read a user's file without writing beside it. For a file in WAL mode, even a read-only
+// connection creates `-wal` and `-shm` files, and fails on a read-only volume.
+
+import {
+  closeSync,
+  createReadStream,
+  existsSync,
+  openSync,
+  readSync,
+  realpathSync,
+  rmSync,
+  statSync,
+} from "node:fs";
+import { open } from "node:fs/promises";
+import { pathToFileURL } from "node:url";
+import { PAGE_BYTES } from "../pages/page.ts";
+
+type Place = {
+  /** The path for a copy, if the file needs one. */
+  readonly scratch: string;
+  readonly isEnded: () => boolean;
+};
+
+const COPY_CHUNK_BYTES = 2 ** 20;
+
+/** Calls `read` with a location that SQLite may open read-only. */
+export async function readWithoutTrace(
+  from: string,
+  place: Place,
+  read: (location: string | URL) => Promise<void>,
+): Promise<void> {
+  const file = realpathSync(from);
+  const hasWal = existsSync(`${file}-wal`);
+  const { isInWalMode, pageBytes } = headerOf(file);
+  if (!hasWal && !isInWalMode) return read(file);
+
+  const before = versionOf(file);
+  try {
+    // For an immutable file, SQLite ignores the WAL, and cannot change the size of pages.
+    if (!hasWal && pageBytes === PAGE_BYTES) {
+      await read(new URL("?immutable=1", pathToFileURL(file)));
+    } else {
+      removeSqliteFile(place.scratch);
+      for (const suffix of hasWal ? ["", "-wal"] : [""]) await copyPart(file, suffix, place);
+      await read(place.scratch);
+    }
+  } finally {
+    removeSqliteFile(place.scratch);
+  }
+  // Neither way takes the locks of SQLite.
+  if (versionOf(file) !== before) throw new Error("another program has changed it during the copy");
+}
+
+export function removeSqliteFile(path: string): void {
+  for (const suffix of ["", "-wal", "-shm", "-journal"]) rmSync(path + suffix, { force: true });
+}
+
+/** `copyFile` could not be ended, and would keep the permissions of a read-only file. */
+async function copyPart(file: string, suffix: string, { scratch, isEnded }: Place): Promise<void> {
+  await using copy = await open(scratch + suffix, "w", 0o600);
+  for await (const chunk of createReadStream(file + suffix, { highWaterMark: COPY_CHUNK_BYTES })) {
+    if (isEnded()) throw new Error("the start has ended");
+    await copy.appendFile(chunk);
+  }
+}
+
+/** Returns a string that every commit and every checkpoint changes. */
+function versionOf(file: string): string {
+  const parts = [file, `${file}-wal`].map((path) => statSync(path, { throwIfNoEntry: false }));
+  return parts.map((part) => (part?.size ? `${part.size} ${part.mtimeMs}` : "")).join();
+}
+
+/** "Database File Format", section 1.3. */
+function headerOf(file: string): { readonly isInWalMode: boolean; readonly pageBytes: number } {
+  const header = Buffer.alloc(20);
+  const descriptor = openSync(file, "r");
+  try {
+    readSync(descriptor, header);
+  } finally {
+    closeSync(descriptor);
+  }
+  return { isInWalMode: header[19] === 2, pageBytes: header.readUInt16BE(16) };
+}
