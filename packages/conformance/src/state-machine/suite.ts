@@ -190,7 +190,7 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     "a snapshot that is not read to its end affects neither the state nor the next one",
     async ({ log }) => {
       const machine = await machineAfter(log);
-      const chunks = snapshotChunks(machine.snapshot())[Symbol.iterator]();
+      const chunks = snapshotChunks(machine.snapshot());
       chunks.next();
       chunks.return?.();
       assertSameState(machine, await machineAfter(log));

@@ -11,10 +11,24 @@ const contentSchema = is(
 );
 const chunksSchema = listOf(bytes);
 
-/** Returns the content in chunks. A `Uint8Array` is a single chunk. */
-export function snapshotChunks(content: SnapshotContent): Iterable<Uint8Array> {
+/**
+ * Returns the content in chunks. A `Uint8Array` is a single chunk.
+ *
+ * It takes the first step at once, because a generator begins only then. If that step came later,
+ * the generator would capture commands after the snapshot's index, and a restore would apply them
+ * twice.
+ */
+export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8Array> {
   checkArgument(contentSchema, "content", content);
-  return content instanceof Uint8Array ? [content] : content;
+  const source = (content instanceof Uint8Array ? [content] : content)[Symbol.iterator]();
+  const unread = [source.next()];
+  // This is not a generator, because `return` must reach the source even before the first `next`.
+  const chunks: IterableIterator<Uint8Array> = {
+    next: () => unread.shift() ?? source.next(),
+    return: () => source.return?.() ?? { done: true, value: undefined },
+    [Symbol.iterator]: () => chunks,
+  };
+  return chunks;
 }
 
 /** Returns the whole content as one array, for tests and small states. */

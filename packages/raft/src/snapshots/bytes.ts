@@ -27,10 +27,7 @@ export class SnapshotChunks {
 
   /** Calls `snapshot` at once. */
   constructor(snapshot: () => SnapshotContent) {
-    this.#source = inMachine(() => snapshotChunks(snapshot())[Symbol.iterator]());
-    // A generator begins only at its first step. If that came later, it would capture commands
-    // after the snapshot's index, and a restore would apply them twice.
-    inMachine(() => this.#hasMore());
+    this.#source = inMachine(() => snapshotChunks(snapshot()));
   }
 
   /** Returns undefined after the last chunk. Throws `QUORATE_SNAPSHOT_STALE` after `release`. */

@@ -166,9 +166,8 @@ export class WatchedStateMachine implements Machine {
  * content's iterator even before the first `next`.
  */
 function behind(header: Uint8Array, content: SnapshotContent): Iterable<Uint8Array> {
-  const chunks = snapshotChunks(content)[Symbol.iterator]();
-  // Like the node, take the first step at once: a generator captures its state only then.
-  const unread: IteratorResult<Uint8Array>[] = [{ value: header }, chunks.next()];
+  const chunks = snapshotChunks(content);
+  const unread: IteratorResult<Uint8Array>[] = [{ value: header }];
   const iterator: Iterator<Uint8Array> = {
     next: () => unread.shift() ?? chunks.next(),
     return: () => chunks.return?.() ?? { done: true, value: undefined },
