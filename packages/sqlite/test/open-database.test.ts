@@ -5,13 +5,18 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { healthOf, locks, start } from "quorate";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { findFreePorts } from "../../../apps/demo/src/ports.ts";
 import { type Database, openDatabase } from "../src/index.ts";
 import { temporaryDirectory } from "./support/directories.ts";
 import { sqliteFile } from "./support/plain-sqlite.ts";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 const steps = ["create table orders (id integer primary key, item text)"];
+
+async function twoFreeAddresses(): Promise<readonly string[]> {
+  await using one = await start({ state: {}, data: ":memory:", admin: 0 });
+  await using other = await start({ state: {}, data: ":memory:", admin: 0 });
+  return [one, other].map(({ adminUrl = "" }) => new URL(adminUrl).host);
+}
 
 describe("a node that runs alone", () => {
   it("keeps its rows across a restart", async () => {
@@ -93,7 +98,7 @@ describe("a node that runs alone", () => {
 
   it("makes checkpoints while it waits for its admin port", async () => {
     await using predecessor = await start({ state: {}, data: ":memory:", admin: 0 });
-    const [a = "", b = ""] = (await findFreePorts(2)).map((port) => `127.0.0.1:${port}`);
+    const [a = "", b = ""] = await twoFreeAddresses();
     const shared = { members: { a, b }, closeTimeoutMs: 0, onEvent() {} };
     const data = temporaryDirectory();
     const admin = new URL(predecessor.adminUrl ?? "").host;

@@ -1,5 +1,5 @@
-// Lets SQLite read a user's file without writing beside it. For a file in WAL mode, even a read-only
-// connection creates `-wal` and `-shm` files, and fails on a read-only volume.
+// Lets SQLite read a user's file without writing beside it. For a file in WAL mode, even a
+// read-only connection creates `-wal` and `-shm` files, and fails on a read-only volume.
 
 import {
   closeSync,
