@@ -87,7 +87,10 @@ export class LockSession {
       return step;
     } catch (error) {
       const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
-      this.#failure = isLost ? error : failedStatement(error, this.#link.node.signal);
+      // A caller that retried such a transaction would wait for its whole timeout again.
+      const hasNeverBegun = request.ticket.step === 0 && isWithoutLeader(error);
+      this.#failure =
+        isLost || hasNeverBegun ? error : failedStatement(error, this.#link.node.signal);
       this.#releaseLock();
       throw this.#failure;
     }
@@ -103,6 +106,10 @@ export class LockSession {
     const { chunkBytes } = this.#link;
     return { id: this.#id, token: this.#token, step: this.#step, chunkBytes };
   }
+}
+
+function isWithoutLeader(error: unknown): error is QuorateError {
+  return isQuorateError(error) && error.code === "QUORATE_NO_LEADER" && error.outcome === "none";
 }
 
 /** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */

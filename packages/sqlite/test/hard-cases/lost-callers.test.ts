@@ -175,3 +175,15 @@ describe.each(roles)("a caller at the %s that gives up", (role) => {
     expect(await values(cluster)).toEqual(["next"]);
   });
 });
+
+it("a transaction that finds no leader is not reported as lost, so callers do not retry it", async () => {
+  const cluster = await VirtualCluster.start(schema);
+  const { follower } = cluster;
+  cluster.isolate(follower.node.id);
+  await cluster.clock.run(3000);
+
+  const inserting = follower.transaction((tx) => tx.sql`insert into t values (1)`);
+
+  const expected = { code: "QUORATE_NO_LEADER", outcome: "none" };
+  await expect(cluster.settle(inserting)).rejects.toMatchObject(expected);
+});
