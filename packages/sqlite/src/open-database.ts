@@ -4,7 +4,7 @@
 import { existsSync, rmSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
-import { conditionOf } from "@quorate/contracts/internal";
+import { conditionOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { AdapterModule } from "@quorate/node";
 import { placementOf, secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
@@ -50,13 +50,14 @@ export async function openDatabase<S extends State = Record<string, never>>(
   checkDatabaseOptions(options);
   // For `start`, `storage` excludes `data`. A database needs its directory with any storage.
   const { storage, ...others } = options;
-  return withEnvironment(others, process.env, async (complete) => {
+  const opening = withEnvironment(others, process.env, async (complete) => {
     const { data = DEFAULT_DATA } = complete;
     await checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
     if (data === IN_MEMORY) return openInMemory(complete);
     checkIsNoFile(data);
     return openIn(resolve(data), { ...complete, storage });
   });
+  return await opening.catch(rethrowAtCaller);
 }
 
 async function openInMemory<S extends State>(options: DatabaseOptions<S>): Promise<Database<S>> {

@@ -75,7 +75,10 @@ const reserved = new Set(["clock", "random", "host", "ephemeral"]);
 
 /** Throws `QUORATE_OPTIONS_INVALID` for an unknown option, or a wrong option of the database. */
 export function checkDatabaseOptions(options: unknown): void {
-  const hint = "correct this option of openDatabase";
+  const hint =
+    typeof options === "string"
+      ? 'pass { data: directory } or { data: ":memory:" }; the option from imports a SQLite file'
+      : "correct this option of openDatabase";
   check(object(ownSchemas), { name: "", value: options, hint });
   const { pageLimits: _internal, ephemeral: _checked, ...given } = Object(options);
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);

@@ -1,6 +1,11 @@
 // The stack of an error names the function that awaits the call, at every entrance.
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { start } from "quorate";
 import { describe, expect, test } from "vitest";
+import { openDatabase } from "../src/index.ts";
 import { libsql } from "../src/libsql/index.ts";
+import { temporaryDirectory } from "./support/directories.ts";
 import { type Shop, startShop } from "./support/shop.ts";
 
 type Calls = Record<string, () => Promise<unknown>>;
@@ -79,4 +84,17 @@ test("each call of a failed bundle names only its own caller", async () => {
   const stacks = results.map((result) => stackOf(Reflect.get(result, "reason")));
   const routes = stacks.map((stack) => stack?.match(/\w+Route/g));
   expect(routes).toEqual([["checkoutRoute"], ["refundRoute"]]);
+});
+
+test("a failed start names its caller", async () => {
+  const file = join(temporaryDirectory(), "file");
+  writeFileSync(file, "");
+  const starts = [
+    () => start({ state: {}, data: file }),
+    () => start({ state: { wrong: {} as never }, data: ":memory:" }),
+    () => openDatabase({ data: ":memory:", setup: (connection) => connection.exec("nope") }),
+  ];
+  for (const each of starts) {
+    expect(await checkoutRoute(each).catch(stackOf)).toContain("checkoutRoute");
+  }
 });

@@ -95,7 +95,7 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
         message: `the node's address must be host:port, not ${JSON.stringify(address)}`,
-        hint: 'correct the address in `members`, for example "10.0.0.1:7100"',
+        hint: 'give the id of this node an address in `members`, for example "10.0.0.1:7100"',
         details: { address },
       });
     }

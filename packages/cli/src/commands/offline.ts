@@ -160,9 +160,9 @@ function report(
     "     quorate status shows the complete command for each of them.",
   ];
   const withPeers = [
-    '  3. Start one node with this directory and with "peers".',
+    "  3. Start one node with this directory, or move it into the place of that node's old one.",
     "  4. Start the others with empty directories. They join by themselves.",
-    '     If you use "members" instead of "peers", repeat this command with --id.',
+    '     If you use named "members", repeat this command with --id.',
   ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
