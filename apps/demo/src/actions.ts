@@ -1,7 +1,7 @@
 // The faults and repairs that a user can trigger at this moment. The page shows them as buttons,
 // and the terminal has keys for some of them.
 
-import { type Action, formatList } from "@quorate/dashboard/internal";
+import type { Action } from "@quorate/dashboard/internal";
 import { type Direction, faultOf, linkSettings, type LinkSettings } from "./network.ts";
 import { leaderOf } from "./observer.ts";
 import type { Session } from "./session.ts";
@@ -107,7 +107,8 @@ function networkChanges(session: Session): readonly Offer[] {
   if (minority.length > 0 && !network.hasCuts) {
     const run = () => {
       network.partition(minority);
-      return session.changeNetwork(`${formatList(minority)} split off`, true);
+      const names = new Intl.ListFormat("en-GB").format(minority);
+      return session.changeNetwork(`${names} split off`, true);
     };
     offers.push({ label: "Split off a minority", run });
   }

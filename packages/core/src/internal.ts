@@ -4,7 +4,6 @@
 export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export { maxEntriesPerMessage } from "./data/message.ts";
 export {
-  type Choice,
   entryKinds,
   type FieldKind,
   type Fields,

@@ -3,7 +3,6 @@
 
 export { demoPageResponse } from "./document.ts";
 export { describeElection } from "./explain.ts";
-export { formatList } from "./format.ts";
 export { History } from "./history.ts";
 export { memberFromStatus } from "./node-picture.ts";
 export type { Action, Election, Incident, Link, Member, Picture } from "./picture.ts";

@@ -21,15 +21,7 @@ import type {
   QueryOptions,
   SnapshotSource,
 } from "@quorate/raft";
-import {
-  type CallHandlers,
-  callTypes,
-  ChecksumReader,
-  chunksOf,
-  DEFAULT_TIMEOUT_MS,
-  optionsOf,
-  untilInPlace,
-} from "@quorate/raft/internal";
+import { DEFAULT_TIMEOUT_MS, optionsOf, sourceOf, untilInPlace } from "@quorate/raft/internal";
 import type {
   Batch,
   Call,
@@ -62,6 +54,7 @@ import type { ClientOptions } from "./calls/callers/client-requests.ts";
 import type { OwnCallOptions } from "./calls/callers/own-calls.ts";
 import { DATABASE } from "./calls/format/effect-batch.ts";
 import { LeaderChanges } from "./leader-changes.ts";
+import { type CallHandlers, callTypes } from "./peer-calls.ts";
 import { retry } from "./retry.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";
@@ -406,10 +399,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const reader = await this.#parts.snapshots?.openLatest();
     if (reader === undefined) return undefined;
     try {
-      const snapshot = await new ChecksumReader(reader, this.#parts.clock).describe();
-      return { snapshot, chunks: () => chunksOf(reader) };
+      return await sourceOf(reader, this.#parts.clock);
     } catch (error) {
-      await reader.close();
       // The operator must learn of the corruption, and the incident makes a database repair its
       // pages.
       if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") {

@@ -1,7 +1,7 @@
 // A follower requests the facts that only its leader has.
 
 import { expect, onTestFinished, test } from "vitest";
-import { callTypes } from "@quorate/raft/internal";
+import { callTypes } from "../src/peer-calls.ts";
 import { Site } from "./support/site.ts";
 
 async function startCluster() {

@@ -6,7 +6,7 @@ import type { Codec, Transport } from "@quorate/contracts";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { NodeStores } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
-import { checkNoDatabaseIn } from "@quorate/storage-file/internal";
+import { DatabaseFolder } from "@quorate/storage-file/internal";
 import type { OwnOptions } from "./options.ts";
 
 /** The value of `data` for a private node without files. */
@@ -20,7 +20,7 @@ export function storageOf({
   ephemeral,
 }: OwnOptions): OwnOptions["storage"] {
   if (storage !== undefined || ephemeral) return storage;
-  if (data !== IN_MEMORY) checkNoDatabaseIn(data);
+  if (data !== IN_MEMORY) new DatabaseFolder(data).checkUnmarked();
   return defaultStores(data);
 }
 

@@ -93,21 +93,18 @@ export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number })
   return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 
-/** Returns the error for calls to a node that was closed, or that has failed because of `cause`. */
-export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError): QuorateError {
-  if (cause === undefined) {
+/**
+ * Returns the error for calls to a node that was closed, or that has failed because of `cause`.
+ * `cause` may be the reason of the node's `signal`, which is no `QuorateError` after `close()`.
+ */
+export function stopped(nodeId: NodeId, outcome: Outcome, cause?: unknown): QuorateError {
+  if (!isQuorateError(cause)) {
     const hint = "make the call before close(), or on a node that is running";
     const message = `${nodeId} was closed`;
     return new QuorateError({ code: "QUORATE_CLOSED", message, hint, retryable: true, outcome });
   }
   const message = `${nodeId} has stopped: ${cause.message}`;
   return copyError(cause, { message, outcome, cause });
-}
-
-/** Like {@link stopped}. It takes the cause from the node's `signal`. */
-export function stoppedBy(signal: AbortSignal, nodeId: NodeId, outcome: Outcome): QuorateError {
-  const reason: unknown = signal.reason;
-  return stopped(nodeId, outcome, isQuorateError(reason) ? reason : undefined);
 }
 
 /** The leader `leaderId` lacks entries that this node has committed up to `commitIndex`. */

@@ -1,9 +1,7 @@
 // The parts that only Quorate's own packages use. They trust their arguments.
 
 export {
-  changesSchema,
-  checkCommand,
-  leavingSchema,
+  checkCall,
   optionsOf,
   snapshotStoreSchema,
   storageSchema,
@@ -18,13 +16,7 @@ export {
   sharedOptions,
   withSeparateStores,
 } from "./driver/options.ts";
-export {
-  ask,
-  type CallHandlers,
-  callTypes,
-  dispatchCall,
-  type PeerCalls,
-} from "./driver/peer-calls.ts";
+export { dispatchCall } from "./driver/peer-calls.ts";
 export { StatusFeed, withoutLeader } from "./driver/status.ts";
 export { DEFAULT_TIMEOUT_MS, Waiting } from "./driver/waiting.ts";
 export {
@@ -36,7 +28,6 @@ export {
   outcomeUnknown,
   readTimeout,
   stopped,
-  stoppedBy,
   tooOld,
 } from "./errors.ts";
 export { isInPlace, untilInPlace } from "./members/changes/readiness.ts";
@@ -61,10 +52,8 @@ export {
 } from "./members/peers/placement.ts";
 export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";
-export { measure, Measurements, Operation } from "./monitor/measurements.ts";
+export { measure, Operation } from "./monitor/measurements.ts";
 export type { Readings } from "./monitor/monitor.ts";
-export { rejecting } from "./monitor/health.ts";
-export { chunksOf } from "./snapshots/bytes.ts";
-export { ChecksumReader } from "./snapshots/checksum.ts";
+export { sourceOf } from "./snapshots/source.ts";
 export { withSnapshots } from "./snapshots/with-snapshots.ts";
 export { withLogging } from "./monitor/logging.ts";

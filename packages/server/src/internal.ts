@@ -2,7 +2,6 @@
 // not check their arguments and follow semantic versioning. This module does not load the server.
 
 export { accessMistake, createToken, roles } from "./access/rules.ts";
-export type { Access, AccessRules, Role } from "./access/rules.ts";
 
 export { clientLimitOptions } from "./client-port/limits.ts";
 export { checkHttpLimits, httpLimitOptions } from "./http/listener/limits.ts";

@@ -2,13 +2,13 @@
 // for SQLite.
 
 import { existsSync, rmSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
 import { conditionOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { AdapterModule } from "@quorate/node";
 import { placementOf, secureRandom } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
-import { DATABASE_FOLDER, markDatabaseIn, restoredFileIn } from "@quorate/storage-file/internal";
+import { DatabaseFolder } from "@quorate/storage-file/internal";
 import {
   checkOptions,
   DEFAULT_DATA,
@@ -87,7 +87,8 @@ async function openIn<S extends State>(
     ...ofStart
   } = options;
   const { store, ...tuning } = options.snapshots ?? {};
-  const directory = join(data, DATABASE_FOLDER);
+  const databaseFolder = new DatabaseFolder(data);
+  const directory = databaseFolder.path;
   const stores = options.storage ?? defaultStores(data);
   const composed = {
     ...ofStart,
@@ -103,7 +104,7 @@ async function openIn<S extends State>(
   };
   await checkPlatform(directory, setup);
   // The backup that `quorate restore` has left is newer than the file in the option.
-  const restored = restoredFileIn(data);
+  const restored = databaseFolder.restoredFile;
   const imported = existsSync(restored) ? restored : from;
   const { database, opened } = await startDatabase({
     directory,
@@ -117,7 +118,7 @@ async function openIn<S extends State>(
     limits: pageLimits,
     startNode: (engine) => launch({ ...composed, host: { database: engine, startSignal: signal } }),
     async onCreated() {
-      await markDatabaseIn(data);
+      await databaseFolder.mark();
       rmSync(restored, { force: true });
     },
   });

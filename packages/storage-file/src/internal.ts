@@ -1,13 +1,7 @@
 // Inspection of a directory, for the command line, and file operations, for `@quorate/sqlite`.
 // These functions do not check their arguments, and follow semantic versioning.
 
-export {
-  checkNoDatabaseIn,
-  DATABASE_FOLDER,
-  hasDatabaseMark,
-  markDatabaseIn,
-  restoredFileIn,
-} from "./database-mark.ts";
+export { DatabaseFolder } from "./database-folder.ts";
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
 export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.ts";
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";

@@ -2,7 +2,6 @@
 // that an operator can read it with `nats sub`.
 
 import { schema } from "@quorate/contracts/adapter-kit";
-import { idSchema } from "@quorate/contracts/internal";
 
 /** Describes the process that sends it. */
 export type Announcement = {
@@ -22,8 +21,8 @@ const MAX_BYTES = 8192;
 const ADDRESS = /^\w{1,64}@[!-~]{1,255}$/;
 
 const announcementSchema = schema.object<Announcement>({
-  nodeId: idSchema,
-  incarnation: idSchema,
+  nodeId: schema.id,
+  incarnation: schema.id,
   address: schema.is("process@host", (value) => typeof value === "string" && ADDRESS.test(value)),
   machine: schema.string,
   directory: schema.optional(schema.string),

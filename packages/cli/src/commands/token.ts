@@ -2,13 +2,8 @@
 // and do not contact the cluster.
 
 import { writeFileSync } from "node:fs";
-import {
-  accessMistake,
-  type AccessRules,
-  createToken,
-  type Role,
-  roles,
-} from "@quorate/server/internal";
+import type { AccessRules, Role } from "@quorate/server";
+import { accessMistake, createToken, roles } from "@quorate/server/internal";
 import { Option } from "commander";
 import { loadRaw } from "../config/load.ts";
 import { writeOutputFile } from "../files/output-file.ts";

@@ -1,7 +1,8 @@
 // Checks `access`, so that no node is exposed to other machines by accident.
 
 import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
-import { type Access, accessMistake } from "@quorate/server/internal";
+import type { Access } from "@quorate/server";
+import { accessMistake } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 

@@ -3,8 +3,8 @@
 
 import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { Advertised } from "@quorate/raft";
-import type { ClientLimits, HttpLimits } from "@quorate/server";
-import type { Access, HttpAddress } from "@quorate/server/internal";
+import type { Access, ClientLimits, HttpLimits } from "@quorate/server";
+import type { HttpAddress } from "@quorate/server/internal";
 import type { Settings } from "./schema.ts";
 
 /** A checked configuration, and the risks in it that do not prevent the start. */

@@ -8,12 +8,7 @@ import { QuorateError } from "@quorate/contracts";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { syncDirectory } from "../files/output-file.ts";
-import {
-  DATABASE_FOLDER,
-  hasDatabaseMark,
-  markDatabaseIn,
-  restoredFileIn,
-} from "../service/compose.ts";
+import { DatabaseFolder } from "../service/compose.ts";
 import { type DatabaseReport, inspectDatabase } from "./inspect-database.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
 
@@ -30,12 +25,14 @@ export async function copyDatabase(
 ): Promise<void> {
   const report = source && (await databaseOf(source, from));
   // Before the first checkpoint, the database is only in the log.
-  if (report !== undefined || hasDatabaseMark(from)) await markDatabaseIn(to);
+  const original = new DatabaseFolder(from);
+  const target = new DatabaseFolder(to);
+  if (report !== undefined || original.isMarked()) await target.mark();
   // A restored node may have stopped before it has imported its backup.
-  if (existsSync(restoredFileIn(from))) await copySqliteFile({ file: restoredFileIn(from), to });
+  if (existsSync(original.restoredFile)) await copySqliteFile({ file: original.restoredFile, to });
   if (report === undefined) return;
   checkIntact(report);
-  const folder = join(to, DATABASE_FOLDER);
+  const folder = target.path;
   for (const file of report.files) {
     const target = join(folder, basename(file));
     await cp(file, target);

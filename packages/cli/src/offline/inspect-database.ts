@@ -10,7 +10,7 @@ import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
 import type { Corruption } from "@quorate/storage-file/internal";
-import { DATABASE_FOLDER } from "../service/compose.ts";
+import { DatabaseFolder } from "../service/compose.ts";
 
 /** The database as of a snapshot. */
 export type DatabaseReport = {
@@ -46,10 +46,11 @@ export async function inspectDatabase(
     const version = Number.parseInt(magic.slice(7), 36);
     throw formatUnsupported({ file: `The database in ${data}`, version, supported: 1 });
   }
-  const name = join(data, DATABASE_FOLDER, `database-${start.readDoubleLE(8)}`);
+  const folder = new DatabaseFolder(data).path;
+  const name = join(folder, `database-${start.readDoubleLE(8)}`);
   const paths = { pages: `${name}.sqlite`, checksums: `${name}.checksums` };
   const pageCount = start.readUInt32LE(16);
-  const path = join(data, DATABASE_FOLDER, `journal-${snapshot.index}`);
+  const path = join(folder, `journal-${snapshot.index}`);
   // A journal exists only if the node has stopped during a checkpoint.
   const recordCount = existsSync(path) ? start.readUInt32LE(20) : 0;
   const journal = await readJournal(path, recordCount);

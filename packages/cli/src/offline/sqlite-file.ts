@@ -9,13 +9,7 @@ import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import {
-  checkNoWalIsMissing,
-  DATABASE_FOLDER,
-  hasDatabaseMark,
-  markDatabaseIn,
-  restoredFileIn,
-} from "../service/compose.ts";
+import { checkNoWalIsMissing, DatabaseFolder } from "../service/compose.ts";
 
 /** "Database File Format", section 1.3. */
 const MAGIC = "SQLite format 3\0";
@@ -44,15 +38,17 @@ export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
 
 /** Copies the file into the data directory `to`, where `openDatabase` finds it. */
 export async function copySqliteFile({ file, to }: { file: string; to: string }): Promise<void> {
-  await markDatabaseIn(to);
-  await writeFile(restoredFileIn(to), createReadStream(file), { mode: 0o600, flush: true });
+  const database = new DatabaseFolder(to);
+  await database.mark();
+  await writeFile(database.restoredFile, createReadStream(file), { mode: 0o600, flush: true });
 }
 
 /** The latest writes of a node are only in its log. */
 function rejectFileOfNode(file: string): void {
   const folder = dirname(file);
   const data = dirname(folder);
-  if (basename(folder) !== DATABASE_FOLDER || !hasDatabaseMark(data)) return;
+  const database = new DatabaseFolder(data);
+  if (basename(folder) !== basename(database.path) || !database.isMarked()) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message: `${file} is not a backup: it belongs to a node, and may lack the latest writes`,

@@ -12,14 +12,10 @@ import type { Config } from "../config/types.ts";
 
 // For commands that inspect a data directory.
 export {
-  checkNoDatabaseIn,
   checkNoWalIsMissing,
-  DATABASE_FOLDER,
-  hasDatabaseMark,
+  DatabaseFolder,
   inspectFileLog,
   inspectFileSnapshots,
-  markDatabaseIn,
-  restoredFileIn,
 } from "@quorate/storage-file/internal";
 
 export type StorageType = Config["storage"]["type"];

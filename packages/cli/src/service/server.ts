@@ -12,7 +12,7 @@ import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { startOptions } from "quorate/internal";
 import { AccessFiles } from "./access-files.ts";
-import { checkNoDatabaseIn, composeTransport, storesIn } from "./compose.ts";
+import { composeTransport, DatabaseFolder, storesIn } from "./compose.ts";
 import { offeredRows } from "../config/library-options.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
@@ -124,7 +124,7 @@ async function storeOptionsOf(
     onWaiting: (incident) => monitor.onEvent({ type: "incident", ...incident }),
   });
   // A conversion keeps the database, and this command is the only one that converts.
-  checkNoDatabaseIn(data);
+  new DatabaseFolder(data).checkUnmarked();
   const stores = storesIn(storage.type, data, ({ type, ...details }) => logger.warn(details, type));
   const store = stores.snapshots;
   return { storage: stores.storage, snapshots: { ...snapshots, store } };

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import { DATABASE_FOLDER, markDatabaseIn, storesIn } from "../../src/service/compose.ts";
+import { DatabaseFolder, storesIn } from "../../src/service/compose.ts";
 import { run } from "../support/run.ts";
 
 function newDirectory(): string {
@@ -41,8 +41,8 @@ test("a copy that has lost its WAL is rejected, also at a second attempt", async
 
 test("the database in the directory of a node is rejected, and is not opened", async () => {
   const data = newDirectory();
-  await markDatabaseIn(data);
-  const folder = join(data, DATABASE_FOLDER);
+  await new DatabaseFolder(data).mark();
+  const folder = new DatabaseFolder(data).path;
   const file = join(folder, "database-0.sqlite");
   const database = new DatabaseSync(file);
   database.exec("pragma journal_mode = wal; create table t (a)");

@@ -2,15 +2,17 @@
 // automatically. There are fixed samples with common and extreme values, and random envelopes.
 
 import type { Envelope, Message, MessageType } from "@quorate/contracts";
-import { envelopeFields, headerFields, messageFields } from "@quorate/contracts/adapter-kit";
-import type { Entry, EntryKind } from "@quorate/core";
 import {
   entryKinds,
+  envelopeFields,
   type FieldKind,
   type Fields,
+  headerFields,
+  messageFields,
   visitFields,
   voteRejections,
-} from "@quorate/core/internal";
+} from "@quorate/contracts/adapter-kit";
+import type { Entry, EntryKind } from "@quorate/core";
 import { range, type SeededRandom } from "../harness.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;

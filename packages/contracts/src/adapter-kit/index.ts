@@ -16,7 +16,7 @@ export {
   visitFields,
   voteRejections,
 } from "@quorate/core/internal";
-export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/internal";
+export type { FieldKind, Fields, Malformed } from "@quorate/core/internal";
 export { envelopeFields, headerFields, messageFields } from "./message-fields.ts";
 
 // Storages

@@ -1,6 +1,7 @@
 // Validates the arguments of public functions, because types do not protect callers that use plain
 // JavaScript. All packages use these schemas, so they report the same mistake in the same words.
 
+import { idRule, isId } from "@quorate/core/internal";
 import { QuorateError } from "../errors.ts";
 
 /** The part of a value that does not match its schema. */
@@ -232,3 +233,12 @@ function describeValue(value: unknown): string {
   const name: unknown = value.constructor?.name;
   return typeof name === "string" && name !== "Object" ? `an object of type ${name}` : "an object";
 }
+
+/**
+ * The name of a cluster or a node. With a name that no message can carry, a node would start, and
+ * then drop every message to its peers.
+ */
+export const id: Schema = (value, path) => {
+  if (isId(value)) return undefined;
+  return text(value, path) ?? { path, expected: idRule, value };
+};

@@ -1,7 +1,6 @@
 // Code that only Quorate's own packages share. It trusts its types and follows semantic versioning.
 
 // Validation of options and arguments
-export { idSchema } from "./id-schema.ts";
 export * as row from "./option-rows.ts";
 export {
   checkOptionNames,

@@ -24,7 +24,7 @@ export type FieldKind = keyof Values;
 
 /** The kind of each field, in binary order. A flag may decide which fields follow it. */
 export type Fields = { readonly [name: string]: FieldKind | Choice };
-export type Choice = { readonly true: Fields; readonly false: Fields };
+type Choice = { readonly true: Fields; readonly false: Fields };
 
 /** The fields of each type of message. The compiler requires every type and every field. */
 export type FieldsByType<Any extends { readonly type: string }> = {

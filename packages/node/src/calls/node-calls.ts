@@ -7,14 +7,7 @@
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions, NodeMonitor } from "@quorate/raft";
-import {
-  failureOf,
-  mayHaveRun,
-  notLeader,
-  type Operation,
-  stopped,
-  stoppedBy,
-} from "@quorate/raft/internal";
+import { failureOf, mayHaveRun, notLeader, type Operation, stopped } from "@quorate/raft/internal";
 import { type CallRequest, type CallResult, traceBytesOf } from "@quorate/state/internal";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
@@ -149,7 +142,7 @@ export class NodeCalls {
   }
 
   #stopped(outcome: Outcome): QuorateError {
-    return stoppedBy(this.#dependencies.ending, this.#dependencies.id, outcome);
+    return stopped(this.#dependencies.id, outcome, this.#dependencies.ending.reason);
   }
 
   #close(): void {

@@ -2,7 +2,8 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
+import { decodeJson, encodeJson } from "@quorate/raft/internal";
+import { callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "../state/node-parts.ts";
 
 const TIMEOUT_MS = 1000;

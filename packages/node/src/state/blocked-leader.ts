@@ -3,8 +3,8 @@
 // load balancer would have no node left for those reads.
 
 import type { CallOptions } from "@quorate/raft";
-import { callTypes } from "@quorate/raft/internal";
 import { emptyQuery } from "@quorate/state/internal";
+import { callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 type Confirmed = { readonly index: number };

@@ -3,7 +3,6 @@
 import { type DatabaseStatus, type Engine, type QuorateError, reasonOf } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
-import { rejecting } from "@quorate/raft/internal";
 import type { StateLimits } from "@quorate/state";
 import type { Job } from "./jobs.ts";
 
@@ -128,4 +127,8 @@ function databaseMetrics(machine: Observed): MetricTable {
       () => now().waitingWrites,
     ],
   };
+}
+
+function rejecting(code: string, detail: string): Condition {
+  return { code, detail, rejectsWrites: true };
 }

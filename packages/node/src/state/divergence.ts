@@ -11,8 +11,9 @@
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { ask, callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
+import { decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { LeaderChanges } from "../leader-changes.ts";
+import { ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 type Sample = { readonly revision: number; readonly hash: string };

@@ -3,7 +3,8 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import { type ElectionCompleted, healthOf, type MemberHealth, type Condition } from "@quorate/raft";
-import { ask, callTypes, electionReasons, encodeJson } from "@quorate/raft/internal";
+import { electionReasons, encodeJson } from "@quorate/raft/internal";
+import { ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 /** The cluster as its leader sees it. It has no points in time, so clocks need not agree. */

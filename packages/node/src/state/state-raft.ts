@@ -2,8 +2,8 @@
 // whether Raft runs in the application's thread or in a worker thread.
 
 import type { RaftNode, RaftNodeOptions } from "@quorate/raft";
-import type { PeerCalls } from "@quorate/raft/internal";
 import type { Call } from "@quorate/state";
+import type { PeerCalls } from "../peer-calls.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 
 /**
@@ -12,7 +12,7 @@ import type { ReplicatedState } from "./replicated-state.ts";
  */
 export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls"> & {
   /** @internal */
-  readonly peerCalls: Pick<PeerCalls, "call">;
+  readonly peerCalls: PeerCalls;
 };
 
 /** The options of the Raft node under a state, with a machine that has no snapshot store yet. */

@@ -10,7 +10,8 @@ import { type Clock, type IncidentEvent, QuorateError } from "@quorate/contracts
 import { schema } from "@quorate/contracts/adapter-kit";
 import { concatBytes } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import { callTypes, decodeJson, encodeJson } from "@quorate/raft/internal";
+import { decodeJson, encodeJson } from "@quorate/raft/internal";
+import { callTypes } from "../peer-calls.ts";
 
 /** A write that no other leader may run. */
 export type Culprit = { readonly fingerprint: number; readonly limitMs: number };

@@ -2,7 +2,7 @@
 // documents the methods.
 
 import { type EntryId, type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument } from "@quorate/contracts/adapter-kit";
 import {
   aborted,
   Channel,
@@ -14,11 +14,9 @@ import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving, NodeLimits } from "@quorate/raft";
 import {
   Broadcast,
-  changesSchema,
-  checkCommand,
+  checkCall,
   failedEvent,
   failureOf,
-  leavingSchema,
   measure,
   optionsOf,
   stopped,
@@ -126,8 +124,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   async propose(data: Uint8Array, options: api.CallOptions = {}): Promise<api.Proposed<undefined>> {
-    checkCommand(data);
-    checkArgument(optionsOf.call, "options", options);
+    checkCall("propose", data, options);
     this.#admit(options);
     return this.#calls.propose(data, options).catch(rethrowAtCaller);
   }
@@ -152,8 +149,7 @@ export class RemoteRaft implements StateRaft {
     changes: readonly MembershipChange[],
     options: api.ChangeOptions = {},
   ): Promise<api.Changed> {
-    checkArgument(changesSchema, "changes", changes);
-    checkArgument(optionsOf.change, "options", options);
+    checkCall("changeMembership", changes, options);
     const bounds = this.#admit(options);
     const request = { changes: changes.map(scalarsOf), options: scalarsOf(options) };
     return measure(this.#operations.membership, () =>
@@ -162,8 +158,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   async transferLeadership(to?: NodeId, options: api.CallOptions = {}): Promise<api.Transferred> {
-    checkArgument(schema.optional(schema.text), "to", to);
-    checkArgument(optionsOf.call, "options", options);
+    checkCall("transferLeadership", to, options);
     const bounds = this.#admit(options);
     return measure(this.#operations.transfer, () =>
       this.#channel.call("transferLeadership", { to, options: scalarsOf(options) }, bounds),
@@ -171,7 +166,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   leave(step: Leaving): Promise<void> {
-    checkArgument(leavingSchema, "step", step);
+    checkCall("leave", step);
     // The call fails only if the node has stopped.
     return this.#channel.call("leave", step).catch(() => {});
   }

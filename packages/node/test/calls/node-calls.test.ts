@@ -1,11 +1,13 @@
 // The connection between the call layer and a Raft node, with the test in the role of that node.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { callTypes, dispatchCall, Measurements, stopped } from "@quorate/raft/internal";
+import { NodeMonitor } from "@quorate/raft";
+import { dispatchCall, stopped } from "@quorate/raft/internal";
 import { bytesOf, Decoder, decodeResult, encodeRequest } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
+import { callTypes } from "../../src/peer-calls.ts";
 import { endOf, task } from "../support/scripted-caller.ts";
 import { bank } from "../support/scripted-log.ts";
 import { newState } from "../support/state-cluster.ts";
@@ -31,7 +33,7 @@ function started({ maxUncommittedBytes = MIB, ending = new AbortController() } =
     peerCalls: { call: vi.fn<Raft["peerCalls"]["call"]>(() => never) },
   };
   const connect = vi.spyOn(layer, "connect");
-  const measurements = new Measurements(clock);
+  const { measurements } = new NodeMonitor({ clock });
   const calls = new NodeCalls({
     id: "a",
     cluster: "shop",

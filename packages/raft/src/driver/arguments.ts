@@ -1,8 +1,8 @@
 // The schemas of the values that a user passes to a node: adapters, and the arguments of calls.
 // They protect programs without a type checker. A wrong value is rejected before it has any effect.
 
-import { check, schema } from "@quorate/contracts/adapter-kit";
-import { consistencies, idSchema } from "@quorate/contracts/internal";
+import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { consistencies } from "@quorate/contracts/internal";
 import type { Configuration, MembershipChange } from "@quorate/core";
 import type { CallOptions, ChangeOptions, QueryOptions } from "../api.ts";
 
@@ -53,10 +53,10 @@ export function isDurable(machine: unknown): machine is { persist: unknown; inst
 }
 
 export const configurationSchema: schema.Schema = object<Configuration>({
-  voters: listOf(idSchema),
-  learners: listOf(idSchema),
-  outgoing: optional(listOf(idSchema)),
-  records: optional(listOf(object({ id: idSchema }))),
+  voters: listOf(schema.id),
+  learners: listOf(schema.id),
+  outgoing: optional(listOf(schema.id)),
+  records: optional(listOf(object({ id: schema.id }))),
 });
 
 const fieldsOfChange: Readonly<Record<MembershipChange["type"], schema.Schema>> = {
@@ -75,8 +75,6 @@ export const changesSchema: schema.Schema = listOf(
   (value, path) =>
     anyChange(value, path) ?? fieldsOfChange[(value as MembershipChange).type](value, path),
 );
-
-export const leavingSchema: schema.Schema = oneOf("drain", "cluster");
 
 /** The options that every call has. */
 const callFields: Readonly<Record<keyof CallOptions, schema.Schema>> = {
@@ -102,8 +100,32 @@ export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", s
   close: optional(exactObject({ timeoutMs: optional(duration) })),
 };
 
+/**
+ * Checks the arguments of a method of `RaftNode`, or of its proxy for a worker. Throws
+ * `QUORATE_ARGUMENT_INVALID`.
+ */
+export function checkCall(
+  method: "propose" | "changeMembership" | "transferLeadership" | "leave",
+  first: unknown,
+  options?: unknown,
+): void {
+  switch (method) {
+    case "propose":
+      checkCommand(first);
+      return checkArgument(optionsOf.call, "options", options);
+    case "changeMembership":
+      checkArgument(changesSchema, "changes", first);
+      return checkArgument(optionsOf.change, "options", options);
+    case "transferLeadership":
+      checkArgument(optional(text), "to", first);
+      return checkArgument(optionsOf.call, "options", options);
+    case "leave":
+      return checkArgument(oneOf("drain", "cluster"), "step", first);
+  }
+}
+
 /** Throws `QUORATE_ARGUMENT_INVALID` unless a command consists of bytes. */
-export function checkCommand(data: unknown): void {
+function checkCommand(data: unknown): void {
   const hint =
     "encode the command as bytes, " +
     "for example with new TextEncoder().encode(JSON.stringify(command))";

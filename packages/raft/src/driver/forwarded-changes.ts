@@ -10,7 +10,7 @@ import { failureOf, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
 import { changesSchema, configurationSchema } from "./arguments.ts";
 import type { PendingChanges } from "./changes.ts";
 import { decodeJson, encodeJson } from "./json.ts";
-import { callTypes, type PeerCalls } from "./peer-calls.ts";
+import type { PeerCalls } from "./peer-calls.ts";
 import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
 
 /** A membership change if it has `changes`, and otherwise a leadership transfer. */
@@ -20,6 +20,9 @@ type Task = Omit<ChangeOptions, keyof CallOptions> & {
 };
 type Request = Task & { readonly term: number; readonly timeoutMs: number };
 type Response<Result> = { readonly result?: Result; readonly failure?: ErrorData };
+
+/** See `peer-calls.ts`. */
+const CALL_TYPE = 0x80;
 
 const { anyObject, count, duration, flag, object, oneOf, optional, text } = schema;
 const requestSchema = object<Request>({
@@ -55,7 +58,7 @@ export class ForwardedChanges {
     this.#raft = raft;
     this.#local = local;
     this.#peers = peers;
-    peers.handle(callTypes.changes, (data) => this.#respond(data));
+    peers.handle(CALL_TYPE, (data) => this.#respond(data));
   }
 
   changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
@@ -105,7 +108,7 @@ export class ForwardedChanges {
     }
     // JSON has no Infinity.
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
-    const request = Uint8Array.of(callTypes.changes, ...encodeJson({ ...task, term, timeoutMs }));
+    const request = Uint8Array.of(CALL_TYPE, ...encodeJson({ ...task, term, timeoutMs }));
     const bytes = await this.#peers.call(leaderId, request, options);
     const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
     // `decodeJson` validates the value.

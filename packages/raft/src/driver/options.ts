@@ -14,7 +14,6 @@ import { schema } from "@quorate/contracts/adapter-kit";
 import {
   checkOptionNames,
   checkOptionValues,
-  idSchema,
   type OptionTable,
   row,
 } from "@quorate/contracts/internal";
@@ -183,7 +182,7 @@ export const sharedOptions: OptionTable<
   Exclude<keyof RaftStartOptions<never, unknown, unknown>, OwnName>
 > = {
   cluster: {
-    ...row.text("name", idSchema),
+    ...row.text("name", schema.id),
     description: "name of the cluster",
     default: DEFAULT_CLUSTER,
   },

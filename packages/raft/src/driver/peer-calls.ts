@@ -1,14 +1,15 @@
 // Requests and responses between nodes, with which a follower sends to its leader what only the
 // leader can do. They travel through the transport like the messages of Raft, so they may be lost
 // or duplicated.
+//
+// The first byte of a call is its type, which selects the handler. Each layer declares its own:
+// `@quorate/node` from 0x01, its second engine from 0x40, and this package from 0x80.
 
 import type { PeerCallRequest, PeerCallResponse, Clock, Random } from "@quorate/contracts";
-import type { schema } from "@quorate/contracts/adapter-kit";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { NodeId, Raft } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
 import { busy, outcomeUnknown, stopped } from "../errors.ts";
-import { decodeJson, encodeJson } from "./json.ts";
 import { ReceivedCalls } from "./received-calls.ts";
 import { Waiting } from "./waiting.ts";
 
@@ -22,34 +23,8 @@ type PeerCallsParts = {
   readonly onCall: CallHandler | undefined;
 };
 
-type JsonRequest = {
-  readonly to: NodeId;
-  readonly type: number;
-  readonly about?: unknown;
-  readonly expected: schema.Schema;
-  readonly timeoutMs: number;
-};
-
-/** The first byte of a call, which selects its handler. */
-export const callTypes = {
-  requests: 0x01,
-  leaderReport: 0x02,
-  migrationSteps: 0x03,
-  changes: 0x04,
-  keepAlive: 0x05,
-  hangNotice: 0x06,
-  stateHash: 0x07,
-  databaseOrigin: 0x08,
-  databasePages: 0x09,
-  databaseRunId: 0x0a,
-  databaseSpace: 0x0b,
-} as const;
-
 /** Returns the response to a call. It receives the whole call, including the type. */
 type CallHandler = (data: Uint8Array) => Uint8Array | void | Promise<Uint8Array>;
-
-/** The handlers of some of the `callTypes`. */
-export type CallHandlers = { readonly [type: number]: CallHandler | undefined };
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */
 const MAX_CALLS = 10_000;
@@ -139,7 +114,7 @@ export class PeerCalls {
  */
 export async function dispatchCall(
   data: Uint8Array,
-  handlers: CallHandlers,
+  handlers: { readonly [type: number]: CallHandler | undefined },
   fallback?: CallHandler,
 ): Promise<Uint8Array> {
   const handler = handlers[data[0] ?? 0] ?? fallback;
@@ -148,18 +123,4 @@ export async function dispatchCall(
   } catch {
     return new Uint8Array(0);
   }
-}
-
-/**
- * Sends a request to a node: its type, and `about` as JSON. Resolves with the response, or with
- * undefined if no JSON that matches the schema arrives in time.
- */
-export async function ask<Result>(
-  peers: Pick<PeerCalls, "call">,
-  { to, type, about, expected, timeoutMs }: JsonRequest,
-): Promise<Result | undefined> {
-  const request = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
-  const response = await peers.call(to, request, { timeoutMs }).catch(() => undefined);
-  // `decodeJson` validates the value.
-  return response && (decodeJson(response, expected) as Result | undefined);
 }

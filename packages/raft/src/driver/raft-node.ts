@@ -16,7 +16,7 @@ import {
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { aborted, rethrowAtCaller } from "@quorate/contracts/internal";
 import {
   type Entry,
@@ -47,13 +47,7 @@ import { Members } from "../members/members.ts";
 import { checkDiscovery } from "../members/peers/placement.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessEvents } from "../monitor/slowness-events.ts";
-import {
-  changesSchema,
-  checkCommand,
-  checkConstruction,
-  leavingSchema,
-  optionsOf,
-} from "./arguments.ts";
+import { checkCall, checkConstruction, optionsOf } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
 import { Broadcast, endlessLog, printEvent } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
@@ -278,8 +272,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    */
   propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<Result>> {
     try {
-      checkCommand(data);
-      checkArgument(optionsOf.call, "options", options);
+      checkCall("propose", data, options);
       this.#beginCall(options);
       if (this.#log.isDiskLow && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
     } catch (error) {
@@ -351,8 +344,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     changes: readonly MembershipChange[],
     options: ChangeOptions = {},
   ): Promise<Changed> {
-    checkArgument(changesSchema, "changes", changes);
-    checkArgument(optionsOf.change, "options", options);
+    checkCall("changeMembership", changes, options);
     this.#beginCall(options);
     const route = this.#routeOfChanges();
     const result = measure(this.#operations?.membership, () =>
@@ -372,8 +364,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * told to start an election, it may still take over, so the outcome is `unknown`.
    */
   async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
-    checkArgument(schema.optional(schema.text), "to", to);
-    checkArgument(optionsOf.call, "options", options);
+    checkCall("transferLeadership", to, options);
     this.#beginCall(options);
     const route = this.#routeOfChanges();
     const result = measure(this.#operations?.transfer, () => route.transferLeadership(to, options));
@@ -388,7 +379,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * promise has no time limit and never rejects. `close` of `startNode` uses this method.
    */
   leave(step: Leaving): Promise<void> {
-    checkArgument(leavingSchema, "step", step);
+    checkCall("leave", step);
     let complete = Promise.resolve();
     this.#resume(() => {
       complete = this.#members.leave(step, this.#loop.clock.now());

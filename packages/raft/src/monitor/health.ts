@@ -81,7 +81,7 @@ export function healthOf<More = unknown>(
 }
 
 /** Returns a condition during which writes fail. */
-export function rejecting(code: string, detail: string): Condition {
+function rejecting(code: string, detail: string): Condition {
   return { code, detail, rejectsWrites: true };
 }
 

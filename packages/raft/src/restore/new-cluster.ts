@@ -20,7 +20,6 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import { alreadyInitialised, checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { idSchema } from "@quorate/contracts/internal";
 import {
   type Configuration,
   decodeConfiguration,
@@ -310,5 +309,5 @@ function newClusterSchema(): schema.Schema {
     commands: listOf(bytes),
     random: optional(callback),
   };
-  return object<NewCluster>({ cluster: idSchema, id: idSchema, ...rest });
+  return object<NewCluster>({ cluster: schema.id, id: schema.id, ...rest });
 }

@@ -5,7 +5,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { StateCallOptions } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
-import { measure, stoppedBy } from "@quorate/raft/internal";
+import { measure, stopped } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
@@ -168,7 +168,7 @@ export class Driver {
 
   #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
     const { node } = this.link;
-    if (node.signal.aborted) throw stoppedBy(node.signal, node.id, "none");
+    if (node.signal.aborted) throw stopped(node.id, "none", node.signal.reason);
     const read = () => this.#engine.read(statements);
     return this.#repair.whenIntact(read, this.link.boundsOf(options));
   }

@@ -10,7 +10,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { aborted, inEmptyContext } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import { stoppedBy } from "@quorate/raft/internal";
+import { stopped } from "@quorate/raft/internal";
 import { IDLE_LIMIT_MS } from "../engine/write-lock.ts";
 import type { LeaderLink } from "./leader-link.ts";
 
@@ -40,7 +40,7 @@ export class StrayWrites {
     this.#clock = clock;
     const { signal, id } = link.node;
     signal.addEventListener("abort", () => {
-      for (const waiter of this.#waiters) waiter.fail(stoppedBy(signal, id, "none"));
+      for (const waiter of this.#waiters) waiter.fail(stopped(id, "none", signal.reason));
       for (const transaction of this.#open.keys()) this.onEnd(transaction);
     });
   }

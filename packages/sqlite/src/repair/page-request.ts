@@ -4,7 +4,7 @@
 //   response   the records of page-stream.ts, for those pages that the peer has intact
 
 import { concatBytes } from "@quorate/contracts/internal";
-import { callTypes } from "@quorate/raft/internal";
+import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { checksumOf } from "../pages/page.ts";
 import { decodeRecord, encodeRecord, type PageRecord, RECORD_BYTES } from "../pages/page-stream.ts";

@@ -11,7 +11,7 @@
 
 import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
-import { stoppedBy } from "@quorate/raft/internal";
+import { stopped } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { isCorruptionReport } from "../sql/errors.ts";
@@ -215,7 +215,7 @@ export class Repair {
 
   async #wait(deadlineMs: number, { signal, timeoutMs = Infinity }: CallOptions): Promise<void> {
     const { node, directory, clock } = this.#parts;
-    if (node.signal.aborted) throw stoppedBy(node.signal, node.id, "none");
+    if (node.signal.aborted) throw stopped(node.id, "none", node.signal.reason);
     if (clock.now() >= deadlineMs) throw notRepairedYet(directory, timeoutMs);
     await this.#waiters.next(deadlineMs, signal);
   }

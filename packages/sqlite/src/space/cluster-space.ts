@@ -5,7 +5,7 @@
 //   response   free bytes (8) · reserve (8)
 
 import type { Clock } from "@quorate/contracts";
-import { callTypes } from "@quorate/raft/internal";
+import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { checkTransaction, type TransactionSize, type VoterSpaces } from "./admission.ts";
 import { type Space, spaceIn } from "./disk.ts";

@@ -19,7 +19,7 @@ import {
 import type { DatabaseStatus } from "@quorate/node";
 import { LongWork } from "@quorate/node/internal";
 import type { Condition } from "@quorate/raft";
-import { callTypes } from "@quorate/raft/internal";
+import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";

@@ -5,7 +5,7 @@
 // compute between its statements. Its worker still responds to heartbeats.
 
 import type { Clock } from "@quorate/contracts";
-import { callTypes } from "@quorate/raft/internal";
+import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";

@@ -1,7 +1,7 @@
 // The request that a node asks the others before it creates the database: do they run
 // `openDatabase`, and do they have the option `from`?
 
-import { callTypes } from "@quorate/raft/internal";
+import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 
 /**

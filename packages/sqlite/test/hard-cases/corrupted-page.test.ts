@@ -3,8 +3,8 @@
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { callTypes } from "@quorate/raft/internal";
 import { describe, expect, test } from "vitest";
+import { callTypes } from "../../src/call-types.ts";
 import type { Database } from "../../src/database.ts";
 import { checksumsPath, databasePath } from "../../src/pages/file-names.ts";
 import { PAGE_BYTES } from "../../src/pages/page.ts";

@@ -6,7 +6,7 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { callTypes, failureOf, outcomeUnknown, type PeerCalls } from "@quorate/raft/internal";
+import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
 import {
   Decoder,
   decodeRequest,
@@ -18,6 +18,7 @@ import {
   traceBytesOf,
   type TracedNode,
 } from "@quorate/state/internal";
+import { callTypes, type PeerCalls } from "../../peer-calls.ts";
 import type { CallLayer } from "../call-layer.ts";
 import { requestIdOf, type Submission } from "../submission.ts";
 import { type ShortRequestId, KeepAlives } from "./keep-alives.ts";
@@ -33,7 +34,7 @@ export type ForwardedSubmission = Submission & {
 
 type ForwarderDependencies = {
   readonly id: NodeId;
-  readonly peers: Pick<PeerCalls, "call">;
+  readonly peers: PeerCalls;
   readonly clock: Clock;
   readonly limits: MessageLimits;
   /** Returns the current leader, or the error with which requests fail while there is none. */

@@ -6,8 +6,8 @@
 //   keep-alive: type · the number of sessions · the sessions that wait · the cancelled calls
 
 import type { Clock } from "@quorate/contracts";
-import { callTypes } from "@quorate/raft/internal";
 import { bytesOf, Decoder, type RequestId } from "@quorate/state/internal";
+import { callTypes } from "../../peer-calls.ts";
 
 /** The fields of a request id that identify a call. */
 export type ShortRequestId = Pick<RequestId, "session" | "sequence">;

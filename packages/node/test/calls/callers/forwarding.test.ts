@@ -1,7 +1,6 @@
 // The messages in which a follower forwards requests, and the responses of its leader.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { callTypes } from "@quorate/raft/internal";
 import { bytesOf, encodeResult, type Request } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import {
@@ -13,6 +12,7 @@ import {
 } from "../../../src/calls/callers/forwarding.ts";
 import { RemoteCallers } from "../../../src/calls/callers/remote-callers.ts";
 import type { EncodedResult, Submission } from "../../../src/calls/submission.ts";
+import { callTypes } from "../../../src/peer-calls.ts";
 import { committed, done, noLeader, silence, task } from "../../support/scripted-caller.ts";
 
 /** A follower and its leader `b`, whose submissions wait until the test ends them. */

@@ -2,7 +2,6 @@
 // of another process.
 
 import { schema } from "@quorate/contracts/adapter-kit";
-import { idSchema } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../../driver/json.ts";
 import {
@@ -99,7 +98,7 @@ const listUpTo = (length: number, element: schema.Schema): schema.Schema => {
   const elements = listOf(element);
   return (value, path) => short(value, path) ?? elements(value, path);
 };
-const name = idSchema;
+const name = schema.id;
 const address = textUpTo(1024);
 const version = object<StoreVersion>({
   incarnation: name,

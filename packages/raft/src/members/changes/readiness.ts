@@ -4,7 +4,7 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../../api.ts";
-import { stoppedBy } from "../../errors.ts";
+import { stopped } from "../../errors.ts";
 import { Waiting } from "../../driver/waiting.ts";
 
 type Wait = {
@@ -65,7 +65,7 @@ async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Wa
       return;
     }
   }
-  caller.reject(stoppedBy(ending, id, "none"));
+  caller.reject(stopped(id, "none", ending.reason));
 }
 
 function notInPlace(id: string): QuorateError {

@@ -2,7 +2,7 @@
 // decides what they mean together.
 
 import { parseHostPort, schema } from "@quorate/contracts/adapter-kit";
-import { idSchema, isWildcard, type OptionTable } from "@quorate/contracts/internal";
+import { isWildcard, type OptionTable } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import {
   addressSchema,
@@ -85,11 +85,11 @@ const memberAddress: schema.Schema = (value, path) =>
   (typeof value === "object" ? exactAddressSchema : schema.text)(value, path);
 
 export const placeOptions: OptionTable<keyof MembersOptions | keyof PeersOptions | "listen"> = {
-  id: { check: idSchema },
+  id: { check: schema.id },
   members: {
     check(value, path) {
       for (const id of Object.keys(Object(value))) {
-        const mismatch = idSchema(id, path);
+        const mismatch = schema.id(id, path);
         if (mismatch !== undefined) return { ...mismatch, isName: true };
       }
       return schema.recordOf(memberAddress)(value, path);
