@@ -1,8 +1,16 @@
 // Records what happens during a run. It combines the statuses of all nodes, the injected faults and
 // the ledger into the `Picture` for the page, and logs an explanation of each election.
 
-import { describeElection, History, memberFromStatus } from "@quorate/dashboard/internal";
-import type { Election, Incident, Link, Member, Picture } from "@quorate/dashboard/internal";
+import {
+  describeElection,
+  type Election,
+  History,
+  type Incident,
+  type Link,
+  type Member,
+  memberFromStatus,
+  type Picture,
+} from "@quorate/dashboard/internal";
 import type { Ledger } from "./ledger.ts";
 import { faultOf, type NetworkPlan } from "./network.ts";
 import { leaderOf, type Statuses } from "./observer.ts";

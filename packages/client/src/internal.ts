@@ -7,7 +7,6 @@ export { isUntrusted, wasNotSent } from "./links/http.ts";
 export { channelOf } from "./protocol/channel.ts";
 export { clusterChanged } from "./protocol/cluster-changed.ts";
 export {
-  helloFrame,
   maxContentBytes,
   maxFrameBytes,
   type Message,
@@ -25,10 +24,5 @@ export {
 } from "./protocol/http.ts";
 export { cancelKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
 export type { ClientRequest } from "./protocol/requests.ts";
-export {
-  decodeHttpRequest,
-  encodeStreamRequest,
-  encodeWatchFrame,
-  maxStreamWatches,
-} from "./protocol/watch-streams.ts";
+export { decodeHttpRequest, encodeWatchFrame, maxStreamWatches } from "./protocol/watch-streams.ts";
 export type { StreamedWatch, StreamRequest } from "./protocol/watch-streams.ts";

@@ -1,7 +1,7 @@
 // The parts of the core that other Quorate packages share. They check no arguments and follow
 // semantic versioning. This entry point loads only `data/`, and none of the rules of Raft.
 
-export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
+export { incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export { maxEntriesPerMessage } from "./data/message.ts";
 export {
   entryKinds,

@@ -41,8 +41,18 @@ export async function ask<Result>(
   peers: PeerCalls,
   { to, type, about, expected, timeoutMs }: JsonRequest,
 ): Promise<Result | undefined> {
-  const request = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
+  const request = jsonCall(type, about);
   const response = await peers.call(to, request, { timeoutMs }).catch(() => undefined);
   // `decodeJson` validates the value.
   return response && (decodeJson(response, expected) as Result | undefined);
+}
+
+/** Returns the bytes of a call: its type, and `about` as JSON. */
+export function jsonCall(type: number, about: unknown): Uint8Array {
+  return Uint8Array.from([type, ...(about === undefined ? [] : encodeJson(about))]);
+}
+
+/** Reads `about` of a `jsonCall`. Returns undefined unless it matches the schema. */
+export function aboutOf(call: Uint8Array, expected: schema.Schema): unknown {
+  return decodeJson(call.subarray(1), expected);
 }

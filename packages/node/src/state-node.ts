@@ -21,7 +21,13 @@ import type {
   QueryOptions,
   SnapshotSource,
 } from "@quorate/raft";
-import { DEFAULT_TIMEOUT_MS, optionsOf, sourceOf, untilInPlace } from "@quorate/raft/internal";
+import {
+  DEFAULT_TIMEOUT_MS,
+  encodeJson,
+  optionsOf,
+  sourceOf,
+  untilInPlace,
+} from "@quorate/raft/internal";
 import type {
   Batch,
   Call,
@@ -238,8 +244,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       [callTypes.requests]: (data) => this.#calls.respond(data),
       [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
       [callTypes.leaderReport]: () => this.#reports.respond(),
-      [callTypes.migrationSteps]: () => ownSteps(parts),
-      [callTypes.stateHash]: (data) => divergence.respond(data),
+      [callTypes.migrationSteps]: () => encodeJson(ownSteps(parts)),
+      [callTypes.stateHash]: (data) => encodeJson(divergence.respond(data)),
       [callTypes.hangNotice]: (data) => parts.machine.longWork.notices.receive(data, parts.publish),
       ...parts.machine.database?.peerHandlers,
     };

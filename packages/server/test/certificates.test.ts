@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { connect as connectSocket, type TLSSocket } from "node:tls";
 import { connect } from "@quorate/client";
-import { helloFrame } from "@quorate/client/internal";
+import { helloFrame } from "@quorate/client/src/protocol/frames.ts";
 import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import { readRejection, type Rejection } from "@quorate/connection/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";

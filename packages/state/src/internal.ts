@@ -18,7 +18,7 @@ export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
-export { copyCall, decodeBody, emptyQuery, encodeBody } from "./protocol/call.ts";
+export { copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {
   type Completion,
   decodeCompletion,
@@ -31,16 +31,16 @@ export {
 export {
   type CallIdentity,
   type CallRequest,
+  callsOf,
   decodeCall,
-  decodeCalls,
   decodeRequest,
   encodeCall,
   encodeRequest,
   isBundleRequest,
   keySchema,
   markRetry,
-  type RequestId,
   type Request,
+  type RequestId,
   type SessionName,
   TABLES,
   traceBytesOf,

@@ -3,7 +3,7 @@
 
 export { DatabaseFolder } from "./database-folder.ts";
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
-export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.ts";
+export type { FileSystem, OpenFile, OpenMode } from "./disk/file-system.ts";
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
 export type {
   Corruption,

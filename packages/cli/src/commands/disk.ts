@@ -2,7 +2,6 @@
 // node, and import the storage only when they run. ../offline/reports.ts formats their output.
 
 import { readdirSync, statSync } from "node:fs";
-import type { SnapshotReport, SnapshotsReport } from "@quorate/storage-file/internal";
 import type { Command } from "commander";
 import type { DatabaseReport } from "../offline/inspect-database.ts";
 import {
@@ -22,6 +21,7 @@ import {
 import { exitCodes } from "../program/exit-codes.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addOutputOption, wholeNumber } from "../program/options.ts";
+import type { SnapshotReport, SnapshotsReport } from "../service/compose.ts";
 
 type ShowFlags = { readonly from?: number; readonly to?: number };
 

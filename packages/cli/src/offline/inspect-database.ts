@@ -9,8 +9,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
-import type { Corruption } from "@quorate/storage-file/internal";
-import { DatabaseFolder } from "../service/compose.ts";
+import { type Corruption, DatabaseFolder } from "../service/compose.ts";
 
 /** The database as of a snapshot. */
 export type DatabaseReport = {

@@ -3,14 +3,14 @@
 
 import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
+import { bytesText } from "../program/table.ts";
 import type {
   Corruption,
   LogReport,
   ReportedEntry,
   SegmentReport,
   SnapshotsReport,
-} from "@quorate/storage-file/internal";
-import { bytesText } from "../program/table.ts";
+} from "../service/compose.ts";
 import type { DatabaseReport } from "./inspect-database.ts";
 
 /** Describes files that are intact, but do not belong together. */

@@ -5,7 +5,7 @@ import type { ClientReadOptions } from "@quorate/client";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { JsonValue } from "@quorate/server/http";
-import { describeInexact, findInexactInteger } from "@quorate/server/internal";
+import { findInexactInteger } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { UsageError } from "./cli.ts";
 import { milliseconds, wholeNumber } from "./options.ts";
@@ -32,7 +32,7 @@ export function parseJsonOrString(
     return argument;
   }
   const inexact = findInexactInteger(argument);
-  if (inexact !== undefined) throw new UsageError(describeInexact(inexact), hint);
+  if (inexact !== undefined) throw new UsageError(inexact.message, hint);
   return value;
 }
 

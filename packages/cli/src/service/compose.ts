@@ -13,9 +13,15 @@ import type { Config } from "../config/types.ts";
 // For commands that inspect a data directory.
 export {
   checkNoWalIsMissing,
+  type Corruption,
   DatabaseFolder,
   inspectFileLog,
   inspectFileSnapshots,
+  type LogReport,
+  type ReportedEntry,
+  type SegmentReport,
+  type SnapshotReport,
+  type SnapshotsReport,
 } from "@quorate/storage-file/internal";
 
 export type StorageType = Config["storage"]["type"];

@@ -2,9 +2,13 @@
 // loop in one frame, and queues the requests that exceed the node's `maxInFlight`.
 
 import { encodeFrame, FrameReader } from "@quorate/connection";
-import { Liveness, maxHandshakeBytes, readRejection } from "@quorate/connection/internal";
+import {
+  Liveness,
+  maxHandshakeBytes,
+  type Overdue,
+  readRejection,
+} from "@quorate/connection/internal";
 import type { FrameLimits, FrameType } from "@quorate/connection";
-import type { Overdue } from "@quorate/connection/internal";
 import { fullCodeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { ConnectSettings } from "../options.ts";

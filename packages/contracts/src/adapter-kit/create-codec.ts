@@ -1,7 +1,6 @@
 // Builds a codec from a format. It adds the size limit, the validation of decoded envelopes, and
 // the error codes that the port requires.
 
-import { findMismatch } from "@quorate/core/internal";
 import type { Codec } from "../codec.ts";
 import { codeOf, messageOf, QuorateError } from "../errors.ts";
 import {
@@ -14,7 +13,7 @@ import {
   wholeNumber,
 } from "./schema.ts";
 import type { Envelope } from "../message.ts";
-import { envelopeFields, findMalformed, headerFields, messageFields } from "./message-fields.ts";
+import { findMalformed, findMalformedHeader } from "./message-fields.ts";
 
 /** The options of every codec that `createCodec` builds. */
 export type CodecOptions = {
@@ -125,10 +124,7 @@ function read(format: CodecFormat, bytes: Uint8Array): unknown {
 
 /** Checks the ids of an envelope, which come from users. The core creates all other fields. */
 function checkHeader(envelope: Envelope): void {
-  const { message } = envelope;
-  const malformed = Object.hasOwn(messageFields, message.type)
-    ? (findMismatch(envelope, envelopeFields) ?? findMismatch(message, headerFields))
-    : { field: "type", problem: "is not a known type of message" };
+  const malformed = findMalformedHeader(envelope);
   if (malformed === undefined) return;
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",

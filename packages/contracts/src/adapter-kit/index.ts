@@ -12,11 +12,13 @@ export { BytePool } from "./byte-pool.ts";
 export { createCodec, decodeFailed, type CodecOptions, type CodecFormat } from "./create-codec.ts";
 export {
   entryKinds,
+  type FieldKind,
+  type Fields,
+  type Malformed,
   maxEntriesPerMessage,
   visitFields,
   voteRejections,
 } from "@quorate/core/internal";
-export type { FieldKind, Fields, Malformed } from "@quorate/core/internal";
 export { envelopeFields, headerFields, messageFields } from "./message-fields.ts";
 
 // Storages

@@ -47,3 +47,12 @@ export function findMalformed(envelope: unknown): Malformed | undefined {
     findMismatch(values, envelopeFields) ?? findMalformedField(message, messageFields, headerFields)
   );
 }
+
+/** Like `findMalformed`, but checks only the fields that all messages have. */
+export function findMalformedHeader(envelope: Envelope): Malformed | undefined {
+  const { message } = envelope;
+  if (!Object.hasOwn(messageFields, message.type)) {
+    return { field: "type", problem: "is not a known type of message" };
+  }
+  return findMismatch(envelope, envelopeFields) ?? findMismatch(message, headerFields);
+}

@@ -94,11 +94,6 @@ export function incarnationOf(configuration: Configuration, id: NodeId): string 
   return recordOf(configuration, id)?.incarnation;
 }
 
-/** Returns the recorded address of a member. */
-export function addressOf(configuration: Configuration, id: NodeId): string | undefined {
-  return recordOf(configuration, id)?.address;
-}
-
 /** Returns the leadership priority of a member. */
 export function priorityOf(configuration: Configuration, id: NodeId): number {
   return recordOf(configuration, id)?.priority ?? 0;

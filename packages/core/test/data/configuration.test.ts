@@ -1,7 +1,6 @@
 // Configurations as values: their members, their records, their form and their encoding.
 import { describe, expect, test } from "vitest";
 import {
-  addressOf,
   incarnationOf,
   isConfiguration,
   isBootstrapped,
@@ -34,11 +33,11 @@ test("a joint configuration also has its outgoing voters, and lists each server 
 });
 
 describe("records", () => {
-  test("a member without a record has no incarnation, no address and the priority 0", () => {
+  test("a member without a record has no incarnation and the priority 0", () => {
     const detailsOf = (id: string) =>
-      [incarnationOf, addressOf, priorityOf].map((factOf) => factOf(recorded, id));
-    expect(detailsOf("b")).toEqual(["b1", "b:1", 7]);
-    expect(detailsOf("c")).toEqual([undefined, undefined, 0]);
+      [incarnationOf, priorityOf].map((factOf) => factOf(recorded, id));
+    expect(detailsOf("b")).toEqual(["b1", 7]);
+    expect(detailsOf("c")).toEqual([undefined, 0]);
   });
 
   test("a cluster is bootstrapped once any record has an incarnation", () => {

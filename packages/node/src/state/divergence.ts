@@ -11,9 +11,8 @@
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "@quorate/raft/internal";
 import type { LeaderChanges } from "../leader-changes.ts";
-import { ask, callTypes } from "../peer-calls.ts";
+import { aboutOf, ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 type Sample = { readonly revision: number; readonly hash: string };
@@ -49,13 +48,13 @@ export class DivergenceCheck {
   }
 
   /** Responds with this node's hash at the revision of a sample, or with null. */
-  respond(request: Uint8Array): Uint8Array {
-    // `decodeJson` validates the value.
-    const sample = decodeJson(request.subarray(1), sampleSchema) as Sample | undefined;
+  respond(request: Uint8Array): Report | null {
+    // `aboutOf` validates the value.
+    const sample = aboutOf(request, sampleSchema) as Sample | undefined;
     const hash = sample && this.#parts.machine.tables.hashAt(sample.revision);
-    if (hash === undefined) return encodeJson(null);
+    if (hash === undefined) return null;
     if (hash !== sample?.hash) void this.#run();
-    return encodeJson({ hash, isCopy: this.#isCopy } satisfies Report);
+    return { hash, isCopy: this.#isCopy };
   }
 
   /** Repeats while the doubt lasts, because the deciding voter may be down at first. */

@@ -8,10 +8,8 @@
 
 import { type Clock, type IncidentEvent, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "@quorate/raft/internal";
-import { callTypes } from "../peer-calls.ts";
+import { aboutOf, callTypes, jsonCall } from "../peer-calls.ts";
 
 /** A write that no other leader may run. */
 export type Culprit = { readonly fingerprint: number; readonly limitMs: number };
@@ -33,7 +31,7 @@ const noticeSchema = object<Notice>({
 });
 
 export function encodeNotice(notice: Notice): Uint8Array {
-  return concatBytes([Uint8Array.of(callTypes.hangNotice), encodeJson(notice)]);
+  return jsonCall(callTypes.hangNotice, notice);
 }
 
 /** The latest notice of each other node. */
@@ -47,8 +45,8 @@ export class HangNotices {
 
   /** Records a notice. Calls `onIncident` unless it repeats the previous notice of its sender. */
   receive(data: Uint8Array, onIncident: (incident: IncidentEvent) => void): void {
-    // `decodeJson` validates the value.
-    const notice = decodeJson(data.subarray(1), noticeSchema) as Notice | undefined;
+    // `aboutOf` validates the value.
+    const notice = aboutOf(data, noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
     const { peer, detail, hint } = notice;
     this.#expire();

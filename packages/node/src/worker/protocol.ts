@@ -15,7 +15,7 @@ import type {
   SnapshotPosition,
   StoredSnapshot,
 } from "@quorate/contracts";
-import type { EncodedError } from "@quorate/contracts/internal";
+import type { Channel, EncodedError } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type {
   ElectionCompleted,
@@ -111,3 +111,9 @@ export type ApplicationMethods = {
   readonly election: (election: ElectionCompleted) => void;
   readonly ping: () => void;
 };
+
+/** The worker's end of the channel. */
+export type ToApplication = Channel<ApplicationMethods>;
+
+/** The application's end of the channel. */
+export type ToWorker = Channel<WorkerMethods>;

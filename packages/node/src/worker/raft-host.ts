@@ -50,7 +50,7 @@ const MAX_PING_INTERVAL_MS = 250;
 
 export class RaftHost {
   readonly #parts: HostParts;
-  readonly #channel: Channel<protocol.ApplicationMethods>;
+  readonly #channel: protocol.ToApplication;
   readonly #machine: RemoteMachine;
   #running: Running | undefined;
   /** The other thread may fail during the start, because it already gets entries and events. */

@@ -5,20 +5,20 @@
 // ends before its batch is applied for a skipped batch, and report that its calls had no effect.
 
 import type { Clock, Outcome } from "@quorate/contracts";
-import { aborted, type Channel } from "@quorate/contracts/internal";
+import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed, Queried, QueryOptions } from "@quorate/raft";
 import { busy, outcomeUnknown, readTimeout, tooOld, Waiting } from "@quorate/raft/internal";
 import type { Call } from "@quorate/state";
 import { emptyQuery } from "@quorate/state/internal";
 import type { LocalReplica, Task } from "./local-replica.ts";
 import { scalarsOf, withOwnBuffer } from "./port-values.ts";
-import type { Confirmed, WorkerMethods } from "./protocol.ts";
+import type { Confirmed, ToWorker } from "./protocol.ts";
 
 type CallsParts = {
   readonly id: () => string;
   readonly maxPendingReads: () => number;
   readonly replica: LocalReplica;
-  readonly channel: Channel<WorkerMethods>;
+  readonly channel: ToWorker;
   readonly clock: Clock;
 };
 

@@ -14,9 +14,8 @@ import type {
   SnapshotStore,
   StoredSnapshot,
 } from "@quorate/contracts";
-import type { Channel } from "@quorate/contracts/internal";
 import { withOwnBuffer } from "./port-values.ts";
-import type { ApplicationMethods } from "./protocol.ts";
+import type { ToApplication } from "./protocol.ts";
 
 /** Without a limit, the channel of a blocked application would grow with every write. */
 const MAX_UNCONFIRMED_BYTES = 1024 * 1024;
@@ -31,7 +30,7 @@ export class RemoteMachine implements DurableStateMachine<undefined, undefined, 
   snapshots: SnapshotStore | undefined;
   /** Until then, each `apply` is confirmed, so that its error becomes the error of the start. */
   hasStarted = false;
-  readonly #channel: Channel<ApplicationMethods>;
+  readonly #channel: ToApplication;
   readonly #clock: Clock;
   #unconfirmedBytes = 0;
   #expectsReadsUntilMs = -Infinity;
@@ -39,7 +38,7 @@ export class RemoteMachine implements DurableStateMachine<undefined, undefined, 
   /** Present while entries may wait in the channel. */
   #cancelTimer: (() => void) | undefined;
 
-  constructor(channel: Channel<ApplicationMethods>, clock: Clock) {
+  constructor(channel: ToApplication, clock: Clock) {
     this.#channel = channel;
     this.#clock = clock;
   }

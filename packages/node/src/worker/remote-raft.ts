@@ -49,7 +49,7 @@ export class RemoteRaft implements StateRaft {
   readonly store: SnapshotStore;
   readonly #setup: RemoteSetup;
   readonly #thread: Thread;
-  readonly #channel: Channel<protocol.WorkerMethods>;
+  readonly #channel: protocol.ToWorker;
   readonly #replica: LocalReplica;
   readonly #calls: RemoteCalls;
   readonly #mirror: Mirror;

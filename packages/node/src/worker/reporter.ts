@@ -5,10 +5,9 @@
 // and each ping, and follows a moment after the log has changed.
 
 import type { Clock } from "@quorate/contracts";
-import type { Channel } from "@quorate/contracts/internal";
 import { type ElectionCompleted, type NodeEvent, NodeMonitor } from "@quorate/raft";
 import type { Input } from "@quorate/raft/internal";
-import type { ApplicationMethods, TimedEvent } from "./protocol.ts";
+import type { TimedEvent, ToApplication } from "./protocol.ts";
 
 /** The most events that wait for a blocked application. Later events are dropped. */
 const MAX_UNREAD_EVENTS = 10_000;
@@ -19,7 +18,7 @@ const essential = new Set<NodeEvent["type"]>(["roleChanged", "leaderChanged", "f
 
 /** The worker's monitor. */
 export class Reporter extends NodeMonitor {
-  readonly #channel: Channel<ApplicationMethods>;
+  readonly #channel: ToApplication;
   readonly #clock: Clock;
   #unread = { events: 0, reports: 0 };
   /** The latest commit since the last report. It stands for the earlier ones. */
@@ -29,7 +28,7 @@ export class Reporter extends NodeMonitor {
   #reportedAtMs = -Infinity;
   #cancelTimer: (() => void) | undefined;
 
-  constructor(channel: Channel<ApplicationMethods>, clock: Clock, wallClock: () => number) {
+  constructor(channel: ToApplication, clock: Clock, wallClock: () => number) {
     super({ clock, wallClock });
     this.#channel = channel;
     this.#clock = clock;

@@ -2,8 +2,8 @@
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import {
+  callsOf,
   decodeCall,
-  decodeCalls,
   decodeRequest,
   encodeFailure,
   encodeRequest,
@@ -97,7 +97,7 @@ async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Prom
     const message = `calls of the engine ${request.engine} cannot be authorized`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
-  const user = await permissions.require(callActions(decodeCalls(bytes)));
+  const user = await permissions.require(callActions(callsOf(request).flat()));
   if (request.type !== "call" || request.key === undefined) return bytes;
   return encodeRequest({ ...request, key: keyOfUser(user, request.key) });
 }

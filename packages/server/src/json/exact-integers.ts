@@ -1,14 +1,11 @@
 // Finds integers in JSON that JavaScript would round. The owner of a lock, for example, is often a
 // 64-bit number, and two rounded owners could be equal.
 
-/**
- * An integer, its position in UTF-16 code units from 0, and the number to which it would be
- * rounded.
- */
-export type InexactInteger = {
-  readonly source: string;
+type InexactInteger = {
+  /** In UTF-16 code units, from 0. */
   readonly position: number;
-  readonly becomes: number;
+  /** Names the integer, its rounded value and the remedy. */
+  readonly message: string;
 };
 
 /** Shorter integers are exact. */
@@ -24,16 +21,11 @@ export function findInexactInteger(json: string): InexactInteger | undefined {
   if (!longInteger.test(json)) return undefined;
   for (const { 0: source, index: position } of json.matchAll(stringOrLongInteger)) {
     const becomes = Number(source);
-    if (!source.startsWith('"') && String(becomes) !== source) return { source, position, becomes };
+    if (source.startsWith('"') || String(becomes) === source) continue;
+    const message =
+      `The integer ${source} at position ${position} would be stored as ${becomes}. ` +
+      "Write it as a string.";
+    return { position, message };
   }
   return undefined;
-}
-
-/** Returns a message with the integer, its rounded value and the remedy. */
-export function describeInexact(integer: InexactInteger): string {
-  const { source, position, becomes } = integer;
-  return (
-    `The integer ${source} at position ${position} would be stored as ${becomes}. ` +
-    "Write it as a string."
-  );
 }

@@ -10,9 +10,10 @@ import type { Queried, QueryOptions } from "@quorate/raft";
 import type { Call, Data, State } from "@quorate/state";
 import {
   type CallResult,
+  callsOf,
   callSpan,
   decodeCall,
-  decodeCalls,
+  decodeRequest,
   encodeFailure,
   encodeResult,
   isBundleRequest,
@@ -71,7 +72,7 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
       if (!mayCall(request.request, caller.control.adminCommands)) {
         return caller.requireCommands([]);
       }
-      return caller.requireCommands(decodeCalls(request.request));
+      return caller.requireCommands(callsOf(decodeRequest(request.request)).flat());
     case "query":
     case "watch":
     case "cancel":

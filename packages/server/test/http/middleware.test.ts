@@ -2,7 +2,8 @@
 
 import { once } from "node:events";
 import { createRequire } from "node:module";
-import { contentType, encodeRequest, encodeStreamRequest } from "@quorate/client/internal";
+import { contentType, encodeRequest } from "@quorate/client/internal";
+import { encodeStreamRequest } from "@quorate/client/src/protocol/watch-streams.ts";
 import { QuorateError } from "@quorate/contracts";
 import { encodeCall } from "@quorate/state/internal";
 import { Hono, type MiddlewareHandler } from "hono";

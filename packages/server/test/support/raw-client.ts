@@ -4,10 +4,10 @@ import type { ByteChannelEvents } from "@quorate/client";
 import {
   type ClientRequest,
   encodeRequest,
-  helloFrame,
   MessageReader,
   MessageWriter,
 } from "@quorate/client/internal";
+import { helloFrame } from "@quorate/client/src/protocol/frames.ts";
 import { FrameReader } from "@quorate/connection";
 import { readRejection } from "@quorate/connection/internal";
 import { fullCodeOf } from "@quorate/contracts";

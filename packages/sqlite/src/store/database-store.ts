@@ -23,9 +23,10 @@ import {
   writeRejected,
 } from "@quorate/contracts/adapter-kit";
 import { isInUse, serialQueue } from "@quorate/contracts/internal";
-import { type FileSystem, nodeFileSystem, type Place } from "@quorate/storage-file/internal";
+import { type FileSystem, nodeFileSystem } from "@quorate/storage-file/internal";
 import type { StreamHeader } from "../pages/page-stream.ts";
 import { beginCheckpoint } from "./checkpoint.ts";
+import type { StoreDirectory } from "./directory.ts";
 import type { Draft, DraftContext } from "./draft.ts";
 import type { Generations } from "./generations.ts";
 import { MANIFEST_BYTES } from "./manifest.ts";
@@ -63,7 +64,7 @@ type Writing = {
 };
 
 class DatabaseStore implements SnapshotStore {
-  readonly #place: Place;
+  readonly #place: StoreDirectory;
   readonly #wrapped: SnapshotStore;
   readonly #lifecycle: StoreLifecycle<Generations>;
   /** Commits and the opening of readers never overlap, so no reader begins with a mix of pages. */
@@ -76,7 +77,7 @@ class DatabaseStore implements SnapshotStore {
   /** The id of the open writer of the kind `changes`. */
   #checkpointId: number | undefined;
 
-  constructor(place: Place, wrapped: SnapshotStore) {
+  constructor(place: StoreDirectory, wrapped: SnapshotStore) {
     this.#place = place;
     this.#wrapped = wrapped;
     this.#lifecycle = new StoreLifecycle(place.directory);

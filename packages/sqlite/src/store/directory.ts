@@ -3,9 +3,12 @@
 
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
-import { numbersIn, type Place } from "@quorate/storage-file/internal";
+import { type FileSystem, numbersIn } from "@quorate/storage-file/internal";
 import { checksumsPath, databasePath } from "../pages/file-names.ts";
 import { rebuildOrExport } from "../pages/remedies.ts";
+
+/** The directory of the store, and the file system that contains it. */
+export type StoreDirectory = { readonly fileSystem: FileSystem; readonly directory: string };
 
 export type Paths = { readonly pages: string; readonly checksums: string };
 
@@ -13,41 +16,47 @@ const generationName = /^database-(\d+)\.(?:sqlite|checksums)$/;
 export const journalName: RegExp = /^journal-\d+$/;
 export const temporaryName: RegExp = /^(?:database|received|saved)-.*\.tmp$/;
 
-export function pathsOf({ directory }: Place, generation: number): Paths {
+export function pathsOf({ directory }: StoreDirectory, generation: number): Paths {
   const name = { directory, generation };
   return { pages: databasePath(name), checksums: checksumsPath(name) };
 }
 
 /** The journal of the checkpoint at this log index. */
-export function journalPath({ directory }: Place, index: number): string {
+export function journalPath({ directory }: StoreDirectory, index: number): string {
   return join(directory, `journal-${index}`);
 }
 
 /** The files of a database that is being received. `id` is the number of its writer. */
-export function receivedPaths({ directory }: Place, id: number): Paths {
+export function receivedPaths({ directory }: StoreDirectory, id: number): Paths {
   const start = join(directory, `received-${id}`);
   return { pages: `${start}.sqlite.tmp`, checksums: `${start}.checksums.tmp` };
 }
 
 /** The pages that checkpoints have saved for a reader. `id` is the number of that reader. */
-export function savedPath({ directory }: Place, id: number): string {
+export function savedPath({ directory }: StoreDirectory, id: number): string {
   return join(directory, `saved-${id}.tmp`);
 }
 
 /** Returns the paths of the files of a generation that do not exist. */
-export async function missingFiles(place: Place, generation: number): Promise<readonly string[]> {
+export async function missingFiles(
+  place: StoreDirectory,
+  generation: number,
+): Promise<readonly string[]> {
   const names = await place.fileSystem.list(place.directory);
   const paths = Object.values(pathsOf(place, generation));
   return paths.filter((path) => !names.includes(basename(path)));
 }
 
 /** Returns the generations of which at least one file exists. */
-export async function listGenerations({ fileSystem, directory }: Place): Promise<Set<number>> {
+export async function listGenerations({
+  fileSystem,
+  directory,
+}: StoreDirectory): Promise<Set<number>> {
   return new Set(numbersIn(await fileSystem.list(directory), generationName));
 }
 
 export async function removeGenerationsExcept(
-  place: Place,
+  place: StoreDirectory,
   kept: readonly number[],
 ): Promise<void> {
   for (const generation of await listGenerations(place)) {
@@ -55,7 +64,7 @@ export async function removeGenerationsExcept(
   }
 }
 
-export async function removeMatching(place: Place, pattern: RegExp): Promise<void> {
+export async function removeMatching(place: StoreDirectory, pattern: RegExp): Promise<void> {
   const names = await place.fileSystem.list(place.directory);
   const paths = names
     .filter((name) => pattern.test(name))
@@ -67,7 +76,10 @@ export async function removeMatching(place: Place, pattern: RegExp): Promise<voi
  * Removes files that are no longer needed. Errors are ignored: the engine may have removed the file
  * already, and the next start removes what is left.
  */
-export async function remove({ fileSystem }: Place, paths: readonly string[]): Promise<void> {
+export async function remove(
+  { fileSystem }: StoreDirectory,
+  paths: readonly string[],
+): Promise<void> {
   for (const path of paths) await fileSystem.remove(path).catch(() => undefined);
 }
 

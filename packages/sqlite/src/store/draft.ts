@@ -1,7 +1,7 @@
 // The steps by which the pages of a new snapshot reach their files. checkpoint.ts, received.ts and
 // no-database.ts implement them for the three kinds of stream.
 
-import type { Place } from "@quorate/storage-file/internal";
+import type { StoreDirectory } from "./directory.ts";
 import type { Generations } from "./generations.ts";
 import type { Manifest } from "./manifest.ts";
 import type { PageRange } from "./records.ts";
@@ -25,7 +25,7 @@ export type Draft = {
 };
 
 export type DraftContext = {
-  readonly place: Place;
+  readonly place: StoreDirectory;
   readonly generations: Generations;
   /** The log index of the snapshot. */
   readonly index: number;

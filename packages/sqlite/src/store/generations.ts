@@ -2,12 +2,12 @@
 // ones the engine may still use.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Place } from "@quorate/storage-file/internal";
 import {
   listGenerations,
   missingFiles,
   pathsOf,
   removeGenerationsExcept,
+  type StoreDirectory,
   unusableFile,
 } from "./directory.ts";
 import { PageFiles } from "./page-files.ts";
@@ -16,7 +16,7 @@ import { PageFiles } from "./page-files.ts";
 export type Extent = { readonly generation: number; readonly pageCount: number };
 
 export class Generations {
-  readonly #place: Place;
+  readonly #place: StoreDirectory;
   /**
    * The files of the latest snapshot stay open. When a process closes any descriptor of a file, it
    * loses all its POSIX locks on that file, including the locks of SQLite.
@@ -26,7 +26,7 @@ export class Generations {
   #usable: readonly Extent[];
 
   /** Takes over the release of `files`. */
-  constructor(place: Place, latest: Extent, files: PageFiles) {
+  constructor(place: StoreDirectory, latest: Extent, files: PageFiles) {
     this.#place = place;
     this.#latest = { generation: latest.generation, files };
     this.#usable = [latest];

@@ -5,9 +5,9 @@
 // first page is overwritten, so the next start can finish the work.
 
 import { crc32 } from "node:zlib";
-import { type OpenFile, type Place, readBytes } from "@quorate/storage-file/internal";
+import { type OpenFile, readBytes } from "@quorate/storage-file/internal";
 import { RECORD_BYTES } from "../pages/page-stream.ts";
-import { unusableFile } from "./directory.ts";
+import { type StoreDirectory, unusableFile } from "./directory.ts";
 import { type JournalSummary, NO_JOURNAL } from "./manifest.ts";
 import { MAX_UNSYNCED_BYTES, type PageFiles } from "./page-files.ts";
 import { BATCH_RECORDS, type PageRange, runsIn } from "./records.ts";
@@ -17,11 +17,11 @@ import { inGroups, together } from "./together.ts";
 export class JournalWriter {
   readonly path: string;
   summary: JournalSummary = NO_JOURNAL;
-  readonly #place: Place;
+  readonly #place: StoreDirectory;
   #file: OpenFile | undefined;
   #syncedBytes = 0;
 
-  constructor(place: Place, path: string) {
+  constructor(place: StoreDirectory, path: string) {
     this.#place = place;
     this.path = path;
   }
@@ -66,7 +66,7 @@ type Redo = {
  * Copies the pages of a journal into the files, and syncs them. Idempotent. Rejects with
  * `QUORATE_SNAPSHOT_CORRUPT`, before any write, if the journal is corrupted.
  */
-export async function redoJournal({ fileSystem }: Place, redo: Redo): Promise<void> {
+export async function redoJournal({ fileSystem }: StoreDirectory, redo: Redo): Promise<void> {
   const { path, summary, files, beforeOverwrite } = redo;
   const file = await fileSystem.open(path, "read");
   try {

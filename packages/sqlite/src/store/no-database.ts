@@ -2,9 +2,9 @@
 // database in the files of generation 0.
 
 import { QuorateError } from "@quorate/contracts";
-import { createFile, type Place, readFile } from "@quorate/storage-file/internal";
+import { createFile, readFile } from "@quorate/storage-file/internal";
 import { CHECKSUM_BYTES, checksumOf, emptyDatabase, PAGE_BYTES } from "../pages/page.ts";
-import { missingFiles, pathsOf } from "./directory.ts";
+import { missingFiles, pathsOf, type StoreDirectory } from "./directory.ts";
 import type { Draft, DraftContext } from "./draft.ts";
 import type { Extent } from "./generations.ts";
 
@@ -14,7 +14,7 @@ export const EMPTY_GENERATION: Extent = { generation: 0, pageCount: 1 };
  * Creates the missing files of generation 0 durably. Rejects with `QUORATE_STORAGE_MISMATCH`, and
  * changes nothing, if that generation has data: the log would be applied to the wrong pages.
  */
-export async function provideEmptyDatabase(place: Place): Promise<void> {
+export async function provideEmptyDatabase(place: StoreDirectory): Promise<void> {
   const { fileSystem } = place;
   const paths = pathsOf(place, 0);
   const missing = await missingFiles(place, 0);

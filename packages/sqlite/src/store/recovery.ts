@@ -4,7 +4,6 @@
 
 import { basename } from "node:path";
 import type { SnapshotStore, StoredSnapshot } from "@quorate/contracts";
-import type { Place } from "@quorate/storage-file/internal";
 import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
 import {
   journalName,
@@ -13,6 +12,7 @@ import {
   pathsOf,
   removeGenerationsExcept,
   removeMatching,
+  type StoreDirectory,
   temporaryName,
   unusableFile,
 } from "./directory.ts";
@@ -33,7 +33,7 @@ export type Committed = {
 
 /** Loads the wrapped store, which locks the data directory, and returns its latest snapshot. */
 export async function loadCommitted(
-  place: Place,
+  place: StoreDirectory,
   store: SnapshotStore,
 ): Promise<Committed | undefined> {
   await store.load();
@@ -53,7 +53,10 @@ export async function loadCommitted(
   }
 }
 
-export async function recover(place: Place, latest: Committed | undefined): Promise<Generations> {
+export async function recover(
+  place: StoreDirectory,
+  latest: Committed | undefined,
+): Promise<Generations> {
   const { fileSystem, directory } = place;
   await fileSystem.makeDirectory(directory);
   if (latest?.manifest === undefined) await provideEmptyDatabase(place);
@@ -85,7 +88,7 @@ export async function recover(place: Place, latest: Committed | undefined): Prom
 
 /** A journal is removed only after its pages are durable, so a missing journal needs no redo. */
 async function finishCheckpoint(
-  place: Place,
+  place: StoreDirectory,
   files: PageFiles,
   { index, manifest }: { readonly index: number; readonly manifest: Manifest },
 ): Promise<void> {

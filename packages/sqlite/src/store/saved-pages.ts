@@ -6,15 +6,15 @@
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { serialQueue } from "@quorate/contracts/internal";
-import type { OpenFile, Place } from "@quorate/storage-file/internal";
+import type { OpenFile } from "@quorate/storage-file/internal";
 import { decodeRecord, RECORD_BYTES } from "../pages/page-stream.ts";
-import { remove } from "./directory.ts";
+import { remove, type StoreDirectory } from "./directory.ts";
 import type { PageFiles } from "./page-files.ts";
 import type { PageRange } from "./records.ts";
 import { together } from "./together.ts";
 
 type Parts = {
-  readonly place: Place;
+  readonly place: StoreDirectory;
   /** The temporary file. */
   readonly path: string;
   readonly files: PageFiles;

@@ -5,16 +5,15 @@
 // before that checkpoint can repeat the work, and a crash loses nothing.
 
 import type { SnapshotReader } from "@quorate/contracts";
-import type { Place } from "@quorate/storage-file/internal";
 import { HEADER_BYTES, RECORD_BYTES, type StreamHeader } from "../pages/page-stream.ts";
-import { missingFiles, unusableFile } from "./directory.ts";
+import { missingFiles, type StoreDirectory, unusableFile } from "./directory.ts";
 import { type Manifest, NO_JOURNAL } from "./manifest.ts";
 import { beginGeneration } from "./received.ts";
 import { batchesOf } from "./records.ts";
 
 /** Creates the files of the stream durably, unless they exist. Returns a manifest for them. */
 export async function unpack(
-  place: Place,
+  place: StoreDirectory,
   reader: SnapshotReader,
   header: StreamHeader,
 ): Promise<Manifest> {
@@ -28,7 +27,7 @@ export async function unpack(
   return { generation: index, pageCount, journal: NO_JOURNAL };
 }
 
-async function copyPages(place: Place, reader: SnapshotReader, header: StreamHeader) {
+async function copyPages(place: StoreDirectory, reader: SnapshotReader, header: StreamHeader) {
   // The writers of the store begin with the id 1.
   const draft = await beginGeneration({ place, index: reader.snapshot.index, id: 0 }, header);
   try {

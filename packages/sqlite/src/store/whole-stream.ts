@@ -7,7 +7,6 @@ import {
   type SnapshotReader,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import type { Place } from "@quorate/storage-file/internal";
 import {
   encodeHeader,
   endOfRecords,
@@ -15,7 +14,7 @@ import {
   RECORD_BYTES,
   type StreamHeader,
 } from "../pages/page-stream.ts";
-import { savedPath } from "./directory.ts";
+import { savedPath, type StoreDirectory } from "./directory.ts";
 import type { Manifest } from "./manifest.ts";
 import type { PageFiles } from "./page-files.ts";
 import { batchesOf, type PageRange, verifyPages } from "./records.ts";
@@ -23,7 +22,7 @@ import type { Committed } from "./recovery.ts";
 import { SavedPages } from "./saved-pages.ts";
 
 type Parts = {
-  readonly place: Place;
+  readonly place: StoreDirectory;
   /** Distinguishes the temporary files of concurrent readers. */
   readonly id: number;
   readonly manifest: Manifest;

@@ -143,14 +143,13 @@ export function decodeCall(bytes: Uint8Array): Call {
 }
 
 /**
- * Returns all calls to tables that a request contains, which may be none. Throws
+ * Returns the calls to tables in a request: a call, a batch, the calls of a bundle, or none. Throws
  * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
-export function decodeCalls(bytes: Uint8Array): readonly Call[] {
-  const request = decodeRequest(bytes);
+export function callsOf(request: Request): readonly (Call | readonly Call[])[] {
   if (request.type !== "call" || request.engine !== TABLES) return [];
   const bodies = request.isBundle ? decodeBundle(request.body) : [request.body];
-  return bodies.flatMap((body) => decodeBody(body));
+  return bodies.map((body) => decodeBody(body));
 }
 
 /** Returns the `traceparents` of a request that is no bundle. */

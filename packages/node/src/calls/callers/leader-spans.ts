@@ -2,12 +2,11 @@
 // request until its response. It is never active: one turn runs the commands of many callers.
 
 import {
-  type Completion,
   type CallRequest,
   type CallResult,
+  callsOf,
   callSpan,
-  decodeBody,
-  decodeBundle,
+  type Completion,
   decodeCompletions,
   isTracing,
   type Request,
@@ -52,10 +51,9 @@ export function leaderSpans(request: Request, node: TracedNode): LeaderSpans | u
 
 function spansOfTables(request: CallRequest, node: TracedNode): (Span | undefined)[] {
   try {
-    const bodies = request.isBundle ? decodeBundle(request.body) : [request.body];
-    return bodies.map((body, position) => {
+    return callsOf(request).map((call, position) => {
       const parent = request.traceparents?.[position];
-      return parent === undefined ? undefined : callSpan(decodeBody(body), node, parent);
+      return parent === undefined ? undefined : callSpan(call, node, parent);
     });
   } catch {
     // The request is malformed, and the leader rejects it when it runs.

@@ -3,8 +3,9 @@
 // not received the announcement.
 
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
-import { addressOf, incarnationOf, membersOf } from "@quorate/core/internal";
+import { incarnationOf, membersOf } from "@quorate/core/internal";
 import type { Contacts } from "../announcements/contacts.ts";
+import { addressOf } from "../peers/addresses.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 
 export type Leader = {

@@ -11,10 +11,11 @@
 // If a whole cluster is copied, two processes can be the member. See `#meetsCopiedCluster`.
 
 import type { FoundNode } from "@quorate/contracts";
-import { addressOf, votersOf } from "@quorate/core/internal";
+import { votersOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
 import { isRecent, RETRY_MS } from "../announcements/timer.ts";
 import type { Identity } from "../identity/identity.ts";
+import { addressOf } from "../peers/addresses.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 

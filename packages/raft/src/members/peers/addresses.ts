@@ -161,7 +161,12 @@ export class AddressBook {
   }
 
   #inLog(id: NodeId): MemberAddress | undefined {
-    const text = this.#known.configuration().records?.find((record) => record.id === id)?.address;
+    const text = addressOf(this.#known.configuration(), id);
     return text === undefined ? undefined : decodeAddress(text);
   }
+}
+
+/** Returns the recorded address of a member. */
+export function addressOf({ records = [] }: Configuration, id: NodeId): string | undefined {
+  return records.find((record) => record.id === id)?.address;
 }

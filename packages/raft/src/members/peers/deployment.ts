@@ -6,11 +6,10 @@
 
 import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { addressOf } from "@quorate/core/internal";
 import type { Loop } from "../../driver/loop.ts";
 import type { RaftNodeOptions } from "../../driver/options.ts";
 import type { DiscoveredNodes } from "../bootstrap/initial-voters.ts";
-import { decodeAddress, encodeOwnAddress } from "./addresses.ts";
+import { addressOf, decodeAddress, encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
 import type { PeerRegistry } from "./peer-registry.ts";

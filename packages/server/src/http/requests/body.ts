@@ -4,7 +4,7 @@
 import { messageOf } from "@quorate/contracts";
 import type { Context } from "hono";
 import * as v from "valibot";
-import { describeInexact, findInexactInteger } from "../../json/exact-integers.ts";
+import { findInexactInteger } from "../../json/exact-integers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
 import { rejectIfClientLeft, scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
@@ -193,7 +193,7 @@ function parseJson(text: string, subject: string): JsonValue {
   const inexact = findInexactInteger(text);
   if (inexact !== undefined) {
     const { position } = inexact;
-    throw requestError("QUORATE_REQUEST_INVALID", describeInexact(inexact), { position });
+    throw requestError("QUORATE_REQUEST_INVALID", inexact.message, { position });
   }
   return value;
 }

@@ -1,8 +1,8 @@
 // Builds successful responses with the headers that all of them have.
 
-import { clusterIdHeader } from "@quorate/client/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import type { ResponseDetails, ServiceEnv } from "../context.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
@@ -52,8 +52,8 @@ export function headersOf(details: ResponseDetails): Record<string, string> {
     "raft-term": String(position.term),
     "raft-consistency": consistency,
     "cache-control": "no-store",
+    ...clusterHeaderOf({ clusterId }),
   };
-  if (clusterId !== undefined) headers[clusterIdHeader] = clusterId;
   if (ageMs !== undefined) headers["raft-age-ms"] = String(Math.round(ageMs));
   return headers;
 }

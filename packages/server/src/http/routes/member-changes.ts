@@ -2,8 +2,8 @@
 
 import { codeOf, reasonOf } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/raft";
-import { emptyQuery } from "@quorate/state/internal";
 import type { Context } from "hono";
+import { catchUp } from "../../node/catch-up.ts";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { scopeOf } from "../context.ts";
 import { parseClusterIndex } from "../requests/cluster-index.ts";
@@ -37,7 +37,7 @@ export async function commitChanges(
   }
   try {
     // A follower catches up first, so that the result does not depend on the node.
-    if (raft.currentStatus().role !== "leader") await raft.query(emptyQuery, { forward: true });
+    if (raft.currentStatus().role !== "leader") await catchUp(raft, { forward: true });
     const changes = planChanges();
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
@@ -60,7 +60,7 @@ export async function commitChanges(
 async function untilApplied({ node: { raft } }: Service, minIndex: number): Promise<void> {
   if (raft.currentStatus().configurationIndex >= minIndex) return;
   const options = { consistency: "stale", minIndex, timeoutMs: 1000 } as const;
-  await raft.query(emptyQuery, options).catch(() => undefined);
+  await catchUp(raft, options).catch(() => undefined);
 }
 
 /**

@@ -3,9 +3,8 @@
 
 import { isWildcard } from "@quorate/contracts/internal";
 import { encodeAddress, type MembershipChange } from "@quorate/raft";
-import { emptyQuery } from "@quorate/state/internal";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
-import * as v from "valibot";
+import { catchUp } from "../../node/catch-up.ts";
 import { normalAddress } from "../../sockets/addresses.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
@@ -13,11 +12,12 @@ import { queryOptionsOf } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { invalidMember, validateJson, validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
-import * as schemas from "../responses/schemas.ts";
 import { memberIdOf } from "../../node/status.ts";
 import type { Service } from "../service.ts";
 import { commitChanges } from "./member-changes.ts";
 import { memberListResponse } from "./member-list.ts";
+import * as v from "valibot";
+import * as schemas from "../responses/schemas.ts";
 
 type MemberRole = "voter" | "learner";
 type Addresses = {
@@ -70,7 +70,7 @@ function listLevelRoutes(service: Service): Hono {
 
   app.get("/", operation({ summary: "List the members", kind: "read", responses }), async (c) => {
     // Any linearizable read confirms that the configuration of this node is current.
-    const { consistency } = await service.node.raft.query(emptyQuery, queryOptionsOf(c));
+    const { consistency } = await catchUp(service.node.raft, queryOptionsOf(c));
     return memberListResponse(c, service, consistency);
   });
 

@@ -6,9 +6,9 @@
 
 import { codeOf } from "@quorate/contracts";
 import { isInPlace } from "@quorate/raft/internal";
-import { emptyQuery } from "@quorate/state/internal";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
+import { catchUp } from "../../node/catch-up.ts";
 import { operation } from "../operation.ts";
 import { optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
@@ -134,7 +134,7 @@ function knownReasons(service: Service): readonly string[] {
  */
 async function lagOf({ node: { raft } }: Service): Promise<string | undefined> {
   try {
-    await raft.query(emptyQuery, { forward: true, timeoutMs: CATCH_UP_MS });
+    await catchUp(raft, { forward: true, timeoutMs: CATCH_UP_MS });
     return undefined;
   } catch (error) {
     const { incomingSnapshot, lastApplied } = raft.currentStatus();

@@ -2,8 +2,8 @@
 // restore` reads. POST stores a snapshot on this node and shortens its log.
 
 import { QuorateError } from "@quorate/contracts";
-import { emptyQuery } from "@quorate/state/internal";
 import { type Context, Hono } from "hono";
+import { catchUp } from "../../node/catch-up.ts";
 import { encodeHeader } from "../../snapshot-file.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
@@ -77,7 +77,7 @@ class Downloads {
   /** The snapshot contains every acknowledged write, unless the request asks for a stale read. */
   async start(c: Context): Promise<Response> {
     const { node } = this.#service;
-    const { consistency } = await node.raft.query(emptyQuery, queryOptionsOf(c));
+    const { consistency } = await catchUp(node.raft, queryOptionsOf(c));
     // Taking a snapshot is expensive, and HEAD would discard it.
     if (c.req.method === "HEAD") return c.body(null);
     if (this.#count >= this.#maxCount) {
