@@ -169,7 +169,7 @@ class Sessions {
 
   /**
    * Returns the session and its next sequence number. Returns undefined if the command has ended,
-   * or if no session is open. In that case, `retry.send` is called once a session is open.
+   * or if no session is open. In that case, `identity.send` is called once a session is open.
    */
   takeRequestId(pending: PendingCall, identity: CommandIdentity): [Session, RequestId] | undefined {
     const session = this.#session;

@@ -93,7 +93,7 @@ type Attachable = {
   attach?(node: DatabaseNode): void;
 };
 
-const { callback, duration, is, object, optional } = schema;
+const { callback, is, object, optional } = schema;
 
 /** The options of `startNode`. `start` and `openDatabase` inherit them. */
 export const nodeOptions: OptionTable<keyof StartNodeOptions<State>> = {
@@ -103,7 +103,7 @@ export const nodeOptions: OptionTable<keyof StartNodeOptions<State>> = {
   stateLimits: row.group(stateLimitOptions),
   name: { check: labelFields.name },
   version: { check: labelFields.version },
-  closeTimeoutMs: { check: duration },
+  closeTimeoutMs: row.duration,
   onCommandFailed: { check: callback },
   worker: {
     check: is(

@@ -7,7 +7,7 @@ import { decodeJson, encodeJson } from "@quorate/raft/internal";
 
 /** The first byte of a call. The types from 0x40 on belong to the second engine and to Raft. */
 export const callTypes = {
-  requests: 0x01,
+  forwarded: 0x01,
   leaderReport: 0x02,
   migrationSteps: 0x03,
   keepAlive: 0x04,

@@ -241,7 +241,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   #newPeerHandlers(parts: NodeParts): CallHandlers {
     const divergence = new DivergenceCheck(parts, this.#leaderChanges);
     return {
-      [callTypes.requests]: (data) => this.#calls.respond(data),
+      [callTypes.forwarded]: (data) => this.#calls.onForwarded(data),
       [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
       [callTypes.leaderReport]: () => this.#reports.respond(),
       [callTypes.migrationSteps]: () => encodeJson(ownSteps(parts)),

@@ -22,7 +22,7 @@ import type { State } from "@quorate/state";
  */
 export type AdminOptions = Partial<HttpPort> & Omit<ServeOptions, "http">;
 
-/** The options that `start` reads. It passes all other options to `startNode`. */
+/** The options that `start` consumes, or to which it gives other defaults than `startNode`. */
 export type OwnOptions = {
   /** A label that must be equal on all nodes. Default `"quorate"`. */
   readonly cluster?: string | undefined;

@@ -1,5 +1,6 @@
-// Keeps the titles and hints of errors out of the worker of the replay. The replay shows only codes
-// and messages, and a bundler does not drop the unused fields of an object.
+// Keeps the titles and hints of errors, and the help of options, out of the worker of the replay.
+// The replay shows only codes and messages, and a bundler does not drop the unused fields of an
+// object.
 
 /** The arguments of each description in the catalogue: strings, joined by commas and plus signs. */
 const DESCRIPTION =
@@ -9,6 +10,10 @@ const TITLE = /(?<=\btitle: )"[^"]*"/g;
 /** A hint that consists of plain strings. */
 const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
 
+/** The help of an option: a field of its row, or the last argument of the function that makes it. */
+const HELP = /(?<=\bdescription:)(?:"[^"]*"|[\s+])+(?=[,}])/g;
+const CORE_HELP = /(?<=\b(?:rowOf|limitOf)\((?:[^()"]|"\w+")*,)(?:"[^"]*"|[\s+])+(?=,?\s*\))/g;
+
 /** A plugin for Vite. */
 export const omitErrorTexts = {
   name: "omit-error-texts",
@@ -16,6 +21,9 @@ export const omitErrorTexts = {
     if (path.endsWith("/error-catalogue.ts")) return code.replaceAll(DESCRIPTION, '"", ""');
     if (path.endsWith("/condition-catalogue.ts")) {
       return code.replaceAll(TITLE, '""').replaceAll(HINT, '""');
+    }
+    if (/\/(?:[\w-]*options|limits)\.ts$/.test(path)) {
+      return code.replaceAll(HELP, '""').replaceAll(CORE_HELP, '""').replaceAll(HINT, '""');
     }
     // The hint of a condition about members can be part of a node's explanation.
     const mayHaveConditions = path.includes("/src/members/") && !path.endsWith("errors.ts");

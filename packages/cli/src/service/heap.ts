@@ -20,8 +20,8 @@ const CROWDED_COLLECTIONS = 8;
  */
 export function tuneHeap(memoryBytes: number): void {
   if ("bun" in process.versions || "deno" in process.versions) return;
-  if (!/semi.space/.test(nodeOptions())) limitYoungGeneration();
-  if (!/heap.growing/.test(nodeOptions())) new BufferCollector(memoryBytes).start();
+  if (!/semi.space/.test(runtimeFlags())) limitYoungGeneration();
+  if (!/heap.growing/.test(runtimeFlags())) new BufferCollector(memoryBytes).start();
 }
 
 /**
@@ -48,6 +48,6 @@ function limitYoungGeneration(): void {
 }
 
 /** Returns the options with which Node was started. */
-function nodeOptions(): string {
+function runtimeFlags(): string {
   return [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
 }

@@ -6,6 +6,13 @@ import type { OptionRow, OptionTable } from "./option-table.ts";
 
 export const flag: OptionRow = { check: schema.flag, json: { type: "boolean" } };
 
+/** A number of milliseconds, 0 or more. */
+export const duration: OptionRow = {
+  check: schema.duration,
+  json: { type: "number", minimum: 0 },
+  argument: "ms",
+};
+
 /** A string. `argument` names it in the help. */
 export function text(argument: string, check: schema.Schema = schema.text): OptionRow {
   return { check, json: { type: "string" }, argument };

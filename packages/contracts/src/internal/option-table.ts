@@ -15,7 +15,7 @@ export type OptionRow = {
   readonly hint?: string;
   /** The options within this option. */
   readonly group?: OptionTable;
-  /** The line in the help. The command line offers exactly the options that have a description. */
+  /** The line in the help. The command line derives a key from each row with a description. */
   readonly description?: string;
   /** The default that the help shows. The code that uses the option applies it. */
   readonly default?: unknown;

@@ -1,5 +1,5 @@
-// The call layer: only the leader runs a call, and the log carries its effects. This file is
-// the state machine that Raft drives on every node. Start reading here.
+// The call layer: only the leader runs a call, and the log carries its effects. On every node,
+// state/replicated-state.ts passes the committed entries to this file. Start reading here.
 //
 // The path of a write:
 //

@@ -1,8 +1,8 @@
 // Connects the call layer to a Raft node. Requests enter in three ways:
 //
-//   call      a call of this node, retried until it completes        callers/own-calls.ts
-//   clients   a request of a client, tried once                      callers/client-requests.ts
-//   respond   the requests that a follower has forwarded             callers/forwarding.ts
+//   call          a call of this node, retried until it completes       callers/own-calls.ts
+//   clients       a request of a client, tried once                     callers/client-requests.ts
+//   onForwarded   the requests that a follower has forwarded            callers/forwarding.ts
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -36,7 +36,7 @@ type NodeCallsDependencies = {
   readonly ending: AbortSignal;
 };
 
-/** A proposal needs no timeout. It ends when it is applied or lost, or its leader steps down. */
+/** A proposal needs no timeout. It ends when it is applied or lost, or soon after a step-down. */
 const untilDecided: CallOptions = { timeoutMs: Infinity };
 
 /** A small `maxUncommittedBytes` may slow a burst of calls down, but must not make them fail. */
@@ -101,7 +101,7 @@ export class NodeCalls {
   }
 
   /** Serves the requests that another node has forwarded. Rejects if they are malformed. */
-  respond(message: Uint8Array): Promise<Uint8Array> {
+  onForwarded(message: Uint8Array): Promise<Uint8Array> {
     const { id, layer } = this.#dependencies;
     return handleForwarded(message, {
       node: this.#dependencies,

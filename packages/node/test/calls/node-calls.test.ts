@@ -163,17 +163,19 @@ test("a former leader rejects a forwarded request, and names the leader", async 
   status.leaderId = "b";
   const request = encodeRequest(opening);
   const message = bytesOf((writer) => {
-    writer.values(callTypes.requests, status.term, "b");
+    writer.values(callTypes.forwarded, status.term, "b");
     writer.block(request);
   });
-  const response = new Decoder(await calls.respond(message));
+  const response = new Decoder(await calls.onForwarded(message));
   response.byte(); // the kind of the reply
   expect(() => decodeResult(response.block())).toThrow("a is not the leader of term 2; b is");
 });
 
 test("a malformed message gets an empty response", async () => {
-  const handlers = { [callTypes.requests]: (data: Uint8Array) => started().calls.respond(data) };
-  expect(await dispatchCall(Uint8Array.of(callTypes.requests), handlers)).toEqual(
+  const handlers = {
+    [callTypes.forwarded]: (data: Uint8Array) => started().calls.onForwarded(data),
+  };
+  expect(await dispatchCall(Uint8Array.of(callTypes.forwarded), handlers)).toEqual(
     new Uint8Array(0),
   );
 });

@@ -42,7 +42,7 @@ test("the calls of one turn share one message and one entry", async () => {
   const { leader, follower } = await started();
   const requests: Message[] = [];
   cluster.onSend = (message) => {
-    const isForwarded = message.type === "callRequest" && message.data[0] === callTypes.requests;
+    const isForwarded = message.type === "callRequest" && message.data[0] === callTypes.forwarded;
     if (isForwarded) requests.push(message);
   };
   const { lastIndex } = leader.raft.currentStatus();
@@ -197,7 +197,7 @@ test("a retry takes effect although its leader hands over between its start and 
   const { leader, follower } = await started();
   let attempts = 0;
   cluster.isLost = (message) => {
-    if (message.type !== "callRequest" || message.data[0] !== callTypes.requests) return false;
+    if (message.type !== "callRequest" || message.data[0] !== callTypes.forwarded) return false;
     attempts += 1;
     return attempts <= 2;
   };

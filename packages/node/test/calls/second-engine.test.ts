@@ -67,7 +67,7 @@ test("a forwarded call that is blocked through many attempts takes effect once",
 test("the leader keeps only one attempt of a blocked call pending", async () => {
   const { cluster, leader, follower } = await started();
   await cluster.settle(send(leader, LOCK));
-  const respond = vi.spyOn(NodeCalls.prototype, "respond");
+  const respond = vi.spyOn(NodeCalls.prototype, "onForwarded");
   onTestFinished(() => respond.mockRestore());
   const blocked = send(follower, 1);
 

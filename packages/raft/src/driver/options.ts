@@ -218,7 +218,7 @@ export const sharedOptions: OptionTable<
   random: { check: callback },
 };
 
-const nodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknown>> = {
+const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknown>> = {
   ...sharedOptions,
   stateMachine: { check: stateMachineSchema, isRequired: true },
   onCall: { check: callback },
@@ -228,7 +228,7 @@ const nodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknown>> 
 
 const noStore = is("absent, because a durable state machine has its own", () => false);
 const durableNodeOptions = {
-  ...nodeOptions,
+  ...raftNodeOptions,
   snapshots: row.group({ ...snapshotOptions, store: { check: noStore } }),
 };
 
@@ -239,12 +239,15 @@ const durableNodeOptions = {
 export function resolveOptions<Query, QueryResult, Result>(
   given: RaftStartOptions<Query, QueryResult, Result>,
 ): RaftNodeOptions<Query, QueryResult, Result> {
-  checkOptionNames("RaftNode.start", given, nodeOptions);
-  const names = Object.keys(nodeOptions);
+  checkOptionNames("RaftNode.start", given, raftNodeOptions);
+  const names = Object.keys(raftNodeOptions);
   // The options may be inherited, such as the getters of a class. A spread would drop those.
   const values = Object.fromEntries(names.map((name) => [name, Reflect.get(given, name)]));
   const options = withSeparateStores({ ...given, ...values });
-  checkOptionValues(isDurable(options.stateMachine) ? durableNodeOptions : nodeOptions, options);
+  checkOptionValues(
+    isDurable(options.stateMachine) ? durableNodeOptions : raftNodeOptions,
+    options,
+  );
   checkCoreOptions(options);
   const placement = placementOf(options);
   return withLogging({

@@ -53,7 +53,7 @@ const MAX_BYTES = 4 * 1024 * 1024;
 export class CallBundler {
   readonly #send: (request: OutgoingRequest) => Promise<CallResult>;
   readonly #clock: Pick<Clock, "now">;
-  /** The bundle that collects the calls of this turn. */
+  /** The bundle that collects calls until the next microtask. */
   #open: Bundle | undefined;
   #callsInFlight = 0;
   #bytesInFlight = 0;

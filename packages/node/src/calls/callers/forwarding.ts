@@ -134,7 +134,7 @@ export class Forwarder {
     }
     for (const group of Map.groupBy(unsent, groupOf).values()) {
       for (const submissions of inMessages(group, this.#dependencies.limits)) {
-        writer.values(callTypes.requests, leader.term, this.#dependencies.id);
+        writer.values(callTypes.forwarded, leader.term, this.#dependencies.id);
         for (const { request } of submissions) writer.block(encodeRequest(request));
         void this.#send(leader.id, writer.take(), submissions);
       }

@@ -157,7 +157,7 @@ test("a message without requests has an empty response", async () => {
     limits: messageLimits(4096),
     notLeading: () => noLeader,
   };
-  const message = bytesOf((writer) => writer.values(callTypes.requests, 2, "a"));
+  const message = bytesOf((writer) => writer.values(callTypes.forwarded, 2, "a"));
   expect(await handleForwarded(message, leader)).toHaveLength(0);
 });
 
