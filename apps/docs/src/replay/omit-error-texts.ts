@@ -10,7 +10,7 @@ const TITLE = /(?<=\btitle: )"[^"]*"/g;
 /** A hint that consists of plain strings. */
 const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
 
-/** The help of an option: a field of its row, or the last argument of the function that makes it. */
+/** The help of an option: a field of its row, or the last argument of `rowOf` or `limitOf`. */
 const HELP = /(?<=\bdescription:)(?:"[^"]*"|[\s+])+(?=[,}])/g;
 const CORE_HELP = /(?<=\b(?:rowOf|limitOf)\((?:[^()"]|"\w+")*,)(?:"[^"]*"|[\s+])+(?=,?\s*\))/g;
 
