@@ -305,9 +305,8 @@ test.each([
   }
 });
 
-/** Starts a node on an empty disk. If the others have compacted their logs, it gets a snapshot. */
-async function startWithSnapshots(cluster: VirtualCluster, id: string): Promise<void> {
-  const disk = memoryDisk();
+/** By default, the disk is empty. If the others have compacted their logs, it gets a snapshot. */
+async function startWithSnapshots(cluster: VirtualCluster, id: string, disk = memoryDisk()) {
   const snapshots = { store: memorySnapshotStore(disk), retainEntries: 0, retainBytes: 0 };
   await cluster.startEmpty(id, { storage: memoryLogStorage(disk), snapshots });
 }
@@ -322,10 +321,10 @@ async function clusterWithSnapshots(): Promise<VirtualCluster> {
 }
 
 /** Gives a node an empty disk, which n1 fills with a snapshot. */
-async function copyLeaderTo(cluster: VirtualCluster, id: string): Promise<void> {
+async function copyLeaderTo(cluster: VirtualCluster, id: string, disk = memoryDisk()) {
   await cluster.kill(id);
   await cluster.settle(cluster.service("n1").node.raft.takeSnapshot());
-  await startWithSnapshots(cluster, id);
+  await startWithSnapshots(cluster, id, disk);
   await cluster.clock.run(3000);
   await cluster.write();
   await cluster.clock.run(3000);
@@ -359,6 +358,21 @@ test("a wrong leader and its copy do not outvote the only intact node", async ()
   expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 0 });
   const reading = cluster.service("n1").node.read.registers.get("corrupted");
   expect(await cluster.settle(reading)).toBeUndefined();
+});
+
+test("a copy of a wrong leader does not outvote the intact node after a restart", async () => {
+  await using cluster = await clusterWithSnapshots();
+  await cluster.kill("n3");
+  await cluster.corrupt("n1", "corrupted");
+  const disk = memoryDisk();
+  await copyLeaderTo(cluster, "n3", disk);
+
+  await startWithSnapshots(cluster, "n3", disk);
+  await cluster.clock.run(3000);
+  await cluster.write();
+  await cluster.clock.run(3000);
+
+  expect(stoppedNodes(cluster)).toEqual([]);
 });
 
 test("an outvoted node recovers on an empty disk, and then helps to outvote another", async () => {

@@ -6,7 +6,8 @@
 //
 // A node that has received a snapshot has the records of its leader, right or wrong. If it counted,
 // a wrong leader and its copy would stop the only intact node. So a copy counts only after all
-// other voters have agreed with it once.
+// other voters have agreed with it once. A snapshot does not say where its records came from, so a
+// node that starts from its own snapshot is a copy too.
 
 import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -44,6 +45,7 @@ export class DivergenceCheck {
       if (this.#isCopy) void this.#run();
     };
     tables.subscribe({ onCommit, onReplaced });
+    if (parts.machine.isFromSnapshot) onReplaced();
     onCommit();
   }
 

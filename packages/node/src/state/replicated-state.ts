@@ -66,6 +66,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly longWork: LongWork;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
+  /** True if the records come from a snapshot, and not only from the entries of the log. */
+  isFromSnapshot = false;
   readonly #engines: readonly Engine[];
   readonly #queries: QueryGuard;
   readonly #effects = new Map<string, CommandEffects>();
@@ -196,6 +198,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
 
   async restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void> {
     this.#isRestoring = true;
+    this.isFromSnapshot = true;
     await this.layer.restore(chunks, last);
     this.#isRestoring = false;
     this.#watches.replaced();
