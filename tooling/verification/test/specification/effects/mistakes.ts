@@ -23,7 +23,7 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
   "a skipped batch gets a response": {
     file: `${CALLS}/call-layer.ts`,
     correct: "if (!isAccepted) return undefined;",
-    wrong: "if (!isAccepted) return this.#callers.resolve(batch.name, place);",
+    wrong: "if (!isAccepted) return this.#callers.resolve(batch.name, entryId);",
   },
   "a rejection is not held": {
     file: `${CALLS}/leader/pipeline.ts`,
