@@ -160,7 +160,8 @@ function report(
     "     quorate status shows the complete command for each of them.",
   ];
   const withPeers = [
-    "  3. Start one node with this directory, or move it into the place of that node's old one.",
+    '  3. Start one node with this directory, and with "peers" or your broker.',
+    "     To keep its configuration, move the directory into the place of its old one.",
     "  4. Start the others with empty directories. They join by themselves.",
     '     If you use named "members", repeat this command with --id.',
   ];
