@@ -9,7 +9,8 @@ const DESCRIPTION =
 const TITLE = /(?<=\btitle: )"[^"]*"/g;
 /** A hint that consists of plain strings. */
 const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
-
+/** A hint for a wrong value of an option. */
+const RETURNED_HINT = /(?<=\breturn )(?:"[^"]*"|'[^']*')(?=;)/g;
 /** The help of an option: a field of its row, or the last argument of `rowOf` or `limitOf`. */
 const HELP = /(?<=\bdescription:)(?:"[^"]*"|[\s+])+(?=[,}])/g;
 const CORE_HELP = /(?<=\b(?:rowOf|limitOf)\((?:[^()"]|"\w+")*,)(?:"[^"]*"|[\s+])+(?=,?\s*\))/g;
@@ -22,11 +23,13 @@ export const omitErrorTexts = {
     if (path.endsWith("/condition-catalogue.ts")) {
       return code.replaceAll(TITLE, '""').replaceAll(HINT, '""');
     }
+    if (path.endsWith("/option-table.ts")) return code.replaceAll(RETURNED_HINT, '""');
     if (/\/(?:[\w-]*options|limits)\.ts$/.test(path)) {
       return code.replaceAll(HELP, '""').replaceAll(CORE_HELP, '""').replaceAll(HINT, '""');
     }
     // The hint of a condition about members can be part of a node's explanation.
-    const mayHaveConditions = path.includes("/src/members/") && !path.endsWith("errors.ts");
+    const hasOnlyErrors = path.endsWith("errors.ts") || path.endsWith("/placement.ts");
+    const mayHaveConditions = path.includes("/src/members/") && !hasOnlyErrors;
     return mayHaveConditions ? undefined : code.replaceAll(HINT, '""');
   },
 };

@@ -1,10 +1,18 @@
-// Keeps the code of two options out of the worker of the replay. Its nodes have fixed names and no
-// logger, which a bundler cannot know.
+// Keeps the code of unused options out of the worker of the replay. Its nodes have fixed names,
+// disks and no logger, which a bundler cannot know.
 
 const replacements: Readonly<Record<string, string>> = {
   "/raft/src/monitor/logging.ts": "export const withLogging = (options) => options;",
   "/raft/src/members/peers/peer-discovery.ts":
     'export function PeerDiscovery() { throw new Error("the replay lacks the option peers"); }',
+  "/raft/src/members/changes/policy.ts": `
+    function unused() { throw new Error("the replay lacks the option voters"); }
+    export { unused as voteChanges, unused as learnerChanges, unused as isNeeded };
+    export { unused as areVotersHealthy, unused as lacksVoters };`,
+  "/raft/src/members/changes/ready-learners.ts": "export class ReadyLearners { runs = []; }",
+  "/raft/src/members/ephemeral.ts": `
+    import { diskRules } from "./storage-rules.ts";
+    export const storageRulesOf = () => diskRules;`,
 };
 
 /** A plugin for Vite. */
