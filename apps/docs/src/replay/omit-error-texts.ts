@@ -7,8 +7,8 @@ const DESCRIPTION =
   /(?<=(?:: |\.{3})(?:permanent|retryable|rejection\w*)\()(?:"[^"]*"|'[^']*'|[\s,+])+(?=\))/g;
 /** A title in the catalogue of conditions. */
 const TITLE = /(?<=\btitle: )"[^"]*"/g;
-/** A hint that consists of plain strings. */
-const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|[\s+])+(?=[,;}])/g;
+/** A hint that consists of strings and templates. */
+const HINT = /(?<=\bhint(?::| =))(?:"[^"]*"|'[^']*'|`[^`]*`|[\s+])+(?=[,;}])/g;
 /** A hint for a wrong value of an option. */
 const RETURNED_HINT = /(?<=\breturn )(?:"[^"]*"|'[^']*')(?=;)/g;
 /** The help of an option: a field of its row, or the last argument of `rowOf` or `limitOf`. */
@@ -23,12 +23,14 @@ export const omitErrorTexts = {
     if (path.endsWith("/condition-catalogue.ts")) {
       return code.replaceAll(TITLE, '""').replaceAll(HINT, '""');
     }
-    if (path.endsWith("/option-table.ts")) return code.replaceAll(RETURNED_HINT, '""');
+    if (path.endsWith("/option-table.ts")) {
+      return code.replaceAll(RETURNED_HINT, '""').replaceAll(HINT, '""');
+    }
     if (/\/(?:[\w-]*options|limits)\.ts$/.test(path)) {
       return code.replaceAll(HELP, '""').replaceAll(CORE_HELP, '""').replaceAll(HINT, '""');
     }
     // The hint of a condition about members can be part of a node's explanation.
-    const hasOnlyErrors = path.endsWith("errors.ts") || path.endsWith("/placement.ts");
+    const hasOnlyErrors = /(?:errors|placement|addresses)\.ts$/.test(path);
     const mayHaveConditions = path.includes("/src/members/") && !hasOnlyErrors;
     return mayHaveConditions ? undefined : code.replaceAll(HINT, '""');
   },
