@@ -26,13 +26,13 @@ export async function copyDatabase(
   const report = source && (await databaseOf(source, from));
   // Before the first checkpoint, the database is only in the log.
   const original = new DatabaseFolder(from);
-  const copy = new DatabaseFolder(to);
-  if (report !== undefined || original.isMarked()) await copy.mark();
+  const newFolder = new DatabaseFolder(to);
+  if (report !== undefined || original.isMarked()) await newFolder.mark();
   // A restored node may have stopped before it has imported its backup.
   if (existsSync(original.restoredFile)) await copySqliteFile({ file: original.restoredFile, to });
   if (report === undefined) return;
   checkIntact(report);
-  const folder = copy.path;
+  const folder = newFolder.path;
   for (const file of report.files) {
     const target = join(folder, basename(file));
     await cp(file, target);
