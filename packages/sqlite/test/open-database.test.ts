@@ -109,7 +109,7 @@ describe("a node that runs alone", () => {
     await other.migrate(steps);
     await other.sql`insert into orders (item) values (${"tea".repeat(50_000)})`;
 
-    await expect.poll(() => readdirSync(data).join(), { timeout: 10_000 }).toMatch(/snapshot-\d/);
+    await expect.poll(() => readdirSync(data).join()).toMatch(/snapshot-\d/);
     await predecessor.close();
     await using waited = await opening;
     expect(await waited.sql`select id from orders`).toHaveLength(1);

@@ -41,7 +41,8 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
     await driver.link.node.catchUp(options);
     if (engine.summary.catalog.isCreated) break;
     const obstacle = await tryToCreate(parts, options);
-    if (obstacle === undefined) continue;
+    // Another node may have created the database while this node has waited for a response.
+    if (obstacle === undefined || engine.summary.catalog.isCreated) continue;
     if (obstacle !== reported && clock.now() >= warnAtMs) {
       engine.monitor.notCreated = notCreated(obstacle);
       driver.link.node.reportCondition(engine.monitor.notCreated);

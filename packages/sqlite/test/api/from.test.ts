@@ -247,6 +247,22 @@ describe("a node that imports", () => {
     },
   );
 
+  it("is not reported as an obstacle after its import, because of an older request", async () => {
+    const cluster = new VirtualCluster();
+    const waiting = Promise.all([cluster.start("b"), cluster.start("c")]);
+    watch(cluster.start("a", { from: join(temporaryDirectory(), "missing.db") }));
+    await cluster.clock.run(4000);
+    await cluster.settle(Promise.resolve(cluster.nodes.get("a")?.close()));
+    await cluster.clock.run(300);
+
+    // With this size of pages, the copy takes no real time.
+    const from = sqliteFile(`pragma page_size = 1024; ${oneRow}`);
+    await cluster.settle(Promise.all([waiting, cluster.start("a", { from })]));
+
+    const detail = expect.stringContaining("a does not respond");
+    expect(cluster.problems).not.toContainEqual(expect.objectContaining({ detail }));
+  });
+
   it("never mixes its file with the file of another node", async () => {
     const cluster = new VirtualCluster();
 
