@@ -95,7 +95,7 @@ function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {
 /** Counts the tests in a report. `text` is undefined if the run left no report. */
 export function countReport(taskId: string, text: string | undefined): Result {
   if (text === undefined) return failure(`${taskId}: left no report`);
-  const { success, testResults } = fieldsOf(text);
+  const { success, testResults, unhandledErrors } = fieldsOf(text);
   if (success === undefined || !Array.isArray(testResults)) {
     return failure(`${taskId}: its report cannot be read`);
   }
@@ -108,6 +108,7 @@ export function countReport(taskId: string, text: string | undefined): Result {
   const problems = [
     ...tests.filter(isFailure).map(({ status, fullName }) => `${taskId}: ${status}: ${fullName}`),
     ...broken.map(({ name, message = "" }) => `${taskId}: failed to run: ${name} ${message}`),
+    ...stringsOf(unhandledErrors).map((message) => `${taskId}: unhandled error: ${message}`),
   ];
   if (tests.length === 0 && problems.length === 0) problems.push(`${taskId}: ran no test`);
   if (success !== true && problems.length === 0) {
@@ -130,13 +131,15 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
       ? { ...nothing, passed: 1 }
       : failure(`${name} ended with exit code ${code}`);
   });
-  const { passed, failed, skips: listed } = fieldsOf(summary);
-  const skips = Array.isArray(listed) ? listed.map(String) : [];
+  const fields = fieldsOf(summary);
+  const { passed, failed } = fields;
+  const skips = stringsOf(fields["skips"]);
   if (!isCount(passed) || !isCount(failed)) {
     return addResults([failure("the tests left no summary"), ...others]);
   }
-  const problems: string[] = [];
-  if (failed > 0) problems.push(`tests: ${failed} failed`);
+  // The tests have printed these lines too, but long before the end of the log.
+  const problems = stringsOf(fields["problems"]);
+  if (failed > 0 && problems.length === 0) problems.push(`tests: ${failed} failed`);
   if (failed === 0 && testCode !== "0") {
     problems.push(`the test command ended with exit code ${testCode}`);
   }
@@ -193,6 +196,10 @@ function isFailure(test: Assertion): boolean {
 
 function isCount(value: unknown): value is number {
   return Number.isInteger(value);
+}
+
+function stringsOf(list: unknown): string[] {
+  return Array.isArray(list) ? list.map(String) : [];
 }
 
 /** Returns no fields if the text is not JSON. */

@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { TestUserConfig, ViteUserConfig } from "vitest/config";
+import { ReporterWithErrors } from "./reporter.ts";
 import { reportPath, type Tier, tierOfTask, tiers } from "./tiers.ts";
 
 /** Settings for the `test` section of all tiers. Those under `e2e` apply only to that tier. */
@@ -103,5 +104,5 @@ function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
 
 /** Prints little more than the failures, and writes the report that the last line sums up. */
 function reportingOf(tier: Tier): TestUserConfig {
-  return { reporters: ["minimal", "json"], outputFile: reportPath(tier) };
+  return { reporters: ["minimal", new ReporterWithErrors({ outputFile: reportPath(tier) })] };
 }

@@ -82,6 +82,13 @@ test("an error outside of all tests counts as failed", () => {
   expect(countReport("p", report({ success: false })).failed).toBe(1);
 });
 
+test("an unhandled error is named in the last lines of CI", () => {
+  const withError = { ...JSON.parse(report({})), unhandledErrors: ["too late"] };
+  const summary = JSON.stringify(countReport("p", JSON.stringify(withError)));
+  const total = combine({ testCode: "1", summary, checks: [] });
+  expect(total).toMatchObject({ passed: 1, failed: 1, problems: ["p: unhandled error: too late"] });
+});
+
 test("results add up to one line", () => {
   const total = addResults([countReport("p", report({})), countReport("q", undefined)]);
   expect(describeCounts(total)).toBe("1 passed, 1 failed, 0 skipped");

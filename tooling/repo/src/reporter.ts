@@ -1,0 +1,24 @@
+// Writes vitest's JSON report, together with the errors outside of any test. Vitest omits those, so
+// the end of a long run could only say that a task has failed, and not why.
+import { readFileSync, writeFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { JsonReporter, type TestModule } from "vitest/node";
+
+type UnhandledError = { readonly message: string; readonly VITEST_TEST_NAME?: string };
+
+export class ReporterWithErrors extends JsonReporter {
+  override async onTestRunEnd(
+    modules: readonly TestModule[],
+    errors: readonly UnhandledError[] = [],
+  ): Promise<void> {
+    await super.onTestRunEnd(modules);
+    const path = resolve(this.ctx.config.root, this.options.outputFile ?? "");
+    const report: object = JSON.parse(readFileSync(path, "utf8"));
+    const unhandledErrors = [...new Set(errors.map(describe))];
+    writeFileSync(path, JSON.stringify({ ...report, unhandledErrors }));
+  }
+}
+
+function describe({ message, VITEST_TEST_NAME: test }: UnhandledError): string {
+  return test === undefined ? message : `${message} (during or after "${test}")`;
+}
