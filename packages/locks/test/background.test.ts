@@ -21,13 +21,13 @@ async function startLocks() {
   return locks(node);
 }
 
-test("a run is interrupted when its process dies", { timeout: 60_000 }, async () => {
+test("a run is interrupted when its process dies", async () => {
   const api = await startLocks();
   const options = { pattern, distributedLease: 3_600_000, startTimeout: 50_000 };
   const task = startNodeCron(api, { ...options, job: { onIncomplete: () => {} } }, file);
   await new Promise((resolve) => task.on("task:failed", resolve));
   await expect
-    .poll(async () => (await api.listJobs()).jobs, { timeout: 30_000 })
+    .poll(async () => (await api.listJobs()).jobs)
     .toMatchObject([{ state: "interrupted", lastRun: { status: "succeeded" } }]);
 });
 

@@ -32,7 +32,6 @@ const [viewer, app, operator] = [
 const tokens = [viewer, app, operator];
 const watchPath = '/v1/watch/counters/get?input="hits"';
 const loopback = { host: "127.0.0.1", port: 0 };
-const patiently = { timeout: 20_000 };
 
 async function start(options: ServeOptions = {}) {
   const audit: AuditRecord[] = [];
@@ -147,7 +146,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     expect([limited.status, limited.headers.get("retry-after")]).toEqual([429, "1"]);
     expect((await ask("viewer-token", watchPath)).status).toBe(200);
     await watching.close();
-    await expect.poll(async () => (await ask("app-token", watchPath)).status, patiently).toBe(200);
+    await expect.poll(async () => (await ask("app-token", watchPath)).status).toBe(200);
   });
 
   test.each(["request", "response"])(

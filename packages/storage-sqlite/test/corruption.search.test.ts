@@ -282,7 +282,7 @@ test("a quiet log is sealed by itself: everything is in the database, and its wr
   await storage.load();
   await storage.write({ entries: [command(1, 1)] });
   const wal = join(directory, "raft-log.sqlite-wal");
-  await expect.poll(() => readFileSync(wal).length, { timeout: 20_000 }).toBe(0);
+  await expect.poll(() => readFileSync(wal).length).toBe(0);
   await storage.write({ entries: [command(2, 1)] });
   await storage.close();
 });

@@ -28,7 +28,7 @@ test("a lookup fails while the broker is down, and finds all nodes after its res
   await stage.broker.kill();
   await expect(resolveAt(n1)).rejects.toMatchObject({ code: "QUORATE_LOOKUP_FAILED" });
   await stage.broker.restart();
-  await expect.poll(() => resolveAt(n1), { timeout: 20_000 }).toHaveLength(2);
+  await expect.poll(() => resolveAt(n1)).toHaveLength(2);
 });
 
 test("a node that may not publish its request does not conclude that it is alone", async () => {
