@@ -1,5 +1,6 @@
 // Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
 
+import { existsSync, statSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";
 import { isLoopback } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues } from "@quorate/contracts/internal";
@@ -19,6 +20,7 @@ export async function checkOptions(options: Options): Promise<void> {
   checkOptionValues(startOptions, options);
   checkCombinations(options);
   checkAdapters(options);
+  checkIsNoFile(options);
   await checkAdmin(options);
 }
 
@@ -89,6 +91,14 @@ function exclude(
 ): void {
   if (pair.some((name) => options[name] === undefined)) return;
   throw invalid(pair[0], `${pair.join(" and ")} exclude each other: ${cause}`, hint);
+}
+
+/** Other libraries take the path of a file in this place. */
+function checkIsNoFile({ data }: Options): void {
+  if (data === undefined || data === IN_MEMORY) return;
+  if (!existsSync(data) || statSync(data).isDirectory()) return;
+  const hint = "name a directory; openDatabase can import a SQLite file with the option from";
+  throw invalid("data", `the option data must name a directory, but ${data} is a file`, hint);
 }
 
 function invalid(option: string, message: string, hint: string): QuorateError {

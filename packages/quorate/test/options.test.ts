@@ -60,6 +60,7 @@ test.each<[object, RegExp, RegExp]>([
   [{ storage: "./data" }, /storage must be an object/, /option data/],
   [{ codec: "json" }, /codec must be an object/, /adapter/],
   [{ peers, secret, bootstrapUntil: "tomorrow" }, /bootstrapUntil must be a date/, /./],
+  [{ data: import.meta.filename }, /data must name a directory/, /name a directory/],
   [{ data: "d", ephemeral: true }, /data and ephemeral exclude/, /remove data/],
   [{ storage: memoryLogStorage(), ephemeral: true }, /storage and ephemeral/, /remove storage/],
   [

@@ -1,7 +1,7 @@
 // `openDatabase`, which calls `launch` of the package `quorate` with a worker thread and the engine
 // for SQLite.
 
-import { existsSync, rmSync, statSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
 import { conditionOf, rethrowAtCaller } from "@quorate/contracts/internal";
@@ -54,7 +54,6 @@ export async function openDatabase<S extends State = Record<string, never>>(
     const { data = DEFAULT_DATA } = complete;
     await checkOptions(data === IN_MEMORY ? { ...complete, storage } : complete);
     if (data === IN_MEMORY) return openInMemory(complete);
-    checkIsNoFile(data);
     return openIn(resolve(data), { ...complete, storage });
   });
   return await opening.catch(rethrowAtCaller);
@@ -136,17 +135,6 @@ async function openIn<S extends State>(
     });
   }
   return database;
-}
-
-/** Other libraries take the path of the database file in this place. */
-function checkIsNoFile(data: string): void {
-  if (!existsSync(data) || statSync(data).isDirectory()) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `the option data must name a directory, but ${data} is a file`,
-    hint: "to begin with a SQLite file, pass it as the option from, and a directory as data",
-    details: { option: "data" },
-  });
 }
 
 /** Names the export of worker-stores.ts, so that the worker thread can import and call it. */
