@@ -31,7 +31,7 @@ import type { NewCall } from "../leader/running-call.ts";
 import type { Submission } from "../submission.ts";
 import { clearingStart, StartQueue } from "./start-queue.ts";
 import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
-import { poisonRejection, verdictOn } from "./verdict.ts";
+import { earlyRejection, poisonRejection, verdictOn } from "./verdict.ts";
 
 export type GuardOptions = {
   /** Ends a retried call that runs for too long. Default: one second, with `node:vm`. */
@@ -49,6 +49,7 @@ export type NoRun = "postponed" | "interrupted";
 export class PoisonGuard {
   readonly #term: number;
   readonly #clock: Clock;
+  readonly #electedAtMs: number;
   readonly #timeLimit: TimeLimit;
   readonly #starts = new StartQueue();
   /**
@@ -60,6 +61,7 @@ export class PoisonGuard {
   constructor(options: GuardOptions & { readonly clock: Clock }, term: number) {
     this.#term = term;
     this.#clock = options.clock;
+    this.#electedAtMs = options.clock.now();
     this.#timeLimit = options.timeLimit ?? vmTimeLimit();
   }
 
@@ -89,7 +91,9 @@ export class PoisonGuard {
   ): EngineRun | NoRun {
     const { submission, request, engine } = call;
     const hasTimedOut = started !== undefined && this.#timedOut.has(request);
-    switch (verdictOn(request, { started, term: this.#term, hasTimedOut })) {
+    // Reading the clock for every call would be costly.
+    const ledMs = started === undefined ? 0 : this.#clock.now() - this.#electedAtMs;
+    switch (verdictOn(request, { started, term: this.#term, ledMs, hasTimedOut })) {
       case "run":
         return execute();
       case "needsStart":
@@ -100,6 +104,12 @@ export class PoisonGuard {
         if (run === undefined) this.#timedOut.add(request);
         return run ?? "interrupted";
       }
+      case "tooEarly":
+        return {
+          completion: encodeCompletion(earlyRejection()),
+          revisions: 0,
+          isProvisional: true,
+        };
       case "poison":
         return { completion: encodeCompletion(poisonRejection(hasTimedOut)), revisions: 0 };
     }

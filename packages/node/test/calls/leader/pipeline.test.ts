@@ -13,6 +13,7 @@ import { CommittedState } from "../../../src/calls/committed/committed-state.ts"
 import { Pipeline, type PipelineDependencies } from "../../../src/calls/leader/pipeline.ts";
 import { hashOfRequest } from "../../../src/calls/leader/request-hash.ts";
 import { type GuardOptions, PoisonGuard } from "../../../src/calls/poison-guard/poison-guard.ts";
+import { CLEARING_MS } from "../../../src/calls/poison-guard/verdict.ts";
 import { sessionOf } from "../../support/batch-parts.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
 import { seededRandom } from "../../support/seeded-random.ts";
@@ -43,7 +44,9 @@ function started(fields: Partial<PipelineDependencies> & GuardOptions = {}) {
     wallClock: () => 1000,
     ...fields,
   };
-  const guard = new PoisonGuard({ ...fields, clock: new VirtualClock() }, 1);
+  const clock = new VirtualClock();
+  const guard = new PoisonGuard({ ...fields, clock }, 1);
+  clock.skip(CLEARING_MS);
   const pipeline = new Pipeline(dependencies, 1, guard);
   const run = (request: CallRequest) => pipeline.run(new RecordedSubmission(request), 0);
   const seal = () => {

@@ -2,6 +2,7 @@
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
 import { vmTimeLimit } from "../../../src/calls/poison-guard/time-limit.ts";
+import { CLEARING_MS } from "../../../src/calls/poison-guard/verdict.ts";
 import { add, bank, ScriptedLog } from "../../support/scripted-log.ts";
 
 const retry = { key: "k", isRetry: true, wasLostTwice: true };
@@ -29,6 +30,7 @@ test("a call that was started under a lost leader is abandoned, but not the retr
   await log.commit();
   log.proposals.length = 0;
   const second = await log.addLeader();
+  await log.clock.run(CLEARING_MS);
   expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
   expect(await second.call(add(10), { ...retry, key: "innocent" })).toMatchObject({ value: 10 });
 });
@@ -96,6 +98,17 @@ test("a leader reports that it has survived a started retry, and the next leader
   expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ value: 1 });
 });
 
+test("a retry that overtakes the report of its previous leader is not rejected as poison", async () => {
+  const log = new ScriptedLog();
+  const first = await log.addLeader();
+  await first.send(add(1), retry);
+  await log.commit();
+  log.proposals.length = 0;
+  const second = await log.addLeader();
+  expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_BUSY" });
+  expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ value: 1 });
+});
+
 test("a call that a leader has survived once is still abandoned if it then stops that leader", async () => {
   const log = new ScriptedLog();
   const survived = { ...retry, clearedStarts: 1 };
@@ -108,5 +121,6 @@ test("a call that a leader has survived once is still abandoned if it then stops
   await log.commit();
   log.proposals.length = 0;
   const second = await log.addLeader();
+  await log.clock.run(CLEARING_MS);
   expect(await second.call(add(1), survived)).toMatchObject({ code: "QUORATE_POISON_COMMAND" });
 });
