@@ -32,6 +32,7 @@ catalog:
   "@types/node-forge": ^1.3.14
   astro: 7.5.1
   axe-core: 4.14.1
+  better-sqlite3: 13.2.0
   close-with-grace: ^2.5.0
   commander: ^15.1.0
   cron: 4.4.0
@@ -93,8 +94,10 @@ blockExoticSubdeps: true
 minimumReleaseAge: 1440
 saveExact: true
 
-# msgpackr works without its native helper, so nothing has to be compiled.
+# msgpackr works without its native helper, and better-sqlite3 comes with its binary, so nothing
+# has to be compiled.
 allowBuilds:
+  better-sqlite3: false
   msgpackr-extract: false
   protobufjs: false
 

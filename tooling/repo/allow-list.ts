@@ -40,6 +40,11 @@ export const allowList: readonly Allowance[] = [
   },
   {
     rule: "manifests",
+    path: "packages/better-sqlite3/package.json",
+    reason: "It runs a replicated database, so it needs the Node that sqlite needs: 24.",
+  },
+  {
+    rule: "manifests",
     path: "packages/cli/package.json",
     reason: "Its nodes can store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
   },

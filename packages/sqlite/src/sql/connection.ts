@@ -14,6 +14,7 @@ import {
   isBlank,
   keywordOf,
   noResult,
+  type Origin,
   type Result,
   type Statement,
   type Value,
@@ -21,7 +22,7 @@ import {
 import { withoutValues } from "./without-values.ts";
 
 /** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
-export type Setup = (connection: DatabaseSync) => void;
+export type Setup = (connection: DatabaseSync, role?: "reader" | "writer") => void;
 
 export type Hooks = {
   readonly setup: Setup | undefined;
@@ -80,7 +81,7 @@ export class Connection {
       database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
       database.exec(`pragma cache_size = -${CACHE_KIB}; pragma query_only = on`);
       database.setAuthorizer(this.#authorizer.callback);
-      if (setup !== undefined) this.#inCall(() => this.#runSetup(setup));
+      if (setup !== undefined) this.#inCall(() => this.#runSetup((own) => setup(own, role)));
       if (!readOnly) {
         this.runOwn("pragma query_only = off");
         this.runOwn(`create temp table ${RESET_TABLE} (id integer primary key)`);
@@ -175,7 +176,7 @@ export class Connection {
     this.#noteEndOfTransaction();
     const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
     if (compiled === undefined) return noResult;
-    if (isOnlyCompiled) return compiled.empty;
+    if (isOnlyCompiled) return { ...compiled.empty, origins: originsOf(compiled.statement) };
     try {
       return this.#execute(compiled, args, place);
     } finally {
@@ -298,6 +299,10 @@ export class Connection {
     // `with` may begin a query, after which SQLite still reports the previous write.
     return { ...empty, rows, ...(after !== before && changesOf(traits, counts)) };
   }
+}
+
+function originsOf(statement: StatementSync): Origin[] {
+  return statement.columns().map(({ database, table, column }) => ({ database, table, column }));
 }
 
 /** A script has no values, so SQLite would bind NULL. */

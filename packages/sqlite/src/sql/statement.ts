@@ -13,10 +13,15 @@ export type Statement = {
   readonly isOnlyCompiled?: boolean;
 };
 
+/** The source of a column of a result. All fields are null for an expression. */
+export type Origin = Readonly<Record<"database" | "table" | "column", string | null>>;
+
 export type Result = {
   readonly columns: readonly string[];
   /** The declared type of each column, or null for an expression. */
   readonly types: readonly (string | null)[];
+  /** Only for a statement with `isOnlyCompiled`. */
+  readonly origins?: readonly Origin[];
   readonly rows: readonly (readonly Value[])[];
   /** The rows that the statement has inserted, updated or deleted. */
   readonly changes: number;

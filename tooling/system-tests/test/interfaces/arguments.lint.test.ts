@@ -17,6 +17,11 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     names: ["contracts/adapter-kit visitFields"],
   },
   {
+    reason:
+      "It throws the errors of better-sqlite3, which have no code. Its own tests compare them.",
+    names: ["better-sqlite3"],
+  },
+  {
     reason: "They start or end a process, so a test cannot call them.",
     names: [
       "counter/main main",

@@ -26,6 +26,7 @@ const testTools = new Set([
   "hono",
   "@hono/node-server",
   "@libsql/client",
+  "better-sqlite3",
   "drizzle-orm",
   "kysely",
 ]);

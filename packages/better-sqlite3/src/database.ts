@@ -1,0 +1,266 @@
+// The class `Database` of better-sqlite3. It checks the arguments, and passes the work to the
+// node's thread.
+
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { MessageChannel } from "node:worker_threads";
+import { Connection } from "./connection.ts";
+import { booleanOption, checkType, errorOf, SqliteError, unsupported } from "./errors.ts";
+import type { Callable, Definition } from "./functions.ts";
+import type { Failure, FunctionKind } from "./protocol.ts";
+import { Statement } from "./statement.ts";
+import { type Body, type Transaction, transactionOf } from "./transaction.ts";
+
+export type Options = {
+  readonly readonly?: boolean | undefined;
+  /** Throws `SQLITE_CANTOPEN` instead of creating a database. A cluster's database always exists. */
+  readonly fileMustExist?: boolean | undefined;
+  /** The least milliseconds for which a call waits for other nodes. It waits 30 000 in any case. */
+  readonly timeout?: number | undefined;
+  /** Called with each statement before it runs. */
+  readonly verbose?: ((sql: string) => void) | undefined;
+  /** Rejected, because the node uses the SQLite of Node. */
+  readonly nativeBinding?: string | undefined;
+};
+
+type FunctionOptions = {
+  readonly varargs?: boolean;
+  readonly deterministic?: boolean;
+  readonly directOnly?: boolean;
+  readonly safeIntegers?: boolean;
+};
+type AggregateOptions<Total> = FunctionOptions & {
+  readonly start?: Total | (() => Total);
+  readonly step: (total: Total, ...args: never[]) => unknown;
+  readonly inverse?: (total: Total, ...args: never[]) => unknown;
+  readonly result?: (total: Total) => unknown;
+};
+type Progress = { totalPages: number; remainingPages: number };
+type BackupOptions = { readonly attached?: string; readonly progress?: (of: Progress) => unknown };
+
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+
+/** A connection. Its methods are those of better-sqlite3. */
+export class Database {
+  static readonly SqliteError: typeof SqliteError = SqliteError;
+
+  readonly name: string;
+  readonly memory: boolean;
+  readonly readonly: boolean;
+  readonly #connection: Connection;
+
+  constructor(filename?: string | Buffer, options?: Options) {
+    const bytes = Buffer.isBuffer(filename) ? filename : undefined;
+    const name = Buffer.isBuffer(filename) ? ":memory:" : (filename ?? "");
+    checkType(name, "string", "first");
+    const given = options ?? {};
+    checkOptions(given);
+    const path = name.trim();
+    this.name = name;
+    this.memory = path === "" || path === ":memory:";
+    this.readonly = booleanOption(given, "readonly");
+    if (this.readonly && this.memory && bytes === undefined) {
+      throw new TypeError("In-memory/temporary databases cannot be readonly");
+    }
+    if (!this.memory) checkPath(path, "open database");
+    const target = {
+      source: this.memory ? bytes : resolve(path),
+      isReadonly: this.readonly,
+      mustExist: booleanOption(given, "fileMustExist") || this.readonly,
+      timeoutMs: given.timeout ?? 0,
+    };
+    this.#connection = new Connection(target, given.verbose?.bind(this));
+  }
+
+  get open(): boolean {
+    return this.#connection.isOpen;
+  }
+
+  get inTransaction(): boolean {
+    return this.#connection.isInTransaction;
+  }
+
+  /** Compiles one statement. That needs the network only after a change of the schema. */
+  prepare<Values = unknown[], Row = unknown>(sql: string): Statement<Values, Row, this> {
+    checkType(sql, "string", "first");
+    return new Statement(this, this.#connection, sql);
+  }
+
+  /** Runs the statements of a script until one fails. */
+  exec(script: string): this {
+    checkType(script, "string", "first");
+    this.#connection.checkMayWrite();
+    this.#connection.log(script, []);
+    this.#connection.call("executeScript", script);
+    return this;
+  }
+
+  /** Returns a function that runs `body` in a transaction. `body` must be synchronous. */
+  transaction<Run extends Body>(body: Run): Transaction<Run> {
+    checkType(body, "function", "first");
+    this.#connection.checkOpen();
+    return transactionOf(this, this.#connection, body);
+  }
+
+  /** Returns the rows of a pragma, or with `simple` its first value. */
+  pragma(source: string, options?: { readonly simple?: boolean }): unknown {
+    checkType(source, "string", "first");
+    checkType(options ?? {}, "object", "second");
+    const isSimple = booleanOption(options ?? {}, "simple");
+    this.#connection.checkMayWrite();
+    const statement = this.prepare(`PRAGMA ${source}`);
+    if (statement.reader) return isSimple ? statement.pluck().get() : statement.all();
+    statement.run();
+    return isSimple ? undefined : [];
+  }
+
+  /** Adds a function for reads. A write runs on the leader, so it needs the option `setup`. */
+  function(name: string, call: Callable): this;
+  function(name: string, options: FunctionOptions, call: Callable): this;
+  function(name: string, second: FunctionOptions | Callable, third?: Callable): this {
+    const options = typeof second === "function" ? {} : (second ?? {});
+    const call = typeof second === "function" ? second : third;
+    if (typeof call !== "function") throw new TypeError("Expected last argument to be a function");
+    return this.#define(name, "scalar", options, { arity: call.length, steps: { call } });
+  }
+
+  /** Adds an aggregate for reads, like `function`. */
+  aggregate<Total>(name: string, options: AggregateOptions<Total>): this {
+    const { start = null, step, inverse, result } = Object(options);
+    if (step === undefined) throw new TypeError('Missing required option "step"');
+    for (const [key, value] of Object.entries({ step, inverse, result })) {
+      if (typeof (value ?? step) === "function") continue;
+      throw new TypeError(`Expected the "${key}" option to be a function`);
+    }
+    const arity = Math.max(1, step.length, inverse?.length ?? 0) - 1;
+    const kind = typeof inverse === "function" ? "window" : "aggregate";
+    return this.#define(name, kind, options, { arity, start, steps: { step, inverse, result } });
+  }
+
+  /** Always throws `QUORATE_SQL_REJECTED`. */
+  table(_name: string, _definition: unknown): never {
+    throw unsupported(
+      "table() is not supported, because node:sqlite has no virtual tables in JavaScript",
+      "pass the rows as JSON, and select from json_each(?)",
+    );
+  }
+
+  /** Throws `QUORATE_SQL_REJECTED`, unless the option `setup` has loaded the same file. */
+  loadExtension(path: string, _entryPoint?: string): this {
+    checkType(path, "string", "first");
+    if (this.#connection.call("hasExtension", path)) return this;
+    throw unsupported(
+      `${path} would be missing on the leader, which runs the writes`,
+      "load it in the option setup too, in the module that QUORATE_OPTIONS_FILE names",
+    );
+  }
+
+  /** Writes all committed data to an ordinary SQLite file. It does not block. */
+  async backup(destination: string, options?: BackupOptions): Promise<Progress> {
+    checkType(destination, "string", "first");
+    const path = destination.trim();
+    if (path === "") throw new TypeError("Backup filename cannot be an empty string");
+    if (path === ":memory:") throw new TypeError('Invalid backup filename ":memory:"');
+    checkPath(path, "save backup");
+    checkIsMain(options);
+    const totalPages = Number(this.pragma("page_count", { simple: true }));
+    options?.progress?.({ totalPages, remainingPages: totalPages });
+    const { port1, port2 } = new MessageChannel();
+    this.#connection.call("startBackup", resolve(path), port2);
+    const failure = await new Promise<Failure | undefined>((settle) => {
+      port1.once("message", settle);
+      port1.once("close", () => settle(backupInterrupted));
+    });
+    if (failure !== undefined) throw errorOf(failure);
+    return { totalPages, remainingPages: 0 };
+  }
+
+  /** Returns all committed data as the bytes of an ordinary SQLite file. */
+  serialize(options?: { readonly attached?: string }): Buffer {
+    checkIsMain(options);
+    const bytes = this.#connection.call("serialize");
+    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
+
+  /** Sets `safeIntegers` for the statements and functions that are created later. */
+  defaultSafeIntegers(isOn = true): this {
+    checkType(isOn, "boolean", "first");
+    this.#connection.hasSafeIntegers = isOn;
+    return this;
+  }
+
+  /** Allows writes while an iterator is open. SQLite's defensive mode stays on. */
+  unsafeMode(isOn = true): this {
+    checkType(isOn, "boolean", "first");
+    this.#connection.isUnsafe = isOn;
+    return this;
+  }
+
+  /** Rolls an open transaction back. A configured node runs on until the process exits. */
+  close(): this {
+    this.#connection.close();
+    return this;
+  }
+
+  #define(
+    name: string,
+    kind: FunctionKind,
+    options: FunctionOptions,
+    parts: Omit<Definition, "hasSafeIntegers">,
+  ): this {
+    checkType(name, "string", "first");
+    checkType(options, "object", "second");
+    if (name === "") throw new TypeError("User-defined function name cannot be an empty string");
+    const connection = this.#connection;
+    const arity = booleanOption(options, "varargs") ? undefined : parts.arity;
+    const hasSafeIntegers = options.safeIntegers ?? connection.hasSafeIntegers;
+    const isDirectOnly = booleanOption(options, "directOnly");
+    connection.checkNoIterators();
+    connection.call("addFunction", name.toLowerCase(), { kind, isDirectOnly });
+    connection.functions.add(name.toLowerCase(), { ...parts, arity, hasSafeIntegers });
+    return this;
+  }
+}
+
+const backupInterrupted: Failure = {
+  code: "QUORATE_WORKER_FAILED",
+  message: "the thread of the database has ended during the backup",
+  hint: "open a new connection, and repeat the backup",
+  outcome: "none",
+};
+
+function checkOptions(options: Options): void {
+  checkType(options, "object", "second");
+  const { timeout = 0, verbose, nativeBinding } = options;
+  if ("readOnly" in options)
+    throw new TypeError('Misspelled option "readOnly" should be "readonly"');
+  if ("memory" in options) {
+    throw new TypeError('Option "memory" was removed in v7.0.0 (use ":memory:" filename instead)');
+  }
+  if (!Number.isInteger(timeout) || timeout < 0) {
+    throw new TypeError('Expected the "timeout" option to be a positive integer');
+  }
+  if (timeout > MAX_TIMEOUT_MS) {
+    throw new RangeError(`Option "timeout" cannot be greater than ${MAX_TIMEOUT_MS}`);
+  }
+  if (typeof (verbose ?? checkOptions) !== "function") {
+    throw new TypeError('Expected the "verbose" option to be a function');
+  }
+  // The addon may be a build that encrypts, and the data would silently be stored in plain text.
+  if (nativeBinding) {
+    throw unsupported(
+      "nativeBinding is not supported: SQL runs in node:sqlite",
+      "remove the option",
+    );
+  }
+}
+
+function checkPath(path: string, action: string): void {
+  if (existsSync(dirname(path))) return;
+  throw new TypeError(`Cannot ${action} because the directory does not exist`);
+}
+
+function checkIsMain(options: { readonly attached?: string } | undefined): void {
+  if ((options?.attached ?? "main") === "main") return;
+  throw unsupported("only the database main is replicated", "remove the option attached");
+}

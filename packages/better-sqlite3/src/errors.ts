@@ -1,0 +1,47 @@
+// The errors of the interface: the class of better-sqlite3, with Quorate's outcome and hint.
+
+import type { Failure } from "./protocol.ts";
+
+/** An error of SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`, or of the cluster (`QUORATE_…`). */
+export class SqliteError extends Error {
+  code: string;
+  /** After `unknown`, the write may have taken effect, or may still do so. */
+  declare readonly outcome?: "none" | "unknown";
+  /** The remedy, for people. */
+  declare readonly hint?: string;
+
+  static {
+    Object.defineProperty(this.prototype, "name", { value: "SqliteError", writable: true });
+  }
+
+  constructor(message: string, code: string) {
+    if (typeof code !== "string") throw new TypeError("Expected second argument to be a string");
+    super(message);
+    this.code = code;
+  }
+}
+
+export function errorOf({ code, message, hint, outcome }: Failure): Error {
+  if (code === undefined) return new RangeError(message);
+  // Tools print only the message. That of SQLite stays as it is, because tools also parse it.
+  const text = code.startsWith("SQLITE_") || hint === "" ? message : `${message}. To do: ${hint}`;
+  return Object.assign(new SqliteError(text, code), { outcome, hint });
+}
+
+/** Returns the error for a part of the interface that cannot work in a cluster. */
+export function unsupported(message: string, hint: string): Error {
+  return errorOf({ code: "QUORATE_SQL_REJECTED", message, hint, outcome: "none" });
+}
+
+/** Returns `options[name]`, or false if it is absent. */
+export function booleanOption(options: object, name: string): boolean {
+  const value: unknown = name in options ? Reflect.get(options, name) : false;
+  if (typeof value === "boolean") return value;
+  throw new TypeError(`Expected the "${name}" option to be a boolean`);
+}
+
+export function checkType(value: unknown, type: string, position: "first" | "second"): void {
+  if (typeof value === type) return;
+  const expected = type === "object" ? "an options object" : `a ${type}`;
+  throw new TypeError(`Expected ${position} argument to be ${expected}`);
+}

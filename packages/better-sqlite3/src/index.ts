@@ -1,0 +1,52 @@
+// The interface of better-sqlite3 on a replicated database. The node runs in another thread, and
+// each call blocks until that thread responds.
+//
+//   database.ts, statement.ts, transaction.ts   the interface for applications
+//   parameters.ts, rows.ts, functions.ts        values, by the rules of better-sqlite3
+//   connection.ts, channel.ts, protocol.ts      the blocking calls
+//   thread/                                     the node's thread. See main.ts first.
+
+import { Database as Connection, type Options } from "./database.ts";
+import { SqliteError } from "./errors.ts";
+import type * as statements from "./statement.ts";
+import type * as transactions from "./transaction.ts";
+
+type Opening = [filename?: string | Buffer, options?: Options];
+
+type DatabaseConstructor = {
+  new (...opening: Opening): Connection;
+  (...opening: Opening): Connection;
+  readonly prototype: Connection;
+  readonly SqliteError: typeof SqliteError;
+};
+
+/**
+ * Opens a connection, with or without `new`. The first connection to a file starts its node, and
+ * blocks until that node has caught up. Throws a `SqliteError` if the node cannot start.
+ *
+ * @example
+ * const db = new Database("shop.db");
+ * db.prepare("insert into orders (item) values (?)").run("tea");
+ */
+const Database = new Proxy(Connection, {
+  apply: (_class, _this, opening: Opening) => new Connection(...opening),
+}) as DatabaseConstructor;
+type Database = Connection;
+
+/** Programs name the types in this way, because `@types/better-sqlite3` does. */
+declare namespace Database {
+  export type Database = Connection;
+  export type Options = NonNullable<Opening[1]>;
+  export type RunResult = statements.RunResult;
+  export type ColumnDefinition = statements.ColumnDefinition;
+  export type SqliteError = InstanceType<DatabaseConstructor["SqliteError"]>;
+  export type Statement<Values = unknown[], Row = unknown> = statements.Statement<Values, Row>;
+  export type Transaction<Body extends transactions.Body = transactions.Body> =
+    transactions.Transaction<Body>;
+}
+
+// With the name "module.exports", `require` returns the constructor itself.
+export { Database, Database as default, Database as "module.exports", SqliteError };
+export type { Options };
+export type { ColumnDefinition, RunResult, Statement } from "./statement.ts";
+export type { Transaction } from "./transaction.ts";

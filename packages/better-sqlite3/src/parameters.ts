@@ -1,0 +1,74 @@
+// Turns the arguments of a statement into one value for each parameter. The rules and the errors
+// are those of better-sqlite3, because programs depend on both.
+
+import type { Value } from "@quorate/sqlite/internal";
+
+/** `names` has the name of each parameter with its prefix, or null for a plain `?`. */
+export function bindValues(names: readonly (string | null)[], args: readonly unknown[]): Value[] {
+  const values: Value[] = names.map(() => null);
+  const hasNames = names.some((name) => name !== null);
+  let nextPlain = names.indexOf(null);
+  let hasObject = false;
+
+  const bindPlain = (arg: unknown): void => {
+    const value = checkedValue(arg);
+    if (nextPlain === -1) throw new RangeError("Too many parameter values were provided");
+    values[nextPlain] = value;
+    nextPlain = names.indexOf(null, nextPlain + 1);
+  };
+  const bindNamed = (object: object): void => {
+    if (hasObject)
+      throw new TypeError("You cannot specify named parameters in two different objects");
+    hasObject = true;
+    for (const [at, name] of names.entries()) {
+      if (name !== null) values[at] = checkedValue(lookUp(object, name.slice(1)));
+    }
+  };
+
+  for (const arg of args) {
+    const isObject = typeof arg === "object" && arg !== null && !ArrayBuffer.isView(arg);
+    if (Array.isArray(arg)) {
+      for (const item of arg) bindPlain(item);
+    } else if (isObject && isPlain(arg)) {
+      bindNamed(arg);
+    } else if (isObject && hasNames) {
+      throw new TypeError("Named parameters can only be passed within plain objects");
+    } else {
+      bindPlain(arg);
+    }
+  }
+  if (hasNames && !hasObject) throw new TypeError("Missing named parameters");
+  if (nextPlain !== -1) throw new RangeError("Too few parameter values were provided");
+  return values;
+}
+
+/** Returns undefined for a value that SQLite cannot store. Every `number` is a REAL. */
+export function toValue(arg: unknown): Value | undefined {
+  if (arg === null || arg === undefined || Number.isNaN(arg)) return null;
+  if (typeof arg === "number") return arg;
+  if (typeof arg === "string") return arg.toWellFormed();
+  if (typeof arg === "bigint") {
+    if (BigInt.asIntN(64, arg) === arg) return arg;
+    throw new RangeError("The bound string, buffer, or bigint is too big");
+  }
+  if (!ArrayBuffer.isView(arg)) return undefined;
+  // A message would carry the whole pool of which a small Buffer is a part.
+  return new Uint8Array(arg.buffer, arg.byteOffset, arg.byteLength).slice();
+}
+
+function checkedValue(arg: unknown): Value {
+  const value = toValue(arg);
+  if (value !== undefined) return value;
+  throw new TypeError("SQLite3 can only bind numbers, strings, bigints, buffers, and null");
+}
+
+function lookUp(object: object, key: string): unknown {
+  if (!Object.hasOwn(object, key)) throw new RangeError(`Missing named parameter "${key}"`);
+  return Reflect.get(object, key);
+}
+
+/** Also true for an object of another realm, as in Jest. */
+function isPlain(object: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(object);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}

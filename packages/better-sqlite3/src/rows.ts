@@ -1,0 +1,48 @@
+// Turns the exact values of SQLite into the values and rows of better-sqlite3.
+
+import type { Value } from "@quorate/sqlite/internal";
+
+export type RowMode = "flat" | "pluck" | "expand" | "raw";
+
+type Format = {
+  readonly mode: RowMode;
+  readonly hasSafeIntegers: boolean;
+  readonly columns: readonly string[];
+  /** The table of each column, or null for an expression. Only for the mode `expand`. */
+  readonly tables: readonly (string | null)[];
+};
+
+export function rowOf(exact: readonly Value[], format: Format): unknown {
+  const { mode, columns, tables } = format;
+  const values = exact.map((value) => fromValue(value, format.hasSafeIntegers));
+  if (mode === "raw") return values;
+  if (mode === "pluck") return values[0];
+  const row = {};
+  for (const [at, name] of columns.entries()) {
+    const owner = mode === "expand" ? nestedIn(row, tables[at] ?? "$") : row;
+    setProperty(owner, name, values[at]);
+  }
+  return row;
+}
+
+/** Without safe integers, an INTEGER beyond 2^53 is rounded. */
+export function fromValue(value: Value, hasSafeIntegers: boolean): Value {
+  if (typeof value === "bigint") return hasSafeIntegers ? value : Number(value);
+  if (typeof value !== "object" || value === null) return value;
+  return Buffer.from(value.buffer, value.byteOffset, value.byteLength);
+}
+
+function nestedIn(row: object, table: string): object {
+  if (!Object.hasOwn(row, table)) setProperty(row, table, {});
+  return Reflect.get(row, table);
+}
+
+/** An assignment to `__proto__` would not create a property. */
+function setProperty(object: object, name: string, value: unknown): void {
+  if (name !== "__proto__") {
+    Reflect.set(object, name, value);
+    return;
+  }
+  const property = { value, enumerable: true, writable: true, configurable: true };
+  Object.defineProperty(object, name, property);
+}

@@ -1,0 +1,183 @@
+// A prepared statement. It holds only its SQL and its settings, because the node compiles and
+// caches statements wherever they run.
+
+import type { Value } from "@quorate/sqlite/internal";
+import type { Connection } from "./connection.ts";
+import { checkType } from "./errors.ts";
+import { bindValues } from "./parameters.ts";
+import type { Executed, Prepared } from "./protocol.ts";
+import { type RowMode, rowOf } from "./rows.ts";
+
+export type RunResult = { changes: number; lastInsertRowid: number | bigint };
+
+export type ColumnDefinition = {
+  name: string;
+  column: string | null;
+  table: string | null;
+  database: string | null;
+  type: string | null;
+};
+
+type ListOf<Values> = Values extends unknown[] ? Values : [Values];
+
+/** The result of `prepare`. A method that runs it blocks until it has committed or failed. */
+export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
+  readonly database: Owner;
+  readonly source: string;
+  /** True if the statement returns rows. */
+  readonly reader: boolean;
+  readonly readonly: boolean;
+  readonly #connection: Connection;
+  readonly #parameters: Prepared["parameters"];
+  #bound: readonly Value[] | undefined;
+  #mode: RowMode = "flat";
+  #hasSafeIntegers: boolean;
+  #isBusy = false;
+
+  /** @internal */
+  constructor(database: Owner, connection: Connection, source: string) {
+    const prepared = connection.call("prepare", source);
+    this.database = database;
+    this.source = source;
+    this.reader = prepared.returnsRows;
+    this.readonly = prepared.isReadonly;
+    this.#connection = connection;
+    this.#parameters = prepared.parameters;
+    this.#hasSafeIntegers = connection.hasSafeIntegers;
+  }
+
+  /** True while an iterator of this statement is open. */
+  get busy(): boolean {
+    return this.#isBusy;
+  }
+
+  run(...args: ListOf<Values>): RunResult {
+    this.#connection.checkMayWrite();
+    const { changes, lastInsertRowid: rowid } = this.#execute(this.#valuesOf(args), 0);
+    return { changes, lastInsertRowid: this.#hasSafeIntegers ? rowid : Number(rowid) };
+  }
+
+  get(...args: ListOf<Values>): Row | undefined {
+    this.#checkReturnsRows();
+    return this.#read(this.#valuesOf(args), 1)[0];
+  }
+
+  all(...args: ListOf<Values>): Row[] {
+    this.#checkReturnsRows();
+    return this.#read(this.#valuesOf(args), Infinity);
+  }
+
+  /** The first step reads all rows into memory. */
+  iterate(...args: ListOf<Values>): IterableIterator<Row> {
+    this.#checkReturnsRows();
+    const values = this.#valuesOf(args);
+    let rows: Iterator<Row> | undefined;
+    let isOpen = true;
+    const end = (): IteratorResult<Row> => {
+      if (isOpen) this.#setBusy(false);
+      isOpen = false;
+      return { value: undefined, done: true };
+    };
+    const next = (): IteratorResult<Row> => {
+      if (!isOpen) return end();
+      try {
+        rows ??= this.#read(values, Infinity).values();
+      } catch (error) {
+        end();
+        throw error;
+      }
+      const step = rows.next();
+      return step.done === true ? end() : step;
+    };
+    const iterator = { statement: this, next, return: end, [Symbol.iterator]: () => iterator };
+    this.#setBusy(true);
+    return iterator;
+  }
+
+  /** Binds values for all later runs. */
+  bind(...args: ListOf<Values>): this {
+    if (this.#bound !== undefined) {
+      throw new TypeError("The bind() method can only be invoked once per statement object");
+    }
+    this.#bound = this.#valuesOf(args);
+    return this;
+  }
+
+  /** Makes each row the value of its first column. */
+  pluck(isOn = true): this {
+    return this.#setMode("pluck", isOn);
+  }
+
+  /** Makes each row an object of tables, with expressions under `$`. */
+  expand(isOn = true): this {
+    return this.#setMode("expand", isOn);
+  }
+
+  /** Makes each row an array. */
+  raw(isOn = true): this {
+    return this.#setMode("raw", isOn);
+  }
+
+  /** Makes each INTEGER a `bigint`. */
+  safeIntegers(isOn = true): this {
+    this.#checkNotBusy();
+    checkType(isOn, "boolean", "first");
+    this.#hasSafeIntegers = isOn;
+    return this;
+  }
+
+  columns(): ColumnDefinition[] {
+    this.#checkIsForRows("columns");
+    return this.#connection.call("columns", this.source);
+  }
+
+  #read(values: readonly Value[], maxRows: number): Row[] {
+    const mode = this.#mode;
+    const tables = mode === "expand" ? this.columns().map(({ table }) => table) : [];
+    const { columns, rows } = this.#execute(values, maxRows);
+    const format = { mode, columns, tables, hasSafeIntegers: this.#hasSafeIntegers };
+    // The caller states the type of its rows. Nothing checks it.
+    return rows.map((row) => rowOf(row, format) as Row);
+  }
+
+  #execute(values: readonly Value[], maxRows: number): Executed {
+    const { source: sql, readonly: isReadonly } = this;
+    this.#connection.log(sql, values);
+    return this.#connection.call("execute", { sql, values, isReadonly, maxRows });
+  }
+
+  #valuesOf(args: readonly unknown[]): readonly Value[] {
+    this.#connection.checkOpen();
+    this.#checkNotBusy();
+    if (this.#bound === undefined) return bindValues(this.#parameters, args);
+    if (args.length > 0) throw new TypeError("This statement already has bound parameters");
+    return this.#bound;
+  }
+
+  #setMode(mode: RowMode, isOn: boolean): this {
+    this.#checkIsForRows(mode);
+    this.#checkNotBusy();
+    checkType(isOn, "boolean", "first");
+    if (isOn) this.#mode = mode;
+    else if (this.#mode === mode) this.#mode = "flat";
+    return this;
+  }
+
+  #setBusy(isBusy: boolean): void {
+    this.#isBusy = isBusy;
+    this.#connection.openIterators += isBusy ? 1 : -1;
+  }
+
+  #checkNotBusy(): void {
+    if (this.#isBusy) throw new TypeError("This statement is busy executing a query");
+  }
+
+  #checkReturnsRows(): void {
+    if (!this.reader) throw new TypeError("This statement does not return data. Use run() instead");
+  }
+
+  #checkIsForRows(method: string): void {
+    if (this.reader) return;
+    throw new TypeError(`The ${method}() method is only for statements that return data`);
+  }
+}

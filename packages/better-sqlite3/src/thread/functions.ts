@@ -1,0 +1,139 @@
+// Lets reads call the functions that the application has added with `function` or `aggregate`.
+//
+// A read runs on this node while the application waits for it, so it can call a closure in that
+// thread. A write runs on the leader, which may be another process. So the writer gets no proxies,
+// even if this node leads: a program would otherwise work until the first failover.
+
+import type { DatabaseSync, SQLOutputValue } from "node:sqlite";
+import { messageOf } from "@quorate/contracts";
+import type { Setup } from "@quorate/sqlite/internal";
+import {
+  type Callback,
+  type End,
+  type FunctionTraits,
+  receive,
+  type Returned,
+  send,
+} from "../protocol.ts";
+import { rejection } from "./failures.ts";
+
+type Inventory = {
+  readonly builtIn: ReadonlySet<string>;
+  /** The functions and the extensions of the user's `setup`, which every node has. */
+  readonly functions: ReadonlySet<string>;
+  readonly extensions: ReadonlySet<string>;
+};
+
+const SETUP_HINT = "add it in the option setup, in the module that QUORATE_OPTIONS_FILE names";
+
+export class FunctionProxies {
+  readonly #end: End;
+  readonly #usersSetup: Setup | undefined;
+  readonly #proxies = new Map<string, FunctionTraits>();
+  readonly #readers = new Set<DatabaseSync>();
+  #inventory: Inventory | undefined;
+  #lastGroup = 0;
+
+  constructor(end: End, usersSetup: Setup | undefined) {
+    this.#end = end;
+    this.#usersSetup = usersSetup;
+  }
+
+  /** The option `setup` of the node. */
+  readonly setup: Setup = (connection, role) => {
+    if (role === "reader") {
+      this.#forgetClosedReaders();
+      this.#readers.add(connection);
+      for (const [name, traits] of this.#proxies) this.#register(connection, name, traits);
+    }
+    return this.#usersSetup?.(connection);
+  };
+
+  add(name: string, traits: FunctionTraits): void {
+    const { builtIn, functions } = this.#takeInventory();
+    if (functions.has(name)) return;
+    if (builtIn.has(name)) {
+      const message = `${name}() cannot be replaced, because writes would still use that of SQLite`;
+      throw rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
+    }
+    this.#proxies.set(name, traits);
+    this.#forgetClosedReaders();
+    for (const reader of this.#readers) this.#register(reader, name, traits);
+  }
+
+  hasExtension(path: string): boolean {
+    return this.#takeInventory().extensions.has(path);
+  }
+
+  /** Adds the cause and the remedy if the leader has missed a function of the application. */
+  explain(error: unknown): unknown {
+    const name = /(?:no such|unknown) function: (\w+)/.exec(messageOf(error))?.[1];
+    if (name === undefined || !this.#proxies.has(name.toLowerCase())) return error;
+    if (Object(error).outcome !== "none") return error;
+    const message = `${name}() works only in the reads of its connection, outside of write transactions`;
+    return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
+  }
+
+  #register(reader: DatabaseSync, name: string, { kind, isDirectOnly }: FunctionTraits): void {
+    const options = { varargs: true, useBigIntArguments: true, directOnly: isDirectOnly };
+    if (kind === "scalar") {
+      reader.function(name, options, (...args) =>
+        this.#call({ name, step: "call", group: 0, args }),
+      );
+      return;
+    }
+    // The accumulator stays in the application's thread. SQLite holds only its number.
+    const stepOf =
+      (step: "step" | "inverse") =>
+      (group: number, ...args: SQLOutputValue[]) => {
+        this.#call({ name, step, group, args });
+        return group;
+      };
+    reader.aggregate<number>(name, {
+      ...options,
+      start: () => ++this.#lastGroup,
+      step: stepOf("step"),
+      ...(kind === "window" && { inverse: stepOf("inverse") }),
+      result: (group) => this.#call({ name, step: "result", group, args: [] }),
+    });
+  }
+
+  #call(callback: Omit<Callback, "type">) {
+    send(this.#end, { type: "callback", ...callback });
+    // The application sends no request until its statement has ended.
+    const returned = receive(this.#end) as Returned;
+    if ("error" in returned) throw new Error(returned.error);
+    return returned.value;
+  }
+
+  #forgetClosedReaders(): void {
+    for (const reader of this.#readers) {
+      if (!reader.isOpen) this.#readers.delete(reader);
+    }
+  }
+
+  #takeInventory(): Inventory {
+    this.#inventory ??= inventoryOf(this.#usersSetup);
+    return this.#inventory;
+  }
+}
+
+/** Runs `setup` on an empty database, and notes what it adds. */
+function inventoryOf(setup: Setup | undefined): Inventory {
+  const sqlite = process.getBuiltinModule("node:sqlite");
+  using scratch = new sqlite.DatabaseSync(":memory:", { allowExtension: true });
+  const list = () => scratch.prepare("pragma function_list").all();
+  const before = list();
+  const extensions = new Set<string>();
+  const load = scratch.loadExtension.bind(scratch);
+  scratch.loadExtension = (path, ...rest) => {
+    extensions.add(path);
+    load(path, ...rest);
+  };
+  setup?.(scratch);
+  const known = new Set(before.map((row) => JSON.stringify(row)));
+  const added = list().filter((row) => !known.has(JSON.stringify(row)));
+  const namesOf = (rows: typeof before) => new Set(rows.map((row) => String(row["name"])));
+  const builtIn = namesOf(before.filter((row) => row["builtin"] === 1));
+  return { builtIn, functions: namesOf(added), extensions };
+}

@@ -1,0 +1,66 @@
+// Wraps a function in a transaction, or in a savepoint if a transaction is open.
+
+import type { Connection } from "./connection.ts";
+
+export type Body = (...args: never[]) => unknown;
+
+type Mode = "default" | "deferred" | "immediate" | "exclusive";
+type Wrapped<Run extends Body> = (...args: Parameters<Run>) => ReturnType<Run>;
+
+/** Runs its function with `BEGIN`. Each property runs it with another kind of `BEGIN`. */
+export type Transaction<Run extends Body = Body> = Wrapped<Run> &
+  Readonly<Record<Mode, Wrapped<Run>>>;
+
+type Statements = { readonly begin: string; readonly commit: string; readonly undo: string[] };
+
+const SAVEPOINT = "`\t_bs3.\t`";
+const nested: Statements = {
+  begin: `SAVEPOINT ${SAVEPOINT}`,
+  commit: `RELEASE ${SAVEPOINT}`,
+  undo: [`ROLLBACK TO ${SAVEPOINT}`, `RELEASE ${SAVEPOINT}`],
+};
+
+export function transactionOf<Run extends Body>(
+  database: object,
+  connection: Connection,
+  body: Run,
+): Transaction<Run> {
+  const beginningWith = (begin: string) => ({
+    value: function (this: unknown, ...args: unknown[]): unknown {
+      const outermost = { begin, commit: "COMMIT", undo: ["ROLLBACK"] };
+      const statements = connection.isInTransaction ? nested : outermost;
+      return runBetween(connection, statements, () => Reflect.apply(body, this, args));
+    },
+  });
+  const modes = {
+    default: beginningWith("BEGIN"),
+    deferred: beginningWith("BEGIN DEFERRED"),
+    immediate: beginningWith("BEGIN IMMEDIATE"),
+    exclusive: beginningWith("BEGIN EXCLUSIVE"),
+  };
+  const properties = { ...modes, database: { value: database, enumerable: true } };
+  for (const { value } of Object.values(modes)) Object.defineProperties(value, properties);
+  // The loop has added the modes.
+  return modes.default.value as unknown as Transaction<Run>;
+}
+
+function runBetween(connection: Connection, statements: Statements, body: () => unknown): unknown {
+  const run = (sql: string): void => {
+    connection.checkMayWrite();
+    connection.log(sql, []);
+    connection.call("executeScript", sql);
+  };
+  run(statements.begin);
+  try {
+    const result = body();
+    // The statements after its first `await` would run outside of the transaction.
+    if (typeof Object(result).then === "function") {
+      throw new TypeError("Transaction function cannot return a promise");
+    }
+    run(statements.commit);
+    return result;
+  } catch (error) {
+    if (connection.isInTransaction) statements.undo.forEach(run);
+    throw error;
+  }
+}

@@ -1,0 +1,13 @@
+// Sessions and the parts of statements, for @quorate/better-sqlite3. They trust their arguments.
+
+export { parametersOf } from "./parameter-check.ts";
+export { splitScript, tokensOf } from "./sessions/script.ts";
+export { Session } from "./sessions/session.ts";
+export type { Setup } from "./sql/connection.ts";
+export {
+  keywordOf,
+  type Origin,
+  type Result,
+  type Statement,
+  type Value,
+} from "./sql/statement.ts";
