@@ -87,7 +87,10 @@ function findAtomic(steps: readonly Step[]): Atomic | undefined {
     return position <= begin ? condition === undefined : followsStep(condition, position - 1);
   });
   const unlessCommitted = { type: "not", cond: { type: "ok", step: commit } };
-  const rollsBack = isDeepStrictEqual(steps[commit + 1]?.condition, unlessCommitted);
+  const ifBegun = { type: "and", conds: [{ type: "ok", step: begin }, unlessCommitted] };
+  const rollsBack = [unlessCommitted, ifBegun].some((form) => {
+    return isDeepStrictEqual(steps[commit + 1]?.condition, form);
+  });
   if (hasControls || !isChain || !rollsBack) return undefined;
   if (controls[begin] === "beginRead") return { mode: "read", begin, commit };
   return { mode: begin === 1 ? "migration" : "write", begin, commit };

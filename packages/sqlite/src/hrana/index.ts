@@ -1,9 +1,9 @@
 // Hrana over HTTP, the protocol of libsql, as routes for `serve`. With it, other processes and
 // languages use the database through their own libsql clients.
 //
-//   pipeline-route.ts   rights, limits and errors of one HTTP request
+//   stream-routes.ts    rights, limits and errors of one HTTP request
 //   batons.ts           streams between their requests
-//   stream.ts           runs requests in a session; see also batch.ts and describe.ts
+//   stream.ts           runs requests in a session; see also batch.ts, cursor.ts and describe.ts
 //   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -11,7 +11,7 @@ import { operation, requireRole } from "@quorate/server/http";
 import type { State } from "@quorate/state";
 import { Hono } from "hono";
 import { type Database, databaseSchema } from "../database.ts";
-import { PipelineRoute } from "./pipeline-route.ts";
+import { cursor, pipeline, StreamRoutes } from "./stream-routes.ts";
 
 export type HranaOptions = {
   /** The limit for the body of a request, in bytes. Default 1 MiB. */
@@ -23,9 +23,9 @@ const optionsSchema = schema.exactObject<HranaOptions>({
 });
 
 /**
- * Returns the routes `GET /v2` and `POST /v2/pipeline` for the option `routes` of `serve`. The role
- * `read` can only read. The option `authorize` decides about a `query` and a `call` with the path
- * `sql`: the first permits reading, and both together permit writing.
+ * Returns the routes of Hrana 2 and 3 in JSON, under `/v2` and `/v3`, for the option `routes` of
+ * `serve`. The role `read` can only read. The option `authorize` decides about a `query` and a
+ * `call` with the path `sql`: the first permits reading, and both together permit writing.
  *
  * @example
  * await serve(db, { http: 8080, access, routes: hrana(db) });
@@ -33,22 +33,35 @@ const optionsSchema = schema.exactObject<HranaOptions>({
 export function hrana<S extends State>(db: Database<S>, options: HranaOptions = {}): Hono {
   checkArgument(databaseSchema, "db", db);
   checkArgument(optionsSchema, "options", options);
-  const pipeline = new PipelineRoute(db.driver, options.maxBodyBytes ?? 1024 * 1024);
+  const streams = new StreamRoutes(db.driver, options.maxBodyBytes ?? 1024 * 1024);
   const app = new Hono();
-  const supported = operation({ summary: "Check for Hrana 2", responses: { 200: null } });
-  app.get("/v2", supported, (c) => c.body(null, 200));
-  // There is no `GET /v3`, after which clients would also expect the cursors of that version.
+  const body = "application/json";
   for (const version of [2, 3]) {
+    app.get(
+      `/v${version}`,
+      operation({ summary: `Check for Hrana ${version}`, responses: { 200: null } }),
+      (c) => c.body(null, 200),
+    );
     app.post(
       `/v${version}/pipeline`,
       requireRole("read"),
       operation({
         summary: `Run SQL with Hrana ${version}`,
-        body: "application/json",
-        responses: { 200: "application/json" },
+        body,
+        responses: { 200: pipeline.contentType },
       }),
-      (c) => pipeline.handle(c),
+      (c) => streams.handle(c, pipeline),
     );
   }
+  app.post(
+    "/v3/cursor",
+    requireRole("read"),
+    operation({
+      summary: "Run a batch with Hrana 3, and get a line for each row",
+      body,
+      responses: { 200: cursor.contentType },
+    }),
+    (c) => streams.handle(c, cursor),
+  );
   return app;
 }

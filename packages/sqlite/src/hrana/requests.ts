@@ -39,6 +39,11 @@ export type StreamRequest =
   | { readonly type: "close_sql"; readonly sql_id: number }
   | { readonly type: "close" | "get_autocommit" };
 
+export type Cursor = {
+  readonly baton?: string | null | undefined;
+  readonly batch: { readonly steps: readonly HranaStep[] };
+};
+
 export type Pipeline = {
   readonly baton?: string | null | undefined;
   readonly requests: readonly StreamRequest[];
@@ -101,19 +106,29 @@ const request = v.variant("type", [
   v.object({ type: v.picklist(["close", "get_autocommit"]) }),
 ]);
 const pipeline = v.object({ baton: v.nullish(v.string()), requests: v.array(request) });
+const cursor = v.object({ baton: v.nullish(v.string()), batch: v.object({ steps }) });
 
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
 /** Throws `QUORATE_REQUEST_INVALID/json` or `QUORATE_REQUEST_INVALID`. */
 export function parsePipeline(body: Uint8Array): Pipeline {
-  const parsed = v.safeParse(pipeline, parseJson(body), { abortEarly: true });
-  if (parsed.success) return parsed.output;
-  const [issue] = parsed.issues;
-  throw invalidRequest(`${v.getDotPath(issue) ?? "the body"}: ${issue.message.slice(0, 256)}`);
+  return parse(pipeline, body);
+}
+
+/** Throws like `parsePipeline`. */
+export function parseCursor(body: Uint8Array): Cursor {
+  return parse(cursor, body);
 }
 
 export function invalidRequest(message: string): QuorateError {
   return requestError("QUORATE_REQUEST_INVALID", message);
+}
+
+function parse<Body>(schema: v.GenericSchema<unknown, Body>, body: Uint8Array): Body {
+  const parsed = v.safeParse(schema, parseJson(body), { abortEarly: true });
+  if (parsed.success) return parsed.output;
+  const [issue] = parsed.issues;
+  throw invalidRequest(`${v.getDotPath(issue) ?? "the body"}: ${issue.message.slice(0, 256)}`);
 }
 
 function parseJson(body: Uint8Array): unknown {

@@ -5,9 +5,28 @@ import { primaryCodeOf } from "../sql/errors.ts";
 import type { Result, Value } from "../sql/statement.ts";
 
 /** `outcome` and `hint` are additions to the protocol. */
-export type HranaError = Pick<QuorateError, "message" | "code" | "outcome" | "hint">;
+export type HranaError = Pick<QuorateError, "message" | "code" | "outcome" | "hint"> & {
+  /** Present if it differs from `code`, as `SQLITE_CONSTRAINT_UNIQUE` does. */
+  readonly extended_code?: string;
+};
 
-export function encodeResult(result: Result, wantsRows: boolean): object {
+type EncodedResult = {
+  readonly cols: readonly object[];
+  readonly rows: readonly object[];
+  readonly affected_row_count: number;
+  readonly last_insert_rowid: string | null;
+  readonly rows_read: number;
+  readonly rows_written: number;
+  readonly query_duration_ms: number;
+};
+
+/** Both lists have an element for each step. Both elements are null for a skipped step. */
+export type EncodedBatch = {
+  readonly step_results: readonly (EncodedResult | null)[];
+  readonly step_errors: readonly (HranaError | null)[];
+};
+
+export function encodeResult(result: Result, wantsRows: boolean): EncodedResult {
   return {
     cols: encodeColumns(result),
     rows: wantsRows ? result.rows.map((row) => row.map(encodeValue)) : [],
@@ -32,10 +51,17 @@ export function encodeError(error: unknown): HranaError {
   let { message } = error;
   if (!code.startsWith("SQLITE_") && hint) message += ` (${hint})`;
   if (outcome === "unknown") message += " [outcome unknown: the write may have taken effect]";
-  return { message, code: primaryCodeOf(code), outcome, hint };
+  const primary = primaryCodeOf(code);
+  return {
+    message,
+    code: primary,
+    ...(code !== primary && { extended_code: code }),
+    outcome,
+    hint,
+  };
 }
 
-/** Returns the JSON of a response. */
+/** Returns the JSON of a response, or of one line of it. */
 export function stringify(response: object): string {
   // JSON has no word for the infinities of SQLite. Within a string, these quotes would be escaped.
   const infinity = /"type":"float","value":"(?<sign>-?)Infinity"/g;

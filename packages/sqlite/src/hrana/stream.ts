@@ -6,6 +6,7 @@ import { bind } from "../sessions/parameters.ts";
 import { Session } from "../sessions/session.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { runBatch } from "./batch.ts";
+import { entriesOfBatch, entriesOfFailure } from "./cursor.ts";
 import { describe } from "./describe.ts";
 import {
   type HranaStatement,
@@ -14,7 +15,7 @@ import {
   type SqlSource,
   type StreamRequest,
 } from "./requests.ts";
-import { encodeError, encodeResult, type HranaError } from "./responses.ts";
+import { type EncodedBatch, encodeError, encodeResult, type HranaError } from "./responses.ts";
 import { RoomForRows } from "./room-for-rows.ts";
 
 const MAX_STORED_STRINGS = 256;
@@ -68,6 +69,15 @@ export class Stream {
     return results;
   }
 
+  /** Runs a batch, and returns the entries of its cursor. */
+  async runCursor(steps: readonly HranaStep[]): Promise<Iterable<object>> {
+    try {
+      return entriesOfBatch(await this.#runBatch(steps, new RoomForRows()));
+    } catch (error) {
+      return entriesOfFailure(this.#encodeError(error));
+    }
+  }
+
   /** Rolls an open transaction back, and begins no further statement. Idempotent. */
   close(): void {
     this.#session.close();
@@ -110,7 +120,7 @@ export class Stream {
     }
   }
 
-  async #runBatch(hranaSteps: readonly HranaStep[], room: RoomForRows): Promise<object> {
+  async #runBatch(hranaSteps: readonly HranaStep[], room: RoomForRows): Promise<EncodedBatch> {
     const steps = hranaSteps.map(({ condition, stmt }) => {
       return { condition: condition ?? undefined, statement: this.#statementOf(stmt) };
     });

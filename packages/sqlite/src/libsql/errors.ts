@@ -1,12 +1,17 @@
 // Gives the errors of the database the fields that tools expect of `@libsql/client`.
 
+import { isDate } from "node:util/types";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
 import { primaryCodeOf } from "../sql/errors.ts";
+import { extendRealClasses } from "./real-classes.ts";
+
+let hasExtendedRealClasses = false;
 
 /**
  * An error of the libsql client. It has the fields of the `LibsqlError` of `@libsql/client`, and
  * those of a `QuorateError`, such as `outcome`. `code` is a primary code: `SQLITE_CONSTRAINT`.
+ * If `@libsql/client` is installed, `instanceof` is also true for the classes of that package.
  */
 export class LibsqlError extends QuorateError {
   /** The detailed code of an error of SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`. */
@@ -27,6 +32,7 @@ export class LibsqlError extends QuorateError {
     this.rawCode = typeof errcode === "number" ? errcode : undefined;
     this.extendedCode = this.rawCode === undefined ? undefined : cause.code;
     this.statementIndex = statementIndex;
+    extendRealClassesOnce();
   }
 }
 
@@ -40,6 +46,14 @@ export function rethrowOfBatch(error: unknown): never {
   if (!isCoded(error)) throw error;
   const { statementIndex } = error.details;
   throw new LibsqlError(error, typeof statementIndex === "number" ? statementIndex : undefined);
+}
+
+/** Returns the error for a value that SQLite cannot store, in the class that libsql uses. */
+export function unusableValue(cause: unknown, value: unknown): unknown {
+  if (!isCoded(cause)) return cause;
+  const isOutOfRange = typeof value === "number" || typeof value === "bigint" || isDate(value);
+  const error = new (isOutOfRange ? RangeError : TypeError)(cause.message, { cause });
+  return Object.assign(error, fieldsOf(cause));
 }
 
 export function clientClosed(): LibsqlError {
@@ -56,6 +70,16 @@ export function transactionClosed(): LibsqlError {
   return new LibsqlError(
     new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),
   );
+}
+
+/** Runs at the first error, so that a program without errors loads nothing. */
+function extendRealClassesOnce(): void {
+  if (hasExtendedRealClasses) return;
+  hasExtendedRealClasses = true;
+  extendRealClasses({
+    LibsqlError: (value) => value instanceof LibsqlError,
+    LibsqlBatchError: (value) => value instanceof LibsqlError && value.statementIndex !== undefined,
+  });
 }
 
 function isCoded(error: unknown): error is QuorateError {

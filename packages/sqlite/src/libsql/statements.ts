@@ -4,6 +4,7 @@ import { isArrayBuffer, isDate, isUint8Array } from "node:util/types";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { bind } from "../sessions/parameters.ts";
 import type { Statement, Value } from "../sql/statement.ts";
+import { rethrow, unusableValue } from "./errors.ts";
 import type { InArgs, InStatement } from "./types.ts";
 
 type Listed = InStatement | readonly [string, InArgs?];
@@ -27,9 +28,9 @@ export function statementOf(statement: InStatement, separateArgs?: InArgs): Stat
   const sql = typeof statement === "string" ? statement : statement.sql;
   const args = (typeof statement === "string" ? separateArgs : statement.args) ?? [];
   checkArgument(inArgs, "args", args);
-  if (Array.isArray(args)) return bind(sql, Array.from(args, checked));
+  if (Array.isArray(args)) return bound(sql, Array.from(args, checked));
   const named = Object.entries(args).map(([name, arg]) => [name, checked(arg, name)]);
-  return bind(sql, Object.fromEntries(named));
+  return bound(sql, Object.fromEntries(named));
 }
 
 export function statementsOf(statements: readonly Listed[]): Statement[] {
@@ -39,9 +40,21 @@ export function statementsOf(statements: readonly Listed[]): Statement[] {
   });
 }
 
+function bound(...sqlAndArgs: Parameters<typeof bind>): Statement {
+  try {
+    return bind(...sqlAndArgs);
+  } catch (error) {
+    return rethrow(error);
+  }
+}
+
 function checked(arg: unknown, key: number | string): Value {
   const value = toValue(arg);
-  if (value === undefined) checkArgument(inValue, `args[${JSON.stringify(key)}]`, arg);
+  try {
+    if (value === undefined) checkArgument(inValue, `args[${JSON.stringify(key)}]`, arg);
+  } catch (error) {
+    throw unusableValue(error, arg);
+  }
   return value ?? null;
 }
 

@@ -3,17 +3,7 @@
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import { isDiskFull } from "../wal/open-file.ts";
-
-/** By primary result code, from 1. See "Result and Error Codes". */
-const primaryNames = (
-  "ERROR INTERNAL PERM ABORT BUSY LOCKED NOMEM READONLY INTERRUPT IOERR CORRUPT NOTFOUND FULL " +
-  "CANTOPEN PROTOCOL EMPTY SCHEMA TOOBIG CONSTRAINT MISMATCH MISUSE NOLFS AUTH FORMAT RANGE NOTADB"
-).split(" ");
-/** The extended codes of `SQLITE_CONSTRAINT`, from 1. Programs rarely act on the other ones. */
-const constraintNames = (
-  "CHECK COMMITHOOK FOREIGNKEY FUNCTION NOTNULL PRIMARYKEY TRIGGER UNIQUE VTAB ROWID PINNED " +
-  "DATATYPE"
-).split(" ");
+import { nameOfResultCode } from "./result-codes.ts";
 
 /** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
 const INDEX_CANNOT_GROW = 4874;
@@ -60,8 +50,8 @@ export function sqlErrorOf(cause: unknown): QuorateError {
   const { errcode = 1 }: { readonly errcode?: number } = Object(cause);
   const isOfSqlite = codeOf(cause) === "ERR_SQLITE_ERROR";
   if (isDiskFull(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
-  const code = nameOf(isOfSqlite ? errcode : 1);
-  const hint = hints[code] ?? "correct the statement or its values";
+  const code = nameOfResultCode(isOfSqlite ? errcode : 1);
+  const hint = hints[primaryCodeOf(code)] ?? "correct the statement or its values";
   return new QuorateError({
     code,
     message: messageOf(cause),
@@ -85,12 +75,13 @@ export function primaryCodeOf(code: string): string {
 
 /** Returns true for the codes with which SQLite reports a malformed file. */
 export function isCorruptionReport(code: unknown): boolean {
-  return code === "SQLITE_CORRUPT" || code === "SQLITE_NOTADB";
+  const primary = primaryCodeOf(String(code));
+  return primary === "SQLITE_CORRUPT" || primary === "SQLITE_NOTADB";
 }
 
 /** Returns true for the codes that SQLite may report for a full disk. */
 export function mayBeForLackOfSpace(code: string): boolean {
-  return code === "SQLITE_FULL" || code === "SQLITE_IOERR" || code === "SQLITE_CANTOPEN";
+  return ["SQLITE_FULL", "SQLITE_IOERR", "SQLITE_CANTOPEN"].includes(primaryCodeOf(code));
 }
 
 /** Gives every full disk the error that SQLite reports for a full WAL. */
@@ -105,10 +96,4 @@ function diskFull(cause: unknown): QuorateError {
     cause,
     outcome: "none",
   });
-}
-
-function nameOf(errcode: number): string {
-  const primary = primaryNames[(errcode & 0xff) - 1] ?? "ERROR";
-  const constraint = primary === "CONSTRAINT" ? constraintNames[(errcode >> 8) - 1] : undefined;
-  return constraint === undefined ? `SQLITE_${primary}` : `SQLITE_CONSTRAINT_${constraint}`;
 }

@@ -7,6 +7,7 @@ import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { asStorageFailure } from "@quorate/contracts/adapter-kit";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import type { Setup } from "../sql/connection.ts";
+import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { rehearse } from "./rehearsal.ts";
 
@@ -43,8 +44,6 @@ const networkFileSystems = new Map([
 
 /** The results of `link` on a file system without hard links. */
 const noHardLinks = new Set(["EPERM", "ENOTSUP", "ENOSYS", "EMLINK", "EXDEV"]);
-/** The errors of SQLite that describe the state of a disk, and not its kind. */
-const diskErrors = new Set(["SQLITE_FULL", "SQLITE_IOERR", "SQLITE_CANTOPEN"]);
 
 /**
  * Creates `directory`, and rehearses replication and the user's `setup` in it. Rejects with
@@ -146,7 +145,8 @@ function checkFileSystem(scratch: string, setup: Setup | undefined): void {
     if (syscall === "link" && noHardLinks.has(code)) {
       throw unsupported(`${place} has no hard links`, USE_LOCAL_DISK, cause);
     }
-    if (syscall !== undefined || diskErrors.has(code) || code === "QUORATE_OPTIONS_INVALID") {
+    // These errors describe the state of a disk, and not its kind.
+    if (syscall !== undefined || mayBeForLackOfSpace(code) || code === "QUORATE_OPTIONS_INVALID") {
       throw cause;
     }
     const reason =

@@ -33,6 +33,8 @@ describe("the client of libsql at a real port", () => {
     expect(await db.sql`select * from orders`).toEqual([{ item: "tea" }]);
     const headers = { authorization: `Bearer ${token}` };
     expect((await fetch(`${url}/v2`, { headers })).status).toBe(200);
+    expect((await fetch(`${url}/v3`, { headers })).status).toBe(200);
+    expect((await fetch(`${url}/v3/cursor`, { method: "POST", body: "{}" })).status).toBe(401);
     await expect(createClient({ url }).execute("select 1")).rejects.toThrow("401");
     await expect(createClient({ url, authToken: "x" }).execute("select 1")).rejects.toThrow("401");
   });

@@ -1,7 +1,13 @@
 // Runs each case with the real `@libsql/client` on its own SQLite, and with a cluster: through the
 // client in the process, and through the real client over Hrana.
 
-import { type Client, createClient, type ResultSet } from "@libsql/client";
+import {
+  type Client,
+  createClient,
+  LibsqlBatchError,
+  LibsqlError,
+  type ResultSet,
+} from "@libsql/client";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { libsql } from "../../src/libsql/index.ts";
 import { HranaService } from "../support/hrana-service.ts";
@@ -38,6 +44,9 @@ const cases: Record<string, Step> = {
   "a duplicate": (c) => c.execute(insert("ada")),
   "a missing parent": (c) => c.execute("insert into posts values (9, 'x')"),
   "an integer above 2^53": (c) => c.execute("select 9007199254740993"),
+  "an undefined value": (c) => c.execute("select ?", [undefined as never]),
+  "an infinite value": (c) => c.execute("select ?", [Infinity]),
+  "a value above 2^63": (c) => c.execute("select ?", [2n ** 63n]),
   "an infinite result": (c) => c.execute("select 1e999, -1e999"),
   "an empty batch": (c) => c.batch([]),
   "a batch of all forms": (c) =>
@@ -145,7 +154,11 @@ async function observeAll(open: () => Client, steps: Record<string, Step>, hasDe
 async function observe(client: Client, step: Step, hasDetails: boolean): Promise<unknown> {
   const result = await step(client).then(comparable, (error) => {
     const { name, code, statementIndex, extendedCode, rawCode } = error;
-    return { name, code, statementIndex, ...(hasDetails && { extendedCode, rawCode }) };
+    const classes = [LibsqlError, LibsqlBatchError, RangeError, TypeError];
+    const isInstance = classes.map((each) => error instanceof each);
+    // Here, even the error for a wrong value has a code.
+    if (!(error instanceof LibsqlError)) return { name, isInstance };
+    return { name, isInstance, code, statementIndex, ...(hasDetails && { extendedCode, rawCode }) };
   });
   return { result, afterwards: comparable(await client.execute(contents)) };
 }

@@ -16,6 +16,7 @@ type Reply = {
   readonly baton: string | null;
   readonly results: readonly unknown[];
 };
+type CursorReply = Omit<Reply, "results"> & { readonly entries: readonly unknown[] };
 
 export class HranaService {
   readonly #service: RunningService;
@@ -43,18 +44,26 @@ export class HranaService {
   }
 
   /** Sends a body, which is JSON unless it is a string. Returns the status and the JSON. */
-  async post(
-    role: Role,
-    body: unknown,
-    { path = "/v2/pipeline", signal }: Sending = {},
-  ): Promise<Reply> {
+  async post(role: Role, body: unknown, sending: Sending = {}): Promise<Reply> {
+    const response = await this.#send(role, body, sending);
+    return { ...Object(await response.json()), status: response.status };
+  }
+
+  /** Sends a body to the cursor. Returns the status, the first line, and the later lines. */
+  async cursor(role: Role, body: unknown, sending: Sending = {}): Promise<CursorReply> {
+    const response = await this.#send(role, body, { ...sending, path: "/v3/cursor" });
+    const lines = (await response.text()).trimEnd().split("\n");
+    const [head, ...entries] = lines.map((line) => JSON.parse(line));
+    return { ...head, entries, status: response.status };
+  }
+
+  async #send(role: Role, body: unknown, { path = "/v2/pipeline", signal }: Sending) {
     const request = new Request(`http://localhost${path}`, {
       method: "POST",
       signal: signal ?? null,
       headers: { authorization: `Bearer ${tokens[role].token}` },
       body: typeof body === "string" ? body : JSON.stringify(body),
     });
-    const response = await this.#service.handle(request);
-    return { ...Object(await response.json()), status: response.status };
+    return this.#service.handle(request);
   }
 }

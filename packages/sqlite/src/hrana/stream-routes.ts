@@ -1,5 +1,5 @@
-// The handler of `POST /v2/pipeline`. It finds out what the caller may do, and passes the requests
-// in the body to the caller's stream.
+// The handlers of a pipeline and of a cursor. They find out what the caller may do, and pass the
+// work in the body to the caller's stream.
 
 import { codeOf, fullCodeOf } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";
@@ -12,16 +12,51 @@ import {
 import type { Context } from "hono";
 import type { Driver } from "../calls/driver.ts";
 import { Batons } from "./batons.ts";
-import { type Pipeline, parsePipeline } from "./requests.ts";
+import { parseCursor, parsePipeline } from "./requests.ts";
 import { encodeError, stringify } from "./responses.ts";
 import { type Owner, Stream } from "./stream.ts";
 
-type Admitted = Pick<Pipeline, "requests"> & { readonly stream: Stream; readonly owner: Owner };
+/** The body of a request, after its check. */
+type Task<Results> = {
+  readonly baton: string | null | undefined;
+  readonly run: (stream: Stream) => Promise<Results>;
+};
+
+/** The part in which a pipeline and a cursor differ. */
+type Endpoint<Results> = {
+  readonly parse: (body: Uint8Array) => Task<Results>;
+  readonly encode: (head: object, results: Results) => string;
+  readonly contentType: string;
+};
+
+type Admitted<Results> = {
+  readonly task: Task<Results>;
+  readonly stream: Stream;
+  readonly owner: Owner;
+};
+
+export const pipeline: Endpoint<object[]> = {
+  parse(body) {
+    const { baton, requests } = parsePipeline(body);
+    return { baton, run: (stream) => stream.runPipeline(requests) };
+  },
+  encode: (head, results) => stringify({ ...head, results }),
+  contentType: "application/json",
+};
+
+export const cursor: Endpoint<Iterable<object>> = {
+  parse(body) {
+    const { baton, batch } = parseCursor(body);
+    return { baton, run: (stream) => stream.runCursor(batch.steps) };
+  },
+  encode: (head, entries) => [head, ...entries].map((line) => `${stringify(line)}\n`).join(""),
+  contentType: "application/x-ndjson",
+};
 
 /** The paths of commands and queries contain a dot, so this path is none of them. */
 const ACTION = { path: "sql", input: undefined };
 
-export class PipelineRoute {
+export class StreamRoutes {
   readonly #driver: Driver;
   readonly #maxBodyBytes: number;
   readonly #batons: Batons;
@@ -32,14 +67,14 @@ export class PipelineRoute {
     this.#batons = new Batons(driver.link.node.id);
   }
 
-  async handle(c: Context): Promise<Response> {
-    let admitted: Admitted;
+  async handle<Results>(c: Context, endpoint: Endpoint<Results>): Promise<Response> {
+    let admitted: Admitted<Results>;
     try {
-      admitted = await this.#admit(c);
+      admitted = await this.#admit(c, endpoint);
     } catch (error) {
       return rejection(c, error);
     }
-    const { stream, owner, requests } = admitted;
+    const { task, stream, owner } = admitted;
     const { writes, caller } = scopeOf(c);
     // The baton would reach no client, so a transaction would keep the write lock until it expires.
     // And the remaining statements could take effect long after the client has retried them.
@@ -48,13 +83,13 @@ export class PipelineRoute {
     signal.addEventListener("abort", close);
     if (signal.aborted) close();
     try {
-      const run = () => stream.runPipeline(requests);
+      const run = () => task.run(stream);
       // A later failure of this request must not report the outcome `none`.
       const results = await (owner.mayWrite ? writes.track(run) : run());
       const nowMs = caller.control.clock.now();
       const baton = stream.isClosed ? null : this.#batons.keep(stream, owner, nowMs);
-      const body = stringify({ baton, base_url: null, results });
-      return c.body(body, 200, { "content-type": "application/json" });
+      const body = endpoint.encode({ baton, base_url: null }, results);
+      return c.body(body, 200, { "content-type": endpoint.contentType });
     } catch (error) {
       close();
       throw error;
@@ -63,13 +98,14 @@ export class PipelineRoute {
     }
   }
 
-  async #admit(c: Context): Promise<Admitted> {
+  async #admit<Results>(c: Context, endpoint: Endpoint<Results>): Promise<Admitted<Results>> {
     const owner = await ownerOf(c);
-    const { baton, requests } = parsePipeline(await this.#readBody(c));
+    const task = endpoint.parse(await this.#readBody(c));
+    const { baton } = task;
     this.#batons.closeExpired(scopeOf(c).caller.control.clock.now());
     const stream =
       typeof baton === "string" ? this.#batons.take(baton, owner) : new Stream(this.#driver, owner);
-    return { stream, owner, requests };
+    return { task, stream, owner };
   }
 
   /** Any content type is accepted, because some clients send none. */
