@@ -11,30 +11,19 @@ import type { State } from "@quorate/state";
 import { keySchema } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";
 import type { Driver } from "./calls/driver.ts";
+import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
 import { PendingStatements } from "./calls/pending-statements.ts";
 import { type MigrateOptions, runSteps } from "./calls/steps.ts";
-import {
-  type Executed,
-  executedOf,
-  fromString,
-  type Queries,
-  queriesOf,
-  sqlOf,
-} from "./queries.ts";
+import { sql as sqlTag, type SqlTag } from "./fragments.ts";
+import { type Executed, executedOf, fromString, type Queries, queriesOf } from "./queries.ts";
 import { inBatch, transactionLost } from "./sql/errors.ts";
 import type { Statement } from "./sql/statement.ts";
 import type { DatabaseEngine } from "./start/database-engine.ts";
-import type { SqlArguments, SqlInput, SqlRow } from "./values.ts";
+import type { SqlArguments, SqlRow } from "./values.ts";
 
-/** A statement of a batch: the result of its tag `sql`, or a string with values. */
+/** A statement of a batch: a fragment of the tag `sql`, or a string with values. */
 export type BatchStatement = { readonly sql: string; readonly values?: SqlArguments };
-
-/** Describes a statement of a batch without running it. */
-export type BatchTag = (
-  strings: TemplateStringsArray,
-  ...values: readonly SqlInput[]
-) => BatchStatement;
 
 /** The statements of one transaction. They see its earlier writes. */
 export type Transaction = Queries;
@@ -80,7 +69,8 @@ export class Database<S extends State = State>
   implements Queries<StateCallOptions>, AsyncDisposable
 {
   /**
-   * Runs a statement, and resolves with its rows. Each `${value}` is a parameter.
+   * Runs a statement, and resolves with its rows. Each `${value}` is a parameter, and each
+   * `${fragment}` of the imported tag `sql` becomes a part of the statement.
    *
    * A write resolves when a majority has it on disk. It takes effect once, even if the leader fails
    * meanwhile. A read runs on this node's file, and sees every write that ended before it began.
@@ -152,7 +142,7 @@ export class Database<S extends State = State>
    * await db.batch((sql) => [sql`delete from cart where id = ${id}`, sql`insert into …`]);
    */
   async batch<Row = SqlRow>(
-    build: (sql: BatchTag) => readonly BatchStatement[],
+    build: (sql: SqlTag) => readonly BatchStatement[],
     options?: StateCallOptions,
   ): Promise<Executed<Row>[]> {
     checkArgument(schema.callback, "build", build);
@@ -181,17 +171,8 @@ export class Database<S extends State = State>
     checkArgument(schema.callback, "callback", callback);
     checkArgument(bounds, "options", options);
     const open = this.driver.begin(options);
-    const queries = queriesOf((statement, ofStatement) => {
-      checkArgument(noOptions, "options", ofStatement);
-      return open.execute([statement]);
-    });
     const pending = new PendingStatements();
-    // After the end, only an unhandled rejection can report a statement without `await`.
-    const track = <Result>(sent: Promise<Result>) => (open.isOpen ? pending.track(sent) : sent);
-    const tx: Transaction = {
-      sql: (strings, ...values) => track(queries.sql(strings, ...values)),
-      execute: (...parameters) => track(queries.execute(...parameters)),
-    };
+    const tx = queriesIn(open, pending);
     let value: Value;
     try {
       value = await this.driver.during(open, () => callback(tx));
@@ -246,14 +227,26 @@ export class Database<S extends State = State>
   }
 
   /** `db.sql` in the place of the batch's own tag would commit its statement alone. */
-  #build(build: (sql: BatchTag) => readonly BatchStatement[]): readonly BatchStatement[] {
+  #build(build: (sql: SqlTag) => readonly BatchStatement[]): readonly BatchStatement[] {
     this.#isBuildingBatch = true;
     try {
-      return build((strings, ...values) => ({ sql: sqlOf(strings), values }));
+      return build(sqlTag);
     } finally {
       this.#isBuildingBatch = false;
     }
   }
+}
+
+function queriesIn(open: OpenTransaction, pending: PendingStatements): Transaction {
+  // After the end, only an unhandled rejection can report a statement without `await`.
+  const track = <Result>(sent: Promise<Result>) => (open.isOpen ? pending.track(sent) : sent);
+  return queriesOf(async (statement, options) => {
+    checkArgument(noOptions, "options", options);
+    // An outer tag may still withdraw this statement.
+    await Promise.resolve();
+    checkNotWithdrawn([statement]);
+    return open.execute([statement]);
+  }, track);
 }
 
 function outsideOfBatch(): QuorateError {

@@ -1,6 +1,7 @@
 // Your SQLite, in your process, on three machines. Begin with `openDatabase`.
 //
 //   open-database.ts, database.ts   the interface for applications
+//   queries.ts, fragments.ts        the tags that run and compose statements
 //   start/         starts a node, and creates or imports the database
 //   calls/         the caller's side: where a statement runs, and open transactions
 //   libsql/, hrana/   the entry points for existing tools: in this process, and over HTTP
@@ -17,7 +18,8 @@
 
 export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";
-export type { BatchStatement, BatchTag, Database, Transaction } from "./database.ts";
+export type { BatchStatement, Database, Transaction } from "./database.ts";
+export { sql, type SqlFragment, type SqlPart, type SqlTag } from "./fragments.ts";
 export { openDatabase } from "./open-database.ts";
 export type { DatabaseOptions } from "./options.ts";
 export type { Executed, Queries } from "./queries.ts";

@@ -3,15 +3,10 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
+import { withdrawable } from "./calls/nested-calls.ts";
+import { fromTemplate, type SqlPart } from "./fragments.ts";
 import { noResult, type Result, type Statement } from "./sql/statement.ts";
-import {
-  fromValue,
-  rowsOf,
-  type SqlArguments,
-  type SqlInput,
-  type SqlRow,
-  statementOf,
-} from "./values.ts";
+import { fromValue, rowsOf, type SqlArguments, type SqlRow, statementOf } from "./values.ts";
 
 /** The result of one statement. */
 export type Executed<Row = SqlRow> = {
@@ -29,11 +24,11 @@ export type Executed<Row = SqlRow> = {
 export type Queries<Options = never> = {
   /**
    * Runs a statement, and resolves with its rows. Each `${value}` is a parameter, and never becomes
-   * a part of the SQL.
+   * a part of the SQL. Each `${fragment}` of the imported tag `sql` does.
    */
   readonly sql: <Row = SqlRow>(
     strings: TemplateStringsArray,
-    ...values: readonly SqlInput[]
+    ...parts: readonly SqlPart[]
   ) => Promise<Row[]>;
   /** Runs a statement that is a string, and also resolves with the number of its changes. */
   readonly execute: <Row = SqlRow>(
@@ -43,39 +38,37 @@ export type Queries<Options = never> = {
   ) => Promise<Executed<Row>>;
 };
 
-const template = schema.is(
-  "a template, as in sql`select 1`; for a string, use execute",
-  (value) => Array.isArray(value) && "raw" in value && !value.includes(undefined),
-);
-/** The same place in a program always passes the same array. */
-const sqlOfTemplates = new WeakMap<TemplateStringsArray, string>();
+/** Receives the promise of each call, and returns the promise for its caller. */
+type Track = <Value>(call: Promise<Value>) => Promise<Value>;
 
+/** `run` must keep the rule of `withdrawable`. */
 export function queriesOf<Options>(
   run: (statement: Statement, options: Options | undefined) => Promise<readonly Result[]>,
+  track: Track = (call) => call,
 ): Queries<Options> {
-  return {
-    async sql(strings, ...values) {
-      const statement = statementOf(sqlOf(strings), values);
-      const [result = noResult] = await run(statement, undefined).catch(rethrowAtCaller);
-      return rowsOf(result);
-    },
-    async execute(sql, values, options) {
-      const statement = fromString(sql, values);
-      const [result = noResult] = await run(statement, options).catch(rethrowAtCaller);
-      return executedOf(result);
-    },
-  };
-}
-
-/** Returns the SQL of a template, with a `?` for each value. */
-export function sqlOf(strings: TemplateStringsArray): string {
-  let sql = sqlOfTemplates.get(strings);
-  if (sql === undefined) {
-    checkArgument(template, "the statement", strings);
-    sql = strings.join("?");
-    sqlOfTemplates.set(strings, sql);
+  async function rows<Row>(statement: Statement): Promise<Row[]> {
+    const [result = noResult] = await run(statement, undefined).catch(rethrowAtCaller);
+    return rowsOf(result);
   }
-  return sql;
+
+  async function execute<Row>(sql: string, values?: SqlArguments, options?: Options) {
+    const statement = fromString(sql, values);
+    const [result = noResult] = await run(statement, options).catch(rethrowAtCaller);
+    return executedOf<Row>(result);
+  }
+
+  return {
+    sql<Row>(strings: TemplateStringsArray, ...parts: readonly SqlPart[]) {
+      try {
+        const { sql, values } = fromTemplate(strings, parts);
+        const statement = statementOf(sql, values);
+        return withdrawable(statement, () => track(rows<Row>(statement)));
+      } catch (error) {
+        return track(Promise.reject(error));
+      }
+    },
+    execute: (sql, values, options) => track(execute(sql, values, options)),
+  };
 }
 
 export function fromString(sql: string, values: SqlArguments = []): Statement {

@@ -13,6 +13,7 @@ import { rejected } from "../sql/errors.ts";
 import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
 import type { LeaderLink, SendOptions } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
+import { checkNotWithdrawn } from "./nested-calls.ts";
 import { OpenTransaction } from "./open-transaction.ts";
 import { ReadTransaction } from "./read-transaction.ts";
 import { SqlSpans } from "./sql-spans.ts";
@@ -168,6 +169,7 @@ export class Driver {
 
   #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
     const { node } = this.link;
+    checkNotWithdrawn(statements);
     if (node.signal.aborted) throw stopped(node.id, "none", node.signal.reason);
     const read = () => this.#engine.read(statements);
     return this.#repair.whenIntact(read, this.link.boundsOf(options));
@@ -188,6 +190,9 @@ export class Driver {
 
   async #write(work: Work, options: SendOptions, position: Position): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
+    // An outer tag may still withdraw this write. All writes wait here, so they keep their order.
+    await Promise.resolve();
+    checkNotWithdrawn(work.statements);
     const send = (remaining: CallOptions) =>
       this.gate.pass(remaining, (left) => this.#send(work, left));
     return this.link.node.monitor.observeWrite(this.strayWrites.run(position, options, send));
