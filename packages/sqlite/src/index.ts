@@ -5,7 +5,7 @@
 //   start/         starts a node, and creates or imports the database
 //   calls/         the caller's side: where a statement runs, and open transactions
 //   libsql/, hrana/   the entry points for existing tools: in this process, and over HTTP
-//   sessions/      BEGIN, COMMIT and scripts, as those tools send them
+//   sessions/      the connection that those tools expect: order, pragmas, BEGIN and COMMIT
 //   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
 //   sql/           one connection of SQLite, and the statements that it rejects
 //   replication/   from changed pages to the log, and back

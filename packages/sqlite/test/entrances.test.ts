@@ -87,18 +87,23 @@ function withCause(error: Error): string {
   return `${error.message} ${String(error.cause)}`;
 }
 
+/** A client in the process is one connection, so it has a state. The other entrances have none. */
+const rejectionsWithoutState = {
+  "insert into t values (last_insert_rowid())": "all callers share",
+  "pragma recursive_triggers = on": "only one connection",
+};
+
 const rejections = {
   "insert into t values (?)": /has no value|but 0 values/,
   "insert into t values (:a)": ":a has no value",
-  "insert into t values (last_insert_rowid())": "all callers share",
   "insert into t values (total_changes())": "of all callers",
   "create temp table x (a)": "would outlive",
   "create trigger temp.x after insert on t begin select 1; end": "would outlive",
   "drop table quorate_reset": "all callers share",
   "pragma TEMP.application_id = 1": "all callers share",
-  "pragma recursive_triggers = on": "only one connection",
+  "pragma max_page_count = 9": "only one connection",
   "pragma user_version = 0": "counts its steps",
-  "pragma journal_mode = delete": "replication depends",
+  "pragma writable_schema = on": "replication depends",
   "attach ':memory:' as other": "only one file",
   "select fts3_tokenizer('simple')": "memory of the process",
 };
@@ -108,7 +113,11 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
     const { cluster, entrances, failureOf } = await start(way);
 
     for (const [name, run] of entrances) {
-      for (const [sql, reason] of Object.entries(rejections)) {
+      const hasState = way === "in the process" && !name.startsWith("db.");
+      const expected = { ...rejections, ...(!hasState && rejectionsWithoutState) };
+      for (const [sql, reason] of Object.entries(expected)) {
+        // A remote transaction has one stream for all its statements.
+        if (name.endsWith("'s transaction") && sql.includes("recursive_triggers")) continue;
         expect.soft(await failureOf(run(sql)), `${name}: ${sql}`).toMatch(reason);
       }
     }
@@ -118,6 +127,7 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
 
   it("shows no rowid, count or context of another caller", async () => {
     const { cluster, db, entrances } = await start(way);
+    await cluster.settle(db.sql`insert into users (id) values (1000)`);
 
     for (const [name, run] of entrances) {
       await cluster.settle(db.sql`insert into users (name) values (${name})`);
@@ -125,8 +135,9 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
       await user.run("ada", insert);
     }
 
-    const nothing = entrances.map(() => ({ id: 0, changes: 0, user: null }));
-    await expectEverywhere(cluster, "select * from seen", nothing);
+    const nothing = entrances.map(() => ({ isOfUser: 0, changes: 0, user: null }));
+    const seen = "select id in (select id from users) as isOfUser, changes, user from seen";
+    await expectEverywhere(cluster, seen, nothing);
   });
 
   it("rejects a write beside the transaction that waits for it", async () => {

@@ -124,7 +124,7 @@ describe("a setup", () => {
     ["throws", () => JSON.parse("{"), "JSON"],
     ["is async", async (connection) => connection.exec(await Promise.resolve("")), "a promise"],
     ["writes", (connection) => connection.exec("create table t (a)"), "readonly"],
-    ["changes the journal", (connection) => connection.exec("pragma journal_mode=off"), "journal"],
+    ["unlocks the schema", (connection) => connection.exec("pragma writable_schema=1"), "schema"],
     ["attaches a file", (connection) => connection.exec("attach ':memory:' as m"), "ATTACH"],
     ["leaves a savepoint open", (connection) => connection.exec("savepoint s"), "savepoint"],
     ["closes the connection", (connection) => connection.close(), "not open"],

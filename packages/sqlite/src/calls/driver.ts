@@ -3,14 +3,13 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { StateCallOptions } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import { measure, stopped } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
 import { rejected } from "../sql/errors.ts";
-import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
+import { beginsLikeWrite, type Result, type Statement } from "../sql/statement.ts";
 import type { LeaderLink, SendOptions } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
 import { checkNotWithdrawn } from "./nested-calls.ts";
@@ -19,6 +18,7 @@ import { ReadTransaction } from "./read-transaction.ts";
 import { SqlSpans } from "./sql-spans.ts";
 import { StartGate } from "./start-gate.ts";
 import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
+import { WriteSequence } from "./write-sequence.ts";
 
 type Parts = {
   readonly link: LeaderLink;
@@ -28,23 +28,18 @@ type Parts = {
   readonly runId: string;
 };
 
-/** Statements with these first words skip the attempt on this node's file. */
-const writingKeywords = new Set(
-  "insert replace update delete create drop alter vacuum analyze reindex savepoint".split(" "),
-);
-
 export class Driver {
   readonly link: LeaderLink;
+  readonly clock: Clock;
   readonly gate: StartGate;
   readonly strayWrites: StrayWrites;
   readonly #engine: SqlEngine;
   readonly #repair: Repair;
-  readonly #clock: Clock;
   readonly #spans: SqlSpans;
   /** The transaction in whose callback the present code runs. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
   readonly #runId: string;
-  #sessions = 0;
+  #idCount = 0;
   /** The confirmation of the leader that the reads of this turn share. */
   #nextCatchUp: Promise<void> | undefined;
 
@@ -54,7 +49,7 @@ export class Driver {
     this.strayWrites = new StrayWrites(link, clock);
     this.#engine = engine;
     this.#repair = repair;
-    this.#clock = clock;
+    this.clock = clock;
     this.#spans = new SqlSpans(link.node);
     this.#runId = runId;
   }
@@ -62,11 +57,11 @@ export class Driver {
   /** Runs statements atomically and linearizably, whether they read or write. */
   run(
     work: Work,
-    options: StateCallOptions = {},
-    client: string = LOCAL_CLIENT,
+    options: SendOptions = {},
+    position: Position = this.strayWrites.positionOf(LOCAL_CLIENT),
   ): Promise<readonly Result[]> {
     return this.#spans.around(work.statements, (traceparent) =>
-      this.#run(work, traceparent === undefined ? options : { ...options, traceparent }, client),
+      this.#run(work, traceparent === undefined ? options : { ...options, traceparent }, position),
     );
   }
 
@@ -93,7 +88,7 @@ export class Driver {
       return link.node.catchUp(link.boundsOf(options));
     }
     // A read must not join a confirmation that was requested before that read began.
-    this.#nextCatchUp ??= new Promise<void>((resolve) => this.#clock.defer(resolve)).then(() => {
+    this.#nextCatchUp ??= new Promise<void>((resolve) => this.clock.defer(resolve)).then(() => {
       this.#nextCatchUp = undefined;
       return link.node.catchUp(link.boundsOf({}));
     });
@@ -118,10 +113,10 @@ export class Driver {
   }
 
   /** Returns a read-only transaction on this node's file. */
-  beginRead(): ReadTransaction {
+  beginRead(options: CallOptions = {}): ReadTransaction {
     return new ReadTransaction(this.#spans.begin(), async () => {
-      await this.catchUp();
-      return this.#repair.whenIntact(() => this.#engine.openView(), this.link.boundsOf({}));
+      await this.catchUp(options);
+      return this.#repair.whenIntact(() => this.#engine.openView(), this.link.boundsOf(options));
     });
   }
 
@@ -133,13 +128,19 @@ export class Driver {
 
   newLockSession(): LockSession {
     this.#checkOutsideOfCallback();
-    this.#sessions += 1;
-    const owner = { nodeId: this.link.node.id, runId: this.#runId };
-    return new LockSession(this.link, ticketId(owner, this.#sessions));
+    return new LockSession(this.link, this.#nextId());
   }
 
-  #run(work: Work, options: SendOptions, client: string): Promise<readonly Result[]> {
-    const position = this.strayWrites.positionOf(client);
+  newWriteSequence(): WriteSequence {
+    return new WriteSequence(this.#nextId());
+  }
+
+  #nextId(): string {
+    this.#idCount += 1;
+    return ticketId({ nodeId: this.link.node.id, runId: this.#runId }, this.#idCount);
+  }
+
+  #run(work: Work, options: SendOptions, position: Position): Promise<readonly Result[]> {
     if (options.idempotencyKey !== undefined) {
       // The key may expire while the write waits for a transaction of its client.
       const keyed = { ...options, start: this.link.node.machine.layer.noteStart() };
@@ -204,9 +205,12 @@ export class Driver {
     if (payload.length > chunkBytes && options.idempotencyKey !== undefined) {
       throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: chunkBytes });
     }
+    const { mark } = options;
+    // Chunks carry no mark, so such a write is skipped here until its predecessor has ended.
+    if (payload.length > chunkBytes && mark?.follows === true) return [];
     const results =
       payload.length <= chunkBytes
-        ? await this.link.send({ type: "write", ticket: undefined, payload }, options)
+        ? await this.link.send({ type: "write", ticket: undefined, mark, payload }, options)
         : await this.#writeInChunks(payload, options);
     // The engine returns the results of a write.
     return results as Result[];
@@ -249,8 +253,4 @@ function tooLargeForKey(details: { sizeBytes: number; limitBytes: number }): Quo
 function isLostByLeader(error: unknown): boolean {
   const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
   return isLost && error.cause === undefined;
-}
-
-function beginsLikeWrite({ sql }: Statement): boolean {
-  return writingKeywords.has(keywordOf(sql));
 }

@@ -6,12 +6,16 @@ import type { DatabaseNode } from "@quorate/node/internal";
 import type { CallOptions } from "@quorate/raft";
 import { type CallResult, traceparentsOf } from "@quorate/state/internal";
 import { unwrap } from "../engine/completions.ts";
-import { encodeRequest, OVERHEAD_BYTES, type SqlRequest } from "../engine/requests.ts";
+import { encodeRequest, OVERHEAD_BYTES } from "../engine/requests.ts";
+import type { SequenceMark, SqlRequest } from "../engine/requests.ts";
 
 export type { DatabaseNode };
 
-/** The options of a request, with the caller's span. */
-export type SendOptions = StateCallOptions & { readonly traceparent?: string | undefined };
+/** The options of a request, with the caller's span and its place among a session's writes. */
+export type SendOptions = StateCallOptions & {
+  readonly traceparent?: string | undefined;
+  readonly mark?: SequenceMark | undefined;
+};
 
 /** The options of `openDatabase` with these names. */
 type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number };

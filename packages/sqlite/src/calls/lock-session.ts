@@ -11,6 +11,8 @@ const nothing = new Uint8Array(0);
 
 /** Await each call of a method before the next one. */
 export class LockSession {
+  /** See `Step.version`. */
+  version: string | undefined;
   readonly #link: LeaderLink;
   readonly #id: string;
   #token = 0;
@@ -84,6 +86,7 @@ export class LockSession {
       // The engine responds to every provisional request with a `Step`.
       const step = (await this.#link.send(request, options)) as Step;
       this.#token = step.token;
+      this.version = step.version ?? undefined;
       return step;
     } catch (error) {
       const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";

@@ -46,6 +46,11 @@ export class OpenTransaction {
     return this.#spans.transaction;
   }
 
+  /** See `Step.version`. */
+  get version(): string | undefined {
+    return this.#session.version;
+  }
+
   /** False from the call of `commit` or `rollback` on. */
   get isOpen(): boolean {
     return this.#isOpen;

@@ -7,6 +7,8 @@ import type { SqlSpans } from "./sql-spans.ts";
 
 /** Has the methods of `OpenTransaction`. Do not call `execute` after the end. */
 export class ReadTransaction {
+  /** The hash of the version that it reads, after its first statement. */
+  version: string | undefined;
   readonly #spans: SqlSpans;
   readonly #openView: () => Promise<ReadView>;
   #view: Promise<ReadView> | undefined;
@@ -20,6 +22,7 @@ export class ReadTransaction {
     return this.#spans.around(statements, async () => {
       this.#view ??= this.#openView();
       const view = await this.#view;
+      this.version = view.version;
       return view.read(statements);
     });
   }

@@ -19,12 +19,18 @@ export const LOCAL_CLIENT = "";
 
 /** Ends before the leader's limit, so that the caller gets this cause instead of a loss. */
 const BUSY_AFTER_MS = IDLE_LIMIT_MS - 500;
+const MAX_REMEMBERED = 64;
 const SQLITE_BUSY = 5;
 
 /** The place of a write or transaction: behind the transactions of its client up to `number`. */
-export type Position = { readonly client: string; readonly number: number };
+export type Position = {
+  readonly client: string;
+  readonly number: number;
+  /** The transactions that had stood still before. */
+  readonly stuckCount: number;
+};
 
-type Open = Position & { isStuck: boolean; cancelTimer: () => void };
+type Open = Omit<Position, "stuckCount"> & { isStuck: boolean; cancelTimer: () => void };
 type Waiter = Position & { readonly start: () => void; readonly fail: (error: Error) => void };
 
 export class StrayWrites {
@@ -34,6 +40,9 @@ export class StrayWrites {
   readonly #open = new Map<object, Open>();
   readonly #waiters = new Set<Waiter>();
   #lastNumber = 0;
+  #stuckCount = 0;
+  /** The latest transactions that have stood still, oldest first. */
+  #stuck: readonly Open[] = [];
 
   constructor(link: LeaderLink, clock: Clock) {
     this.#link = link;
@@ -46,7 +55,7 @@ export class StrayWrites {
   }
 
   positionOf(client: string): Position {
-    return { client, number: this.#lastNumber };
+    return { client, number: this.#lastNumber, stuckCount: this.#stuckCount };
   }
 
   /**
@@ -55,7 +64,7 @@ export class StrayWrites {
    */
   positionOfOpen(transaction: object): Position | undefined {
     const open = this.#open.get(transaction);
-    return open && { client: open.client, number: open.number - 1 };
+    return open && { ...this.positionOf(open.client), number: open.number - 1 };
   }
 
   /** Calls `write` with the remaining time, when the transactions before `position` have ended. */
@@ -64,6 +73,7 @@ export class StrayWrites {
     options: CallOptions,
     write: (options: CallOptions) => Promise<Value>,
   ): Promise<Value> {
+    if (this.#hasMissedStuck(position)) return Promise.reject(busy());
     const obstacle = this.#firstBefore(position);
     if (obstacle === undefined) return write(options);
     if (obstacle.isStuck) return Promise.reject(busy());
@@ -112,6 +122,8 @@ export class StrayWrites {
     const sinceMs = this.#clock.now();
     open.cancelTimer = this.#clock.schedule(sinceMs + BUSY_AFTER_MS, () => {
       open.isStuck = true;
+      this.#stuckCount += 1;
+      this.#stuck = [...this.#stuck, open].slice(-MAX_REMEMBERED);
       for (const waiter of this.#waiters) {
         if (isBefore(open, waiter)) waiter.fail(busy());
       }
@@ -128,6 +140,12 @@ export class StrayWrites {
     for (const waiter of this.#waiters) {
       if (this.#firstBefore(waiter) === undefined) inEmptyContext(waiter.start);
     }
+  }
+
+  /** A write may wait behind other calls of its session until its transaction is forgotten. */
+  #hasMissedStuck(position: Position): boolean {
+    const missed = this.#stuckCount - position.stuckCount;
+    return missed > 0 && this.#stuck.slice(-missed).some((open) => isBefore(open, position));
   }
 
   #firstBefore(position: Position): Open | undefined {

@@ -34,9 +34,13 @@ function tablesOf(connection: Connection): Set<string> {
 
 function checkTable(connection: Connection, child: string): void {
   const [violation] = connection.runOwn(VIOLATION, [child]);
-  if (violation === undefined) return;
+  if (violation !== undefined) throw missingParent(violation);
+}
+
+/** `violation` is a row of `PRAGMA foreign_key_check`. */
+export function missingParent(violation: readonly unknown[]): QuorateError {
   const [table, rowid, parent] = violation.map(String);
-  throw new QuorateError({
+  return new QuorateError({
     code: "SQLITE_CONSTRAINT_FOREIGNKEY",
     message: `after the migration, row ${rowid} of ${table} would have no parent in ${parent}`,
     hint:

@@ -10,6 +10,8 @@ import { transactionLost } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 
 export type ReadView = {
+  /** The hash of the version that the view sees. */
+  readonly version: string;
   /** Throws `SQLITE_READONLY` for a statement that writes, or `QUORATE_TRANSACTION_LOST`. */
   readonly read: (statements: readonly Statement[]) => Result[];
   /** Idempotent. */
@@ -49,6 +51,7 @@ export class ReadViews {
       throw error;
     }
     return {
+      version: committed.summary.hash,
       read: (statements) => this.#read(connection, statements),
       close: () => this.#close(connection),
     };

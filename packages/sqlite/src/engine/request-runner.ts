@@ -9,6 +9,7 @@ import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
 import { ok, failed } from "./completions.ts";
 import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
+import { Sequences } from "./sequences.ts";
 import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, WriteLock } from "./write-lock.ts";
 import { type Admit, Writer } from "./writer.ts";
 
@@ -30,6 +31,7 @@ export class RequestRunner {
   readonly lock: WriteLock;
   readonly #pages: ReplicatedPages;
   readonly #writer: Writer;
+  readonly #sequences = new Sequences();
   readonly #clock: Clock;
   readonly #maxResultBytes: number;
   readonly #onSqlError: RunnerSettings["onSqlError"];
@@ -78,6 +80,7 @@ export class RequestRunner {
   /** Ends the use of the pending version. A later request opens a new connection. */
   reset(reason = "the leader has changed"): void {
     this.#writer.close();
+    this.#sequences.clear();
     this.abort(reason);
   }
 
@@ -99,7 +102,10 @@ export class RequestRunner {
     // The statement would otherwise commit by itself.
     if (holder.transaction === "aborted") return failed(transactionLost(ABORTED));
     try {
-      if (holder.transaction === "none") this.#writer.begin();
+      if (holder.transaction === "none") {
+        holder.version = this.#committedVersion();
+        this.#writer.begin(statements[0]?.session);
+      }
       return ok(this.#writer.execute(statements));
     } catch (error) {
       return this.#failed(error);
@@ -108,8 +114,15 @@ export class RequestRunner {
     }
   }
 
+  #committedVersion(): string | undefined {
+    const { pending, committed } = this.#pages.versions;
+    const hasPending = pending.header.frameCount !== committed.header.frameCount;
+    return hasPending ? undefined : committed.summary.hash;
+  }
+
   #runLogged(request: SqlRequest, elapsedMs: number): Uint8Array {
-    const { type, ticket } = request;
+    const { type, ticket, mark } = request;
+    if (mark !== undefined && !this.#sequences.admit(mark)) return ok([]);
     if (ticket === undefined) return this.#change(request, undefined);
     try {
       return this.#change(request, this.lock.use(ticket, elapsedMs));
@@ -177,5 +190,6 @@ function payloadOf({ payload }: SqlRequest, holder: Holder | undefined): Uint8Ar
 function nextChunk(holder: Holder, chunkBytes: number): Step {
   const bytes = holder.undelivered.subarray(0, chunkBytes);
   holder.undelivered = holder.undelivered.subarray(bytes.length);
-  return { token: holder.token, bytes, hasMore: holder.undelivered.length > 0 };
+  const { token, undelivered, version = null } = holder;
+  return { token, bytes, hasMore: undelivered.length > 0, version };
 }

@@ -1,6 +1,7 @@
 // The requests that nodes send to the engine on the leader, and their bytes.
 //
-//   request   type · [id · token · step, if the caller has or wants the write lock] · payload
+//   request   type · [id · token · step, if the caller has or wants the write lock, or else
+//             the mark of a session's write] · payload
 //
 // A request and its response must each fit a message. The holder of the lock sends a larger payload
 // in chunks with `upload`, and fetches the rest of a larger response with `download`.
@@ -50,9 +51,19 @@ export type Ticket = {
   readonly chunkBytes: number;
 };
 
+/** The place of a write among those of its session. See calls/write-sequence.ts. */
+export type SequenceMark = {
+  readonly id: string;
+  readonly number: number;
+  /** True if the write must not run before the write with the previous number. */
+  readonly follows: boolean;
+};
+
 export type SqlRequest = {
   readonly type: RequestType;
   readonly ticket: Ticket | undefined;
+  /** Only a `write` without a ticket can have it. */
+  readonly mark?: SequenceMark | undefined;
   readonly payload: Uint8Array;
 };
 
@@ -61,6 +72,8 @@ export type Step = {
   readonly token: number;
   readonly bytes: Uint8Array;
   readonly hasMore: boolean;
+  /** The hash of the version on which the transaction began, unless writes were pending then. */
+  readonly version: string | null;
 };
 
 /** Statements that commit together. */
@@ -94,9 +107,11 @@ export function ownerOfTicket(id: string): TicketOwner {
   return { nodeId: id.slice(0, space), runId: id.slice(space + 1, id.lastIndexOf("-")) };
 }
 
-export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array {
+export function encodeRequest({ type, ticket, mark, payload }: SqlRequest): Uint8Array {
   writer.values(types.indexOf(type), ticket?.id);
   if (ticket !== undefined) writer.values(ticket.token, ticket.step, ticket.chunkBytes);
+  else if (mark === undefined) writer.value(undefined);
+  else writer.values(mark.id, mark.number, mark.follows);
   writer.raw(payload);
   return writer.takePooled();
 }
@@ -106,7 +121,9 @@ export function decodeRequest(bytes: Uint8Array): SqlRequest {
   const reader: Decoder = new Decoder(bytes);
   const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");
   const id = reader.value();
-  if (typeof id !== "string") return { type, ticket: undefined, payload: reader.rest() };
+  if (typeof id !== "string") {
+    return { type, ticket: undefined, mark: readMark(reader), payload: reader.rest() };
+  }
   const ticket = {
     id,
     token: reader.wholeNumber(0),
@@ -114,6 +131,12 @@ export function decodeRequest(bytes: Uint8Array): SqlRequest {
     chunkBytes: reader.wholeNumber(1),
   };
   return { type, ticket, payload: reader.rest() };
+}
+
+function readMark(reader: Decoder): SequenceMark | undefined {
+  const id = reader.value();
+  if (typeof id !== "string") return undefined;
+  return { id, number: reader.wholeNumber(1), follows: reader.value() === true };
 }
 
 export function encodePayload(value: Data): Uint8Array {

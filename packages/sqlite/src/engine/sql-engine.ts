@@ -276,12 +276,12 @@ export class SqlEngine implements Engine {
 
   /** Returns a view that keeps seeing the committed version. The caller closes it. */
   openView(): ReadView {
-    const { read, close } = withFullError(() => this.#open.views.open());
+    const { version, read, close } = withFullError(() => this.#open.views.open());
     const readIntact: ReadView["read"] = (statements) => {
       this.noticeOutsideWrites();
       return this.#settings.longWork.run(reading, () => read(statements));
     };
-    return { read: readIntact, close };
+    return { version, read: readIntact, close };
   }
 
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */

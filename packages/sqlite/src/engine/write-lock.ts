@@ -28,6 +28,8 @@ export type Holder = {
   idleSinceMs?: number;
   /** The last provisional request. A duplicate gets this completion. */
   last?: { readonly step: number; readonly completion: Uint8Array };
+  /** See `Step.version`. */
+  version?: string | undefined;
   /** The chunks of a payload that is not complete yet. */
   uploaded: Uint8Array[];
   /** The rest of the last response. */

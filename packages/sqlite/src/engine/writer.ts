@@ -9,14 +9,14 @@ import type { TransactionSize } from "../space/admission.ts";
 import { RESET_TABLE } from "../sql/authorizer.ts";
 import { Connection, type Hooks } from "../sql/connection.ts";
 import { rejected, sqlErrorOf } from "../sql/errors.ts";
-import type { Result, Statement } from "../sql/statement.ts";
+import type { Result, SessionState, Statement } from "../sql/statement.ts";
 import { migrate } from "./migration.ts";
 import type { Work } from "./requests.ts";
 
 /** Throws if the disks cannot take a transaction. */
 export type Admit = (transaction: TransactionSize) => void;
 
-const TEMPORARY_OBJECTS = `select name from temp.sqlite_schema where name <> '${RESET_TABLE}'`;
+const TEMPORARY_OBJECTS = `select name from temp.sqlite_schema where tbl_name <> '${RESET_TABLE}'`;
 
 export class Writer {
   readonly #pages: ReplicatedPages;
@@ -43,7 +43,7 @@ export class Writer {
     const connection = this.#connect();
     let done: { readonly results: readonly Result[]; readonly catalog?: Catalog };
     try {
-      connection.reset((work.steps ?? pending.catalog.steps).length);
+      connection.reset((work.steps ?? pending.catalog.steps).length, sessionOf(work));
       done =
         work.place === "migration"
           ? migrate(connection, work, pending.catalog)
@@ -62,9 +62,9 @@ export class Writer {
     }
   }
 
-  begin(): void {
+  begin(session: SessionState | undefined): void {
     const connection = this.#connect();
-    connection.reset(this.#pages.versions.pending.catalog.steps.length);
+    connection.reset(this.#pages.versions.pending.catalog.steps.length, session);
     connection.runOwn("begin immediate");
   }
 
@@ -182,4 +182,12 @@ export class Writer {
       "create, use and drop it in one batch or transaction",
     );
   }
+}
+
+/** A migration switches foreign keys off itself, and then checks them, even if its caller did. */
+function sessionOf({ place, statements }: Work): SessionState | undefined {
+  const session = statements[0]?.session;
+  if (session === undefined || place !== "migration") return session;
+  const { foreign_keys: _ignored, ...flags } = session.flags;
+  return { ...session, flags };
 }

@@ -78,7 +78,7 @@ function findAtomic(steps: readonly Step[]): Atomic | undefined {
   const controls = steps.map(({ statement }) => controlOf(statement.sql));
   const begin = controls[0] === "foreignKeysOff" ? 1 : 0;
   const commit = controls.indexOf("commit");
-  if (controls[begin] !== "begin" && controls[begin] !== "beginRead") return undefined;
+  if (controls[begin]?.startsWith("begin") !== true) return undefined;
   if (commit < begin || controls[commit + 1] !== "rollback") return undefined;
   const hasControls = controls
     .slice(begin + 1, commit)
@@ -113,6 +113,8 @@ async function runAtomic(
   const statements = steps.slice(begin + 1, commit).map(({ statement }) => statement);
   const completions: StepCompletion[] = Array.from({ length: commit + 2 }, () => done);
   try {
+    // The pragma also holds for the later statements of the stream.
+    for (const { statement } of steps.slice(0, begin)) await session.execute(statement);
     const results = await session.runAtomically(statements, mode);
     for (const [at, result] of results.entries()) {
       completions[begin + 1 + at] = { type: "ok", result };

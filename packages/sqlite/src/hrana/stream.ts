@@ -2,8 +2,11 @@
 
 import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import type { Driver } from "../calls/driver.ts";
+import { pragmaOf } from "../sessions/control.ts";
 import { bind } from "../sessions/parameters.ts";
+import { splitScript } from "../sessions/script.ts";
 import { Session } from "../sessions/session.ts";
+import { flagPragmas } from "../sql/pragmas.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { runBatch } from "./batch.ts";
 import { entriesOfBatch, entriesOfFailure } from "./cursor.ts";
@@ -32,6 +35,7 @@ export type Owner = {
 };
 
 export class Stream {
+  readonly #driver: Driver;
   readonly #session: Session;
   readonly #mayWrite: boolean;
   readonly #stored = new Map<number, string>();
@@ -43,6 +47,7 @@ export class Stream {
       client: JSON.stringify([client, userId]),
       signal: this.#connection.signal,
     });
+    this.#driver = driver;
     this.#mayWrite = mayWrite;
   }
 
@@ -58,8 +63,9 @@ export class Stream {
   async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
     const results: object[] = [];
     const room = new RoomForRows();
-    for (const request of requests) {
+    for (const [at, request] of requests.entries()) {
       try {
+        await this.#checkReach(request, requests.slice(at + 1, at + 1 + MAX_STORED_STRINGS));
         const fields = await this.#run(request, room);
         results.push({ type: "ok", response: { type: request.type, ...fields } });
       } catch (error) {
@@ -87,6 +93,21 @@ export class Stream {
   abort(): void {
     this.close();
     this.#connection.abort();
+  }
+
+  /**
+   * Clients open a new stream for each call. `PRAGMA foreign_keys = OFF` as such a call would not
+   * reach the rebuild that follows it. Without its session, it is rejected, like the other flags.
+   */
+  async #checkReach(request: StreamRequest, later: readonly StreamRequest[]): Promise<void> {
+    if (request.type !== "execute" && request.type !== "sequence") return;
+    if (later.find(({ type }) => type !== "close_sql")?.type !== "close") return;
+    const script = this.#sqlOf(request.type === "execute" ? request.stmt : request);
+    if (keywordOf(script) !== "pragma") return;
+    const parts = splitScript(script);
+    if (!parts.every((sql) => keywordOf(sql) === "pragma")) return;
+    const flags = parts.filter((sql) => flagPragmas.has(pragmaOf(sql)?.name ?? ""));
+    if (flags.length > 0) await this.#driver.read(flags.map((sql) => ({ sql })));
   }
 
   async #run(request: StreamRequest, room: RoomForRows): Promise<object> {

@@ -1,10 +1,10 @@
 // The client that `libsql` returns. It converts arguments, results and errors, and passes the work
-// to the driver or to a session.
+// to its session.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Driver } from "../calls/driver.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
-import { noResult, type Statement } from "../sql/statement.ts";
+import { type Statement } from "../sql/statement.ts";
 import { clientClosed, rethrow, rethrowOfBatch } from "./errors.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
@@ -26,23 +26,23 @@ export class LibsqlClient implements Client {
   readonly #driver: Driver;
   readonly #intMode: IntMode;
   /** The sessions of the transactions that may still be open. */
-  readonly #sessions = new Set<Session>();
-  #isClosed = false;
+  readonly #forks = new Set<Session>();
+  #session: Session;
 
   constructor(driver: Driver, intMode: IntMode) {
     this.#driver = driver;
     this.#intMode = intMode;
+    this.#session = new Session(driver);
   }
 
   get closed(): boolean {
-    return this.#isClosed;
+    return this.#session.isClosed;
   }
 
   async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
     this.#checkOpen();
-    const statements = [statementOf(statement, args)];
-    const [result] = await this.#driver.run({ place: "alone", statements }).catch(rethrow);
-    return new LibsqlResultSet(result ?? noResult, this.#intMode);
+    const result = await this.#session.execute(statementOf(statement, args)).catch(rethrow);
+    return new LibsqlResultSet(result, this.#intMode);
   }
 
   async batch(
@@ -62,24 +62,20 @@ export class LibsqlClient implements Client {
   async transaction(mode: TransactionMode = "write"): Promise<Transaction> {
     this.#checkOpen();
     checkArgument(modeSchema, "mode", mode);
-    const session = new Session(this.#driver);
-    session.begin(mode);
-    for (const earlier of this.#sessions) {
-      if (!earlier.isInTransaction) this.#sessions.delete(earlier);
+    const session = this.#session;
+    const fork = await session.fork(mode).catch(rethrow);
+    for (const earlier of this.#forks) {
+      if (!earlier.isInTransaction) this.#forks.delete(earlier);
     }
-    this.#sessions.add(session);
-    return new LibsqlTransaction(session, this.#intMode);
+    this.#forks.add(fork);
+    if (session.isClosed) fork.close();
+    return new LibsqlTransaction(fork, this.#intMode);
   }
 
   async executeMultiple(sql: string): Promise<void> {
     this.#checkOpen();
     checkArgument(schema.string, "sql", sql);
-    const session = new Session(this.#driver);
-    try {
-      await session.executeScript(sql).catch(rethrow);
-    } finally {
-      session.close();
-    }
+    await this.#session.executeScript(sql, "rollBackOpen").catch(rethrow);
   }
 
   async sync(): Promise<undefined> {
@@ -89,23 +85,21 @@ export class LibsqlClient implements Client {
   }
 
   close(): void {
-    this.#isClosed = true;
-    for (const session of this.#sessions) session.close();
-    this.#sessions.clear();
+    for (const session of [this.#session, ...this.#forks]) session.close();
+    this.#forks.clear();
   }
 
   reconnect(): void {
     this.close();
-    this.#isClosed = false;
+    this.#session = new Session(this.#driver);
   }
 
   async #runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<ResultSet[]> {
-    const session = new Session(this.#driver);
-    const results = await session.runAtomically(statements, mode).catch(rethrowOfBatch);
+    const results = await this.#session.runAtomically(statements, mode).catch(rethrowOfBatch);
     return results.map((result) => new LibsqlResultSet(result, this.#intMode));
   }
 
   #checkOpen(): void {
-    if (this.#isClosed) throw clientClosed();
+    if (this.closed) throw clientClosed();
   }
 }

@@ -17,7 +17,7 @@ export class LibsqlTransaction implements Transaction {
   }
 
   get closed(): boolean {
-    return !this.#session.isInTransaction;
+    return this.#session.isClosed || !this.#session.isInTransaction;
   }
 
   async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
@@ -40,16 +40,22 @@ export class LibsqlTransaction implements Transaction {
 
   async commit(): Promise<void> {
     this.#checkOpen();
-    await this.#session.end("commit").catch(rethrow);
+    await this.#end("commit");
   }
 
   /** Tools roll back after a failed commit. An error here would hide the outcome of that commit. */
   async rollback(): Promise<void> {
-    if (!this.closed) await this.#session.end("rollback").catch(rethrow);
+    if (!this.closed) await this.#end("rollback");
   }
 
   close(): void {
     this.#session.close();
+  }
+
+  async #end(type: "commit" | "rollback"): Promise<void> {
+    const ending = this.#session.end(type);
+    this.#session.close();
+    await ending.catch(rethrow);
   }
 
   #checkOpen(): void {

@@ -2,37 +2,91 @@
 // itself. This is no check of access: SQLite's authorizer rejects every such statement that is not
 // recognized here.
 
+import { flagPragmas, isOn, type Pragma } from "../sql/pragmas.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { tokensOf } from "./script.ts";
 
-export type Control = "begin" | "beginRead" | "commit" | "rollback" | "foreignKeysOff";
+export type Control =
+  | "begin"
+  | "beginWrite"
+  | "beginRead"
+  | "commit"
+  | "rollback"
+  | "foreignKeysOff";
 
-const keywords = new Set(["begin", "commit", "end", "rollback", "pragma"]);
+export type Savepoint = {
+  readonly verb: "savepoint" | "release" | "rollback";
+  readonly name: string;
+};
+
+const keywords = new Set(["begin", "commit", "end", "rollback"]);
 const forms: readonly (readonly [Control, RegExp])[] = [
-  ["begin", /^begin(?: deferred| immediate| exclusive)?(?: transaction)?$/],
+  ["begin", /^begin(?: deferred)?(?: transaction)?$/],
+  ["beginWrite", /^begin (?:immediate|exclusive)(?: transaction)?$/],
   // An extension of libsql.
   ["beginRead", /^begin(?: transaction)? readonly(?: transaction)?$/],
   ["commit", /^(?:commit|end)(?: transaction)?$/],
   ["rollback", /^rollback(?: transaction)?$/],
-  ["foreignKeysOff", /^pragma foreign_keys [=(] ['"]?(?:off|0|false|no)['"]?(?: \))?$/],
 ];
+const PRAGMA =
+  /^pragma (?:(?:main|"main") \. )?(\w+|"\w+")(?: = ([+-] )?(\S+)| \( ([+-] )?(\S+) \))?$/;
+const SAVEPOINT = /^(?:savepoint|(?:release|rollback(?: transaction)? to)(?: savepoint)?) (.+)$/s;
 
 /** Returns undefined for an ordinary statement, which includes `ROLLBACK TO`. */
 export function controlOf(sql: string): Control | undefined {
-  if (!keywords.has(keywordOf(sql))) return undefined;
-  const tokens = Array.from(tokensOf(sql), ({ text }) => text);
-  while (tokens.at(-1) === ";") tokens.pop();
-  const words = tokens.join(" ");
+  const keyword = keywordOf(sql);
+  if (keyword === "pragma") return foreignKeysIn(sql) === false ? "foreignKeysOff" : undefined;
+  if (!keywords.has(keyword)) return undefined;
+  const words = wordsIn(sql);
   return forms.find(([, form]) => form.test(words))?.[0];
+}
+
+export function pragmaOf(sql: string): Pragma | undefined {
+  const match = keywordOf(sql) === "pragma" ? PRAGMA.exec(wordsIn(sql)) : null;
+  if (match === null) return undefined;
+  const [, name = "", ...parts] = match;
+  const argument = parts.join("").replace(/^\+? /, "").replace("- ", "-");
+  return { name: unquoted(name), argument: argument === "" ? undefined : unquoted(argument) };
+}
+
+export function savepointOf(sql: string): Savepoint | undefined {
+  const verb = keywordOf(sql);
+  if (verb !== "savepoint" && verb !== "release" && verb !== "rollback") return undefined;
+  const name = SAVEPOINT.exec(wordsIn(sql))?.[1];
+  return name === undefined ? undefined : { verb, name: unquoted(name) };
+}
+
+/** Returns the value that the statement gives to `PRAGMA foreign_keys`, if any. */
+export function foreignKeysIn(sql: string): boolean | undefined {
+  const pragma = pragmaOf(sql);
+  if (pragma?.name !== "foreign_keys" || pragma.argument === undefined) return undefined;
+  return isOn(pragma.argument);
 }
 
 /**
  * True for a script that switches foreign keys off and commits all its work, like a dump or the
- * rebuild of a table. Only a migration can switch them off.
+ * rebuild of a table. It runs as one migration. Otherwise a rebuild would lose the rows that other
+ * nodes write between its copy and its drop.
  */
 export function isMigrationScript(statements: readonly Statement[]): boolean {
   const controls = statements.map(({ sql }) => controlOf(sql));
+  if (!controls.includes("foreignKeysOff")) return false;
   if (controls.includes("rollback") || controls.includes("beginRead")) return false;
-  const leavesOpen = controls.lastIndexOf("begin") > controls.lastIndexOf("commit");
-  return controls.includes("foreignKeysOff") && !leavesOpen;
+  const lastBegin = controls.findLastIndex((each) => each === "begin" || each === "beginWrite");
+  if (lastBegin > controls.lastIndexOf("commit")) return false;
+  const pragmas = statements.flatMap(({ sql }) => pragmaOf(sql) ?? []);
+  const hasOtherFlag = pragmas.some(({ name }) => name !== "foreign_keys" && flagPragmas.has(name));
+  return !hasOtherFlag && pragmas.length < statements.length;
+}
+
+function wordsIn(sql: string): string {
+  const tokens = Array.from(tokensOf(sql), ({ text }) => text);
+  return tokens
+    .slice(tokens.findIndex((token) => token !== ";"))
+    .join(" ")
+    .replace(/( ;)+$/, "");
+}
+
+function unquoted(word: string): string {
+  return /^["'`[]/.test(word) ? word.slice(1, -1) : word;
 }

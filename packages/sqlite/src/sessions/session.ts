@@ -1,18 +1,28 @@
-// The state that tools expect of a connection of their own: `BEGIN` opens a transaction, and later
-// statements belong to it. A transaction of the libsql client and a stream of Hrana are sessions.
+// What tools expect of a connection of their own. The libsql client, a stream of Hrana and a
+// connection of the better-sqlite3 driver are sessions. Start reading here.
+//
+//   call-order.ts    runs the calls in their order
+//   settings.ts      pragmas, last rowid and changes
+//   transaction.ts   the statements from BEGIN to COMMIT; see also deferred-transaction.ts
+//   control.ts, script.ts, parameters.ts   recognize, split and bind statements
+//   migration.ts     the migrations of tools
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
-import { OpenTransaction } from "../calls/open-transaction.ts";
-import type { ReadTransaction } from "../calls/read-transaction.ts";
-import { LOCAL_CLIENT } from "../calls/stray-writes.ts";
-import type { Work } from "../engine/requests.ts";
-import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
-import { controlOf, isMigrationScript } from "./control.ts";
+import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
+import type { WriteSequence } from "../calls/write-sequence.ts";
+import type { SequenceMark, Work } from "../engine/requests.ts";
+import { isOn, type Pragma } from "../sql/pragmas.ts";
+import { beginsLikeWrite, keywordOf, noResult } from "../sql/statement.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import { CallOrder, type Kind } from "./call-order.ts";
+import { controlOf, foreignKeysIn, isMigrationScript, pragmaOf, savepointOf } from "./control.ts";
 import { runMigration } from "./migration.ts";
 import { splitScript } from "./script.ts";
+import { asksForPreviousWrite, Settings } from "./settings.ts";
+import { type Mode, SessionTransaction } from "./transaction.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
 
@@ -21,22 +31,24 @@ type SessionOptions = Pick<CallOptions, "signal"> & {
   readonly client?: string;
 };
 
+const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
+
 export class Session {
   readonly #driver: Driver;
   /** If false, all statements run on read-only connections, and the write lock is never taken. */
-  readonly #mayWrite: boolean;
-  /** For every call that may wait for the write lock. */
+  readonly #hasWriteAccess: boolean;
   readonly #bounds: CallOptions;
   readonly #client: string;
+  readonly #order: CallOrder;
+  readonly #writes: WriteSequence;
+  #settings: Settings;
   /**
    * A lost transaction stays here until its caller ends it. Otherwise the caller's next statement
    * would commit by itself.
    */
-  #transaction: OpenTransaction | ReadTransaction | undefined;
-  /** The latest transaction whose loss the caller has seen. */
-  #lost: OpenTransaction | ReadTransaction | undefined;
-  /** The latest statements of the transaction. They end after all earlier ones. */
-  #latest: Promise<unknown> | undefined;
+  #transaction: SessionTransaction | undefined;
+  /** True for the result of `fork`. */
+  #endsWithTransaction = false;
   #isClosed = false;
 
   constructor(
@@ -45,8 +57,11 @@ export class Session {
   ) {
     this.#client = client;
     this.#driver = driver;
-    this.#mayWrite = mayWrite;
+    this.#hasWriteAccess = mayWrite;
     this.#bounds = bounds;
+    this.#settings = new Settings(client !== LOCAL_CLIENT);
+    this.#order = new CallOrder(driver.clock, driver.link.boundsOf(bounds).timeoutMs ?? Infinity);
+    this.#writes = driver.newWriteSequence();
   }
 
   get isInTransaction(): boolean {
@@ -57,118 +72,224 @@ export class Session {
     return this.#isClosed;
   }
 
-  /** Runs any statement, including `BEGIN`, `COMMIT` and `ROLLBACK`. */
-  async execute(statement: Statement): Promise<Result> {
-    // The rest of a script or batch would otherwise commit without its transaction.
-    if (this.#isClosed) throw closed();
-    const control = controlOf(statement.sql);
-    if (control === "begin") this.begin("deferred");
-    else if (control === "beginRead") this.begin("read");
-    else if (control === "commit" || control === "rollback") await this.end(control);
-    else if (this.isInTransaction || !this.#mayWrite) return only(await this.run([statement]));
-    else return only(await this.#runAlone({ place: "alone", statements: [statement] }));
-    return noResult;
+  /** As `sqlite3_last_insert_rowid` reports it. */
+  get lastInsertRowid(): bigint {
+    return this.#settings.lastInsertRowid;
+  }
+
+  get #mayWrite(): boolean {
+    return this.#hasWriteAccess && !this.#settings.isQueryOnly;
+  }
+
+  /** Runs any statement, including `BEGIN`, `COMMIT`, `ROLLBACK` and pragmas. */
+  execute(statement: Statement): Promise<Result> {
+    return this.#inOrder(kindOf([statement]), (position) => this.#execute(statement, position));
   }
 
   /**
    * Runs the statements of a script until one fails, and discards their rows. The error has the
    * outcome `unknown` if earlier statements may have committed, because a retry would repeat them.
+   * `end` decides about a transaction that the script has begun and not ended.
    */
-  async executeScript(script: string): Promise<void> {
+  executeScript(script: string, end: "keepOpen" | "rollBackOpen" = "keepOpen"): Promise<void> {
     const statements = splitScript(script).map((sql) => ({ sql, isScript: true }));
-    if (!this.isInTransaction && isMigrationScript(statements)) {
-      await this.runAtomically(statements, "migration");
-      return;
+    return this.#inOrder("alone", async (position) => {
+      const before = this.#transaction;
+      try {
+        if (before !== undefined || !isMigrationScript(statements)) {
+          await this.#runScript(statements, position);
+        } else await this.#runMigrationScript(statements, position);
+      } finally {
+        const hasLeftOpen = this.isInTransaction && this.#transaction !== before;
+        if (hasLeftOpen && end === "rollBackOpen") this.#end("rollback").catch(() => {});
+      }
+    });
+  }
+
+  /** Runs statements in the open transaction. Without a transaction, they can only read. */
+  run(statements: readonly Statement[]): Promise<readonly Result[]> {
+    return this.#inOrder("read", () => this.#run(statements));
+  }
+
+  /** Runs statements as a transaction of their own, in one round trip. */
+  runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
+    const kinds = { read: "read", write: kindOf(statements), migration: "alone" } as const;
+    return this.#inOrder(kinds[mode], (position) =>
+      this.#runAtomically(statements, mode, position),
+    );
+  }
+
+  /** Returns another session with these settings, which ends with its one transaction. */
+  fork(mode: Mode): Promise<Session> {
+    return this.#inOrder("alone", () => {
+      this.#checkNoTransaction();
+      const options = { ...this.#bounds, mayWrite: this.#hasWriteAccess, client: this.#client };
+      const fork = new Session(this.#driver, options);
+      fork.#settings = this.#settings.copy();
+      fork.#endsWithTransaction = true;
+      fork.#begin(mode);
+      return fork;
+    });
+  }
+
+  end(type: "commit" | "rollback"): Promise<void> {
+    return this.#inOrder("alone", () => this.#end(type));
+  }
+
+  /** Rejects later calls. After the earlier ones, it rolls an open transaction back. */
+  close(): void {
+    if (this.#isClosed) return;
+    // Without an open transaction, the rollback fails.
+    this.end("rollback").catch(() => {});
+    this.#isClosed = true;
+  }
+
+  #inOrder<Value>(kind: Kind, call: (position: Position) => Value | Promise<Value>) {
+    if (this.#isClosed) return Promise.reject(closed());
+    // A write that waits here may still belong to a transaction that is open now.
+    const position = this.#driver.strayWrites.positionOf(this.#client);
+    const kindNow = () => (this.isInTransaction ? "alone" : kind);
+    return this.#order.run(kindNow, () => {
+      if (this.#endsWithTransaction && !this.isInTransaction) throw closed();
+      return call(position);
+    });
+  }
+
+  async #execute(statement: Statement, position: Position): Promise<Result> {
+    const { sql } = statement;
+    const control = controlOf(sql);
+    const pragma = pragmaOf(sql);
+    const ofPragma = pragma && this.#runPragma(pragma);
+    if (ofPragma !== undefined) return ofPragma;
+    if (control === "commit" || control === "rollback") await this.#end(control);
+    else if (control !== undefined && control !== "foreignKeysOff") this.#begin(modes[control]);
+    else if (savepointOf(sql) !== undefined) await this.#runSavepoint(statement);
+    else if (this.isInTransaction || !this.#mayWrite) return only(await this.#run([statement]));
+    else return only(await this.#runAlone({ place: "alone", statements: [statement] }, position));
+    return noResult;
+  }
+
+  /** Returns undefined if SQLite must run the pragma, or reject it. */
+  #runPragma(pragma: Pragma): Result | undefined {
+    const { name, argument } = pragma;
+    const transaction = this.#transaction;
+    const isInTransaction = transaction !== undefined && argument !== undefined;
+    if (isInTransaction && name === "query_only") return undefined;
+    if (!isInTransaction || name !== "foreign_keys") return this.#settings.runPragma(pragma);
+    // SQLite ignores this pragma in a transaction, so a rebuild would delete the rows of child
+    // tables. Before the first write it can still take effect. Later, `OFF` is rejected.
+    if (transaction.hasBegun) return isOn(argument) ? noResult : undefined;
+    transaction.suspendsForeignKeys = !isOn(argument) && !this.#settings.hasForeignKeysOff;
+    return noResult;
+  }
+
+  /** Outside of a transaction, `SAVEPOINT` begins one, and its `RELEASE` commits. */
+  async #runSavepoint(statement: Statement): Promise<void> {
+    const savepoint = savepointOf(statement.sql);
+    const begins = !this.isInTransaction && savepoint?.verb === "savepoint";
+    if (begins) this.#begin("deferred", true);
+    if (!this.isInTransaction) throw misplaced(`no such savepoint: ${savepoint?.name}`);
+    try {
+      await this.#run([statement]);
+    } catch (error) {
+      if (begins) await this.#end("rollback");
+      throw error;
     }
+    if (savepoint && this.#transaction?.onSavepoint(savepoint)) await this.#end("commit");
+  }
+
+  async #runScript(statements: readonly Statement[], position: Position): Promise<void> {
     let hasCommitted = false;
     try {
       // The statements within a transaction share one round trip.
       const collected: Statement[] = [];
       for (const statement of statements) {
-        if (this.isInTransaction && controlOf(statement.sql) === undefined) {
+        if (this.isInTransaction && isOrdinary(statement)) {
           collected.push(statement);
           continue;
         }
-        if (collected.length > 0) await this.#runWhileOpen(collected.splice(0));
-        await this.execute(statement);
-        hasCommitted ||= this.#mayWrite && mayCommit(statement);
+        if (collected.length > 0) await this.#run(collected.splice(0));
+        await this.#execute(statement, position);
+        hasCommitted ||= this.#mayWrite && !this.isInTransaction && mayCommit(statement);
       }
-      if (collected.length > 0) await this.run(collected);
+      if (collected.length > 0) await this.#run(collected);
     } catch (error) {
       throw hasCommitted ? afterCommit(error) : error;
     }
   }
 
-  /** Runs statements in the open transaction. Without a transaction, they can only read. */
-  async run(statements: readonly Statement[]): Promise<readonly Result[]> {
-    const transaction = this.#transaction;
-    if (transaction === undefined) return this.#driver.read(statements);
-    const { strayWrites } = this.#driver;
-    if (transaction instanceof OpenTransaction) strayWrites.onActive(transaction, this.#client);
-    const executing = transaction.execute(statements);
-    this.#latest = executing;
-    try {
-      return await executing;
-    } catch (error) {
-      if (codeOf(error) === "QUORATE_TRANSACTION_LOST") this.#lost = transaction;
-      throw error;
-    } finally {
-      if (this.#latest === executing) strayWrites.onIdle(transaction);
-    }
+  async #runMigrationScript(statements: readonly Statement[], position: Position): Promise<void> {
+    await this.#runAtomically(statements, "migration", position);
+    const last = statements.findLast(({ sql }) => foreignKeysIn(sql) !== undefined);
+    if (last !== undefined) await this.#execute(last, position);
   }
 
-  /** Runs statements as a transaction of their own, in one round trip. */
-  runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
-    if (mode === "read" || !this.#mayWrite) return this.#driver.read(statements);
-    if (mode === "migration") return runMigration((work) => this.#runAlone(work), statements);
-    return this.#runAlone({ place: "transaction", statements });
+  async #run(statements: readonly Statement[]): Promise<readonly Result[]> {
+    const sent = this.#settings.attachTo(statements);
+    const results = await (this.#transaction?.execute(sent) ??
+      this.#driver.read(sent, this.#bounds));
+    this.#settings.record(sent, results);
+    return results;
   }
 
-  begin(mode: "read" | "write" | "deferred"): void {
-    if (this.isInTransaction) throw misplaced("cannot start a transaction within a transaction");
-    const takesLock = mode !== "read" && this.#mayWrite;
-    this.#transaction = takesLock
-      ? this.#driver.begin(this.#bounds, this.#client)
-      : this.#driver.beginRead();
-    if (!takesLock || mode === "deferred") return;
-    // A stray write may come before the first statement, which takes the lock.
-    this.#driver.strayWrites.onActive(this.#transaction, this.#client);
-    this.#driver.strayWrites.onIdle(this.#transaction);
+  #runAtomically(statements: readonly Statement[], mode: AtomicMode, position: Position) {
+    this.#checkNoTransaction();
+    if (mode === "read" || !this.#mayWrite) return this.#run(statements);
+    if (mode === "write") return this.#runAlone({ place: "transaction", statements }, position);
+    return runMigration((work) => this.#runAlone(work, position), statements);
   }
 
-  async end(type: "commit" | "rollback"): Promise<void> {
+  async #runAlone(work: Work, position: Position): Promise<readonly Result[]> {
+    const statements = this.#settings.attachTo(work.statements);
+    const isLong = work.place === "migration" || this.#settings.hasForeignKeysOff;
+    const timeoutMs = this.#driver.link.migrationTimeoutMs;
+    const isWrite = kindOf(statements) === "write";
+    const bounds = isLong && statements.some(beginsLikeWrite) ? { timeoutMs } : {};
+    const send = (mark?: SequenceMark) =>
+      this.#driver.run({ ...work, statements }, { ...this.#bounds, ...bounds, mark }, position);
+    // A migration that has already run has no results either.
+    const results = await (isWrite && work.place !== "migration" ? this.#writes.run(send) : send());
+    this.#settings.record(statements, results);
+    return results;
+  }
+
+  #begin(mode: Mode, isOfSavepoint = false): void {
+    this.#checkNoTransaction();
+    const { migrationTimeoutMs: timeoutMs } = this.#driver.link;
+    // Tools switch foreign keys off to copy whole tables.
+    const bounds = this.#settings.hasForeignKeysOff ? { ...this.#bounds, timeoutMs } : this.#bounds;
+    const parts = { driver: this.#driver, bounds, client: this.#client };
+    this.#transaction = new SessionTransaction(
+      parts,
+      this.#mayWrite ? mode : "read",
+      isOfSavepoint,
+    );
+  }
+
+  async #end(type: "commit" | "rollback"): Promise<void> {
     const transaction = this.#transaction;
     if (transaction === undefined) throw misplaced(`cannot ${type} - no transaction is active`);
     this.#transaction = undefined;
-    this.#driver.strayWrites.onEnd(transaction);
-    try {
-      await transaction[type]();
-    } catch (error) {
-      // Tools roll back after an error. A second report of the loss would replace the first.
-      if (type === "commit" || transaction !== this.#lost) throw error;
-    }
+    await transaction[type]();
   }
 
-  /** Rolls an open transaction back, without waiting. `execute` rejects later statements. */
-  close(): void {
-    this.#isClosed = true;
-    if (this.isInTransaction) this.end("rollback").catch(() => {});
-  }
-
-  #runAlone(work: Work): Promise<readonly Result[]> {
-    const timeoutMs = this.#driver.link.migrationTimeoutMs;
-    const bounds = work.place === "migration" ? { ...this.#bounds, timeoutMs } : this.#bounds;
-    return this.#driver.run(work, bounds, this.#client);
-  }
-
-  /** Keeps the rest of a script from running after other code has ended its transaction. */
-  async #runWhileOpen(statements: readonly Statement[]): Promise<void> {
-    await this.run(statements);
-    if (!this.isInTransaction) throw misplaced("the transaction has ended during the script");
+  #checkNoTransaction(): void {
+    if (this.isInTransaction) throw misplaced("cannot start a transaction within a transaction");
   }
 }
 
-/** For a statement that controls a transaction, or that runs outside of one. */
+function kindOf(statements: readonly Statement[]): Kind {
+  if (statements.some(asksForPreviousWrite) || !statements.every(isOrdinary)) return "alone";
+  if (statements.some(beginsLikeWrite)) return "write";
+  return statements.every(({ sql }) => keywordOf(sql) === "select") ? "read" : "alone";
+}
+
+/** False for a statement that may change the state of the session. */
+function isOrdinary({ sql }: Statement): boolean {
+  return (controlOf(sql) ?? pragmaOf(sql) ?? savepointOf(sql)) === undefined;
+}
+
+/** For a statement after which no transaction is open. */
 function mayCommit({ sql }: Statement): boolean {
   const control = controlOf(sql);
   return control === undefined ? keywordOf(sql) !== "select" : control === "commit";

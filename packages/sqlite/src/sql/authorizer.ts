@@ -5,6 +5,7 @@
 
 import type { QuorateError } from "@quorate/contracts";
 import { rejected } from "./errors.ts";
+import { flagPragmas, isIgnored, isOn, type Pragma, wordsOf } from "./pragmas.ts";
 
 /** The properties of a compiled statement that decide where it may run. */
 export type Traits = {
@@ -12,8 +13,10 @@ export type Traits = {
   rejection?: QuorateError;
   /** `BEGIN`, `COMMIT` or `ROLLBACK`. It was compiled to nothing. */
   controlsTransaction?: string;
-  /** `PRAGMA foreign_keys = …`. It was compiled to nothing. */
-  setsForeignKeys?: "on" | "off";
+  /** One of `flagPragmas`, with a value. It was compiled to nothing. */
+  setsFlag?: { readonly name: string; readonly isOn: boolean };
+  /** A pragma that is accepted without an effect. It was compiled to nothing. */
+  ignoredPragma?: Pragma;
   /** The argument of `PRAGMA user_version = …`. */
   setsUserVersion?: string;
   usesSavepoint?: true;
@@ -36,12 +39,7 @@ const pragmasWithArgument = wordsOf(
     "table_list table_xinfo",
 );
 /** The pragmas on which replication depends. Not even `setup` may set them. */
-const reservedPragmas = wordsOf(
-  "journal_mode journal_size_limit locking_mode mmap_size page_size query_only schema_version " +
-    "synchronous wal_autocheckpoint writable_schema",
-);
-/** The pragmas that choose the format of the file. */
-const formatPragmas = wordsOf("auto_vacuum encoding");
+const reservedPragmas = wordsOf("query_only schema_version writable_schema");
 const headerPragmas = wordsOf("application_id user_version");
 const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
 /**
@@ -189,23 +187,17 @@ export class Authorizer {
     traits.isPragma = true;
     if (name === "optimize") traits.analyzes = true;
     if (name === "user_version" && argument !== undefined) traits.setsUserVersion = argument;
-    if (name === "wal_checkpoint") {
-      traits.rejection = rejected(
-        "PRAGMA wal_checkpoint is not supported, because it would store uncommitted writes",
-        "remove the statement: each node makes its own checkpoints",
-      );
-      return SQLITE_DENY;
-    }
-    // Many tools begin with this statement, which changes nothing here.
-    const selectsWal = name === "journal_mode" && argument === "wal";
-    if (argument === undefined || selectsWal || pragmasWithArgument.has(name)) return SQLITE_OK;
-    if (name === "foreign_keys") {
-      if (this.#isInSetup) return SQLITE_OK;
-      traits.setsForeignKeys = ["1", "on", "true", "yes"].includes(argument) ? "on" : "off";
+    const hasNoUsefulValue = name === "wal_checkpoint" || name === "synchronous";
+    if ((argument !== undefined || hasNoUsefulValue) && isIgnored(name, this.#isInSetup)) {
+      traits.ignoredPragma = { name, argument };
       return SQLITE_IGNORE;
     }
-    const isFixed = reservedPragmas.has(name) || formatPragmas.has(name);
-    if (this.#isInSetup && !isFixed) return SQLITE_OK;
+    if (argument === undefined || pragmasWithArgument.has(name)) return SQLITE_OK;
+    if (this.#isInSetup && !reservedPragmas.has(name)) return SQLITE_OK;
+    if (flagPragmas.has(name) || name === "writable_schema") {
+      traits.setsFlag = { name, isOn: isOn(argument) };
+      if (name !== "writable_schema" || !isOn(argument)) return SQLITE_IGNORE;
+    }
     traits.rejection = pragmaRejected(name);
     return SQLITE_DENY;
   }
@@ -241,20 +233,12 @@ function pointerRejected(): QuorateError {
 }
 
 function pragmaRejected(name: string): QuorateError {
-  if (formatPragmas.has(name)) {
-    const message = `PRAGMA ${name} cannot be set, because it is chosen when a file is created`;
-    return rejected(message, "create a SQLite file with this setting, and pass it as from");
-  }
   if (reservedPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
-    return rejected(message, "remove the statement: a write is durable when its call resolves");
+    return rejected(message, "remove the statement; change the schema with ALTER TABLE or migrate");
   }
   return rejected(
     `PRAGMA ${name} cannot be set, because it would change only one connection of one node`,
     "set it in the option setup of openDatabase, which runs for every connection",
   );
-}
-
-function wordsOf(words: string): ReadonlySet<string> {
-  return new Set(words.split(" "));
 }

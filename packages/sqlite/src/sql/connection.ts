@@ -8,7 +8,9 @@ import { noValue, parameterNamesOf } from "../parameter-check.ts";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, RESET_TABLE, type Traits } from "./authorizer.ts";
 import { inBatch, rejected, setupFailed, sqlErrorOf } from "./errors.ts";
+import { Flags } from "./flags.ts";
 import { checkPlace, type Place, type Situation } from "./places.ts";
+import { resultOfIgnored } from "./pragmas.ts";
 import { RowBudget } from "./row-budget.ts";
 import {
   isBlank,
@@ -16,6 +18,7 @@ import {
   noResult,
   type Origin,
   type Result,
+  type SessionState,
   type Statement,
   type Value,
 } from "./statement.ts";
@@ -61,7 +64,9 @@ export class Connection {
   /** True after an insert of the open transaction. */
   #hasInserted = false;
   #stepCount = 0;
-  readonly #hasForeignKeys: boolean;
+  readonly #flags = new Flags((sql) => this.runOwn(sql));
+  /** The state of the present caller, if it has a session. */
+  #session: SessionState | undefined;
   readonly #onStatement: Hooks["onStatement"];
   #onChange: ((table: string) => void) | undefined;
 
@@ -81,12 +86,16 @@ export class Connection {
       database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
       database.exec(`pragma cache_size = -${CACHE_KIB}; pragma query_only = on`);
       database.setAuthorizer(this.#authorizer.callback);
+      if (readOnly) this.#reportWritesOfSession();
       if (setup !== undefined) this.#inCall(() => this.#runSetup((own) => setup(own, role)));
       if (!readOnly) {
         this.runOwn("pragma query_only = off");
-        this.runOwn(`create temp table ${RESET_TABLE} (id integer primary key)`);
+        this.runOwn(
+          `create temp table ${RESET_TABLE} (id integer primary key, one unique default 1)`,
+        );
       }
-      this.#hasForeignKeys = this.runOwn("pragma foreign_keys")[0]?.[0] === 1n;
+      // Later, a migration may have switched them off.
+      this.#flags.isOn("foreign_keys");
     } catch (error) {
       if (database.isOpen) database.close();
       throw error;
@@ -98,13 +107,19 @@ export class Connection {
   }
 
   /**
-   * Prepares the writer for its next caller. Sets `last_insert_rowid` and `changes` to 0, as on a
-   * new connection. An insert that is ignored, or an upsert that updates, would otherwise report
+   * Prepares the writer for its next caller. Sets `last_insert_rowid` and `changes` to those of its
+   * session, or to 0. An insert that is ignored, or an upsert that updates, would otherwise report
    * the row of the previous caller. Only a write can set these values.
    */
-  reset(stepCount: number): void {
+  reset(stepCount: number, session: SessionState | undefined): void {
+    const { lastInsertRowid = 0n, changes = 0 } = session ?? {};
     this.#stepCount = stepCount;
-    this.runOwn(`replace into temp.${RESET_TABLE} values (0)`);
+    this.#adopt(session);
+    if (changes > 0) {
+      this.runOwn(REPLACE_REPEATEDLY, [changes, lastInsertRowid]);
+      return;
+    }
+    this.runOwn(`replace into temp.${RESET_TABLE} (id) values (?)`, [lastInsertRowid]);
     this.runOwn(`delete from temp.${RESET_TABLE} where false`);
   }
 
@@ -113,6 +128,7 @@ export class Connection {
     this.#budget.reset();
     return statements.map((statement, position) => {
       try {
+        if (position === 0 || statement.session !== undefined) this.#adopt(statement.session);
         return this.#inCall(() =>
           statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place),
         );
@@ -160,6 +176,18 @@ export class Connection {
     }
   }
 
+  #adopt(session: SessionState | undefined): void {
+    this.#session = session;
+    // The traits of a statement depend on the flags, which switch cascades on and off.
+    if (this.#flags.adopt(session?.flags, this.isInTransaction)) this.#cache.clear();
+  }
+
+  /** A reader has made no write, so SQLite's own functions would always return 0. */
+  #reportWritesOfSession(): void {
+    this.#database.function("last_insert_rowid", () => this.#session?.lastInsertRowid ?? 0n);
+    this.#database.function("changes", () => BigInt(this.#session?.changes ?? 0));
+  }
+
   #runSetup(setup: Setup): void {
     try {
       this.#authorizer.duringSetup(() => callSetup(setup, this.#database));
@@ -192,18 +220,20 @@ export class Connection {
   #situationAt(place: Place): Situation {
     const { isInTransaction } = this;
     const hasInserted = isInTransaction && this.#hasInserted;
-    const hasForeignKeys = this.#hasForeignKeys;
-    return { place, isInTransaction, hasInserted, hasForeignKeys, stepCount: this.#stepCount };
+    const knowsPreviousWrite = this.#session?.isBlank === false;
+    const ofCaller = { knowsPreviousWrite, flags: this.#flags, stepCount: this.#stepCount };
+    return { place, isInTransaction, hasInserted, ...ofCaller };
   }
 
   #runScript({ sql }: Statement, place: Place): Result {
+    let last = noResult;
     for (let rest = sql; !isBlank(rest); ) {
       const compiled = this.#compileFirst(rest);
       checkNoParameters(compiled.statement);
-      this.#execute(compiled, [], place);
+      last = this.#execute(compiled, [], place);
       rest = rest.slice(compiled.statement.sourceSQL.length);
     }
-    return noResult;
+    return { ...noResult, changes: last.changes, lastInsertRowid: last.lastInsertRowid };
   }
 
   /**
@@ -275,6 +305,7 @@ export class Connection {
   #execute(compiled: Compiled, args: NonNullable<Statement["args"]>, place: Place): Result {
     const { statement, traits, keyword, empty } = compiled;
     if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
+    if (traits.ignoredPragma !== undefined) return resultOfIgnored(traits.ignoredPragma);
     this.#onStatement?.(compiled.name);
     if (this.#onChange && !addsPlainColumn(compiled)) traits.changedTables?.forEach(this.#onChange);
     if (traits.inserts && rowKeywords.has(keyword)) this.#hasInserted = true;
@@ -331,6 +362,10 @@ function callSetup(setup: Setup, database: DatabaseSync): void {
 const CHANGE_SCHEMA_NUMBER =
   "savepoint quorate; create view quorate_analyzed as select 1; " +
   "drop view quorate_analyzed; release quorate";
+/** Sets `changes` to the first value, and `last_insert_rowid` to the second. */
+const REPLACE_REPEATEDLY =
+  "with recursive counter (n) as (values (1) union all select n + 1 from counter where n < ?) " +
+  `replace into temp.${RESET_TABLE} (id) select ? from counter`;
 const COUNTS = "select total_changes(), changes(), last_insert_rowid()";
 
 function changesOf({ inserts }: Traits, [count, rowid]: readonly Value[]) {

@@ -1,5 +1,6 @@
 // The places in which a statement can run, and the statements that each place rejects.
 
+import type { QuorateError } from "@quorate/contracts";
 import type { Traits } from "./authorizer.ts";
 import { rejected } from "./errors.ts";
 
@@ -17,8 +18,9 @@ export type Situation = {
   readonly isInTransaction: boolean;
   /** True after an insert of the open transaction. */
   readonly hasInserted: boolean;
-  /** False if `setup` has switched foreign keys off. */
-  readonly hasForeignKeys: boolean;
+  /** True if the connection has adopted the last rowid and the changes of its caller. */
+  readonly knowsPreviousWrite: boolean;
+  readonly flags: { isOn(name: string): boolean };
   /** The number of steps of `migrate`, including a running step. */
   readonly stepCount: number;
 };
@@ -27,8 +29,8 @@ type Inspected = { readonly statement: { readonly sourceSQL: string }; readonly 
 
 /** Returns `skip` for a statement that has no meaning here. Throws `QUORATE_SQL_REJECTED`. */
 export function checkPlace({ statement, traits }: Inspected, situation: Situation): "run" | "skip" {
-  const { place, isInTransaction, hasForeignKeys } = situation;
-  const { controlsTransaction, setsForeignKeys, usesSavepoint, reportsOnWrite } = traits;
+  const { place, isInTransaction, flags } = situation;
+  const { controlsTransaction, setsFlag, usesSavepoint, reportsOnWrite } = traits;
   if (place === "migration" && controlsTransaction === "ROLLBACK") {
     throw rejected(
       "a migration cannot contain ROLLBACK",
@@ -36,6 +38,7 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
     );
   }
   // The scripts of schema tools contain these statements, and a migration does their work itself.
+  const setsForeignKeys = setsFlag?.name === "foreign_keys";
   if (place === "migration" && (controlsTransaction || setsForeignKeys)) return "skip";
   if (controlsTransaction) {
     throw rejected(
@@ -43,24 +46,27 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
       "use transaction or batch",
     );
   }
-  if (setsForeignKeys === "off" && hasForeignKeys) {
-    throw rejected(
-      "PRAGMA foreign_keys = OFF has no effect here, so dropping a table would delete its children",
-      "run these statements with migrate, which switches foreign keys off",
-    );
-  }
-  if (setsForeignKeys === "on" && !hasForeignKeys) {
-    throw rejected(
-      "PRAGMA foreign_keys = ON has no effect here, and setup has switched foreign keys off",
-      "remove that pragma from the option setup of openDatabase",
-    );
-  }
+  if (setsFlag && setsFlag.isOn !== flags.isOn(setsFlag.name)) throw flagRejected(setsFlag);
   if (usesSavepoint && !isInTransaction) {
     throw rejected("a savepoint cannot be used outside of a transaction", "use transaction");
   }
   checkUserVersion(traits, situation);
   for (const name of reportsOnWrite ?? []) checkPreviousWrite(name, statement.sourceSQL, situation);
-  return setsForeignKeys ? "skip" : "run";
+  return setsFlag ? "skip" : "run";
+}
+
+/** The pragma would not reach the statements for which it is meant. */
+function flagRejected({ name, isOn }: NonNullable<Traits["setsFlag"]>): QuorateError {
+  if (name === "foreign_keys" && !isOn) {
+    return rejected(
+      "PRAGMA foreign_keys = OFF has no effect here, so dropping a table would delete its children",
+      "use migrate, or run it before the transaction on a connection that stays open",
+    );
+  }
+  return rejected(
+    `PRAGMA ${name} would change only one connection of one node, unless setup sets it`,
+    "set it in the option setup of openDatabase, or as a statement of its own on libsql(db)",
+  );
 }
 
 /** With another number, a cluster that begins with a backup would repeat or skip steps. */
@@ -77,13 +83,15 @@ function checkUserVersion({ setsUserVersion }: Traits, { stepCount }: Situation)
  * Rejects a function such as `last_insert_rowid` if it asks about an earlier call. Each call begins
  * with the value 0, which the statement would store in place of the id that it expects.
  */
-function checkPreviousWrite(name: string, sql: string, { place, hasInserted }: Situation): void {
+function checkPreviousWrite(name: string, sql: string, situation: Situation): void {
+  const { place, hasInserted, knowsPreviousWrite } = situation;
   if (name === "total_changes") {
     throw rejected(
       "total_changes() would count the writes of all callers, because they share connections",
       "use changes(), or the result of execute",
     );
   }
+  if (knowsPreviousWrite) return;
   const mayHaveWritten = place === "transaction" || place === "migration";
   if (name === "last_insert_rowid" ? hasInserted : mayHaveWritten) return;
   // In a trigger, the function reports on the statement that has fired it. The authorizer cannot

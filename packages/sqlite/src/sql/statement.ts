@@ -11,6 +11,18 @@ export type Statement = {
   readonly isScript?: boolean;
   /** True if the statement is compiled but does not run. Its result has only the columns. */
   readonly isOnlyCompiled?: boolean;
+  /** It applies to the later statements of the call too. Without it, the caller has no state. */
+  readonly session?: SessionState;
+};
+
+/** The state of the caller's session, which a shared connection adopts for one call. */
+export type SessionState = {
+  /** The values of `flagPragmas` that the session has set. */
+  readonly flags: Readonly<Record<string, boolean>>;
+  readonly lastInsertRowid: bigint;
+  readonly changes: number;
+  /** True if the caller's previous write may have been on another session. */
+  readonly isBlank: boolean;
 };
 
 /** The source of a column of a result. All fields are null for an expression. */
@@ -40,6 +52,14 @@ export const noResult: Result = {
 /** White space, comments and empty statements. */
 const BLANKS = /(?:[\s;]+|--[^\n]*|\/\*[^]*?(?:\*\/|$))/y;
 const WORD = /[a-z]*/iy;
+const writingKeywords = new Set(
+  "insert replace update delete create drop alter vacuum analyze reindex savepoint".split(" "),
+);
+
+/** True if the first word shows that an attempt on a read-only connection would be in vain. */
+export function beginsLikeWrite({ sql }: Statement): boolean {
+  return writingKeywords.has(keywordOf(sql));
+}
 
 /** Returns the first word of a statement in lower case, such as `select`. */
 export function keywordOf(sql: string): string {

@@ -70,16 +70,10 @@ describe("Connection state", () => {
 
   it.each([
     ["attach ':memory:' as other", "ATTACH"],
-    ["pragma journal_mode = delete", "journal_mode"],
-    ["PRAGMA main.SYNCHRONOUS(full)", "synchronous"],
-    ["pragma locking_mode = exclusive", "locking_mode"],
-    ["pragma page_size = 512", "page_size"],
-    ["pragma wal_autocheckpoint = 1", "wal_autocheckpoint"],
-    ["pragma wal_checkpoint", "wal_checkpoint"],
     ["explain pragma query_only = off", "query_only"],
     ["pragma writable_schema = on", "writable_schema"],
     ["pragma recursive_triggers = on", "one connection"],
-    ["pragma auto_vacuum = full", "when a file is created"],
+    ["pragma max_page_count = 9", "one connection"],
     ["create temp table x (a)", "would outlive"],
     ["create table temp.x (a)", "would outlive"],
     ["create temp view x as select 1", "would outlive"],
@@ -179,13 +173,13 @@ describe("Connection state", () => {
     ]);
   });
 
-  it("a script cannot use the rowid of an earlier statement that has committed", async () => {
+  it("a script can use the rowid of an earlier statement that has committed", async () => {
     const cluster = await VirtualCluster.start(schema);
-    const script = "insert into t values (1); insert into t values (last_insert_rowid())";
+    const script = "insert into t values (7); insert into t values (last_insert_rowid())";
 
-    const ran = cluster.settle(libsql(cluster.follower).executeMultiple(script));
+    await cluster.settle(libsql(cluster.follower).executeMultiple(script));
 
-    await expect(ran).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED" });
+    await expectEverywhere(cluster, "select a from t", [{ a: 7 }, { a: 1 }]);
   });
 
   it("a trigger can use the rowid of the statement that has fired it", async () => {

@@ -142,7 +142,7 @@ describe("a client that disconnects during a request", () => {
     { form: "a script", requests: [{ type: "sequence", sql: statements.join(";") }] },
   ])("with $form leaves neither a write nor the write lock behind", async ({ requests }) => {
     const { cluster, service, post } = await start();
-    const { baton } = await post({ requests: [execute("begin"), execute("select 1")] });
+    const { baton } = await post({ requests: [execute("begin immediate"), execute("select 1")] });
     const connection = new AbortController();
     const waiting = service.post("write", { requests }, { signal: connection.signal });
     await cluster.clock.run(100);

@@ -49,24 +49,20 @@ describe("the libsql client", () => {
     },
   );
 
-  it.each(["begin", "pragma foreign_keys = off", "select 1; select 2"])(
-    "rejects %s, which would silently do less than it says",
-    async (sql) => {
-      const { cluster, client } = await start();
+  it("rejects several statements in one call, of which it would run only the first", async () => {
+    const { cluster, client } = await start();
 
-      const executing = cluster.settle(client.execute(sql));
+    const executing = cluster.settle(client.execute("select 1; select 2"));
 
-      await expect(executing).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED" });
-    },
-  );
+    await expect(executing).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED" });
+  });
 
   it("commits nothing of a migration or a script with foreign keys off that rolls back", async () => {
     const { cluster, client, stored } = await start();
     const statements = ["pragma foreign_keys = off", "begin", insert("tea"), "rollback"];
     const rejection = { code: "QUORATE_SQL_REJECTED" };
 
-    const script = cluster.settle(client.executeMultiple(statements.join(";")));
-    await expect(script).rejects.toMatchObject(rejection);
+    await cluster.settle(client.executeMultiple(statements.join(";")));
     await expect(cluster.settle(client.migrate(statements))).rejects.toMatchObject(rejection);
 
     expect(await stored()).toBe(null);

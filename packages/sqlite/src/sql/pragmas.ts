@@ -1,0 +1,82 @@
+// The pragmas that set the state of a connection. Callers share their connections, so such a
+// statement never reaches SQLite.
+
+import { noResult, type Result, type Value } from "./statement.ts";
+
+/** `argument` is in lower case and without quotes. A pragma without it reads its value. */
+export type Pragma = { readonly name: string; readonly argument: string | undefined };
+
+/** These change the meaning of statements. A session sends their values with its statements. */
+export const flagPragmas = wordsOf(
+  "foreign_keys ignore_check_constraints legacy_alter_table recursive_triggers " +
+    "reverse_unordered_selects",
+);
+
+/** These only tune a connection. `setup` can set them, and elsewhere they have no effect. */
+const tuningPragmas = wordsOf(
+  "analysis_limit automatic_index busy_timeout cache_size cache_spill cell_size_check " +
+    "checkpoint_fullfsync fullfsync read_uncommitted soft_heap_limit temp_store threads",
+);
+/** Replication depends on these, so they never have an effect. Writes are durable in any case. */
+const replicationPragmas = wordsOf(
+  "journal_size_limit mmap_size synchronous wal_autocheckpoint wal_checkpoint",
+);
+/** These keep their values. SQLite does the same where a change is not possible. */
+const fixedPragmas = wordsOf("auto_vacuum encoding journal_mode locking_mode page_size");
+
+/** The pragmas that return their value even when they are set. */
+const echoingPragmas = wordsOf(
+  "analysis_limit busy_timeout journal_size_limit mmap_size soft_heap_limit threads " +
+    "wal_autocheckpoint",
+);
+const numbersOfWords: Readonly<Record<string, bigint>> = {
+  normal: 1n,
+  file: 1n,
+  full: 2n,
+  memory: 2n,
+  extra: 3n,
+};
+
+/** True if a value for this pragma is accepted without an effect. */
+export function isIgnored(name: string, isInSetup = false): boolean {
+  if (tuningPragmas.has(name)) return !isInSetup;
+  return replicationPragmas.has(name) || fixedPragmas.has(name);
+}
+
+/** True if a session reports the value that it was given, as tools expect who check it. */
+export function isRemembered(name: string): boolean {
+  return isIgnored(name) && !fixedPragmas.has(name) && name !== "wal_checkpoint";
+}
+
+/** Returns the result that SQLite has for an ignored pragma. */
+export function resultOfIgnored({ name, argument }: Pragma): Result {
+  if (name === "wal_checkpoint") return rowOf({ busy: 0n, log: 0n, checkpointed: 0n });
+  if (name === "journal_mode") return rowOf({ journal_mode: "wal" });
+  if (name === "locking_mode") return rowOf({ locking_mode: "normal" });
+  // SQLite syncs nothing here, but the log of Raft gives the guarantee of this value.
+  if (argument === undefined) return resultOfValue(name, "full");
+  return echoingPragmas.has(name) ? resultOfValue(name, argument) : noResult;
+}
+
+/** Returns the result of reading a pragma that was set to `argument`. */
+export function resultOfValue(name: string, argument: string): Result {
+  const column = name === "busy_timeout" ? "timeout" : name;
+  const digits = /^[+-]?\d{1,18}/.exec(argument)?.[0];
+  if (digits !== undefined) return rowOf({ [column]: BigInt(digits) });
+  const isWord = Object.hasOwn(numbersOfWords, argument);
+  return rowOf({ [column]: (isWord && numbersOfWords[argument]) || BigInt(isOn(argument)) });
+}
+
+/** Reads a boolean as SQLite does: every unknown word is false. */
+export function isOn(argument: string): boolean {
+  return /^(?:on|yes|true)$|^0*[1-9]/.test(argument);
+}
+
+export function wordsOf(words: string): ReadonlySet<string> {
+  return new Set(words.split(" "));
+}
+
+function rowOf(values: Readonly<Record<string, Value>>): Result {
+  const columns = Object.keys(values);
+  return { ...noResult, columns, types: columns.map(() => null), rows: [Object.values(values)] };
+}
