@@ -31,7 +31,7 @@ export class CallOrder {
       this.#startNext();
     });
     try {
-      // Without a majority, each call would otherwise add its whole timeout to the wait of the next.
+      // Without a majority, the timeouts of all waiting calls would otherwise add up.
       const stalledMs = this.#clock.now() - Math.max(calledMs, this.#progressMs);
       if (stalledMs >= this.#timeoutMs) throw stalled(this.#timeoutMs);
       const value = await call();
