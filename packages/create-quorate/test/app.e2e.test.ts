@@ -32,6 +32,22 @@ test.each(["app", "sqlite"])(
   },
 );
 
+test("the page of sqlite receives each booking, and does not prevent the stop", async () => {
+  const { url, request, printed, stop } = await launch("sqlite");
+  await printed("ready");
+  const page = await (await fetch(url)).text();
+  const [, path] = /new EventSource\("(.+)"\)/.exec(page) ?? [];
+  const { body } = await fetch(`${url}${path}`);
+  const events = body?.pipeThrough(new TextDecoderStream()).getReader();
+  expect((await events?.read())?.value).toBe("data: []\n\n");
+
+  await request("/bookings", '{"seat": "12", "guest": "Ada"}');
+
+  expect((await events?.read())?.value).toBe('data: [{"seat":"12","guest":"Ada"}]\n\n');
+  const output: unknown = expect.not.stringMatching(/^\s+at /m);
+  expect(await stop("SIGTERM")).toEqual({ exitCode: 0, output });
+});
+
 test("without its peers, app is not ready, and still exits with 0 at SIGTERM", async () => {
   const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
   const instance = await launch("app", {

@@ -26,11 +26,12 @@ export async function launch(template: string, variables: Readonly<Record<string
     await stop("SIGKILL");
     rmSync(cwd, { recursive: true });
   });
+  const url = `http://127.0.0.1:${port}`;
   const headers = { "content-type": "application/json" };
   /** With a body, the request is a POST. */
   const request = async (path: string, body?: string) => {
     const init = body === undefined ? {} : { method: "POST", headers, body };
-    const response = await fetch(`http://127.0.0.1:${port}${path}`, init);
+    const response = await fetch(`${url}${path}`, init);
     return { status: response.status, body: await response.json() };
   };
   /** Waits without a deadline, because a busy machine may need a minute to bootstrap a cluster. */
@@ -43,5 +44,5 @@ export async function launch(template: string, variables: Readonly<Record<string
       if (hasEnded) expect(output).toContain(text);
     }
   };
-  return { ended, stop, request, printed };
+  return { url, ended, stop, request, printed };
 }

@@ -2,6 +2,7 @@
 // versioning.
 
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
+export { queryWatcher } from "./state/watch.ts";
 export { checkEphemeral } from "./ephemeral.ts";
 export { nodeOptions } from "./options.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";

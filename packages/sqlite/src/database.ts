@@ -7,7 +7,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
-import type { State } from "@quorate/state";
+import type { State, WatchOptions } from "@quorate/state";
 import { keySchema } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";
 import type { Driver } from "./calls/driver.ts";
@@ -15,7 +15,7 @@ import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
 import { PendingStatements } from "./calls/pending-statements.ts";
 import { type MigrateOptions, runSteps } from "./calls/steps.ts";
-import { sql as sqlTag, type SqlTag } from "./fragments.ts";
+import { sql as sqlTag, type SqlPart, type SqlTag } from "./fragments.ts";
 import { type Executed, executedOf, fromString, type Queries, queriesOf } from "./queries.ts";
 import { inBatch, transactionLost } from "./sql/errors.ts";
 import type { Statement } from "./sql/statement.ts";
@@ -183,6 +183,38 @@ export class Database<S extends State = State>
     }
     await open.commit().catch(rethrowAtCaller);
     return value;
+  }
+
+  /**
+   * Yields the rows of a query, and then its rows whenever a commit on any node has changed them.
+   * The first result includes every acknowledged write. A slow reader skips results, but never the
+   * latest one. The watch begins at its first `next()`, and ends when the database is closed.
+   *
+   * The watch throws the error of its query, or `QUORATE_TOO_LARGE` for rows of more than 16 MiB.
+   * It throws `QUORATE_STALE_TOO_OLD` if this node may have missed writes, as when it is cut off.
+   *
+   * @example
+   * for await (const rows of db.watch`select * from orders where item = ${item}`) show(rows);
+   */
+  watch<Row = SqlRow>(
+    strings: TemplateStringsArray,
+    ...parts: readonly SqlPart[]
+  ): AsyncIterableIterator<Row[]>;
+  /** Watches a query that is a string. The option `signal` ends the watch. */
+  watch<Row = SqlRow>(
+    sql: string,
+    values?: SqlArguments,
+    options?: WatchOptions,
+  ): AsyncIterableIterator<Row[]>;
+  watch(query: TemplateStringsArray | string, ...rest: readonly unknown[]): unknown {
+    // The functions that receive these arguments check them.
+    if (typeof query !== "string") {
+      const { sql, values } = sqlTag(query, ...(rest as SqlPart[]));
+      return this.driver.watches.watch(fromString(sql, values), {});
+    }
+    const [values, options = {}] = rest as [SqlArguments?, WatchOptions?];
+    checkArgument(bounds, "options", options);
+    return this.driver.watches.watch(fromString(query, values), options);
   }
 
   /**

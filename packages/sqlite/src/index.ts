@@ -9,6 +9,7 @@
 //   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
 //   sql/           one connection of SQLite, and the statements that it rejects
 //   replication/   from changed pages to the log, and back
+//   watches/       runs a query again when a commit changes the pages that it reads
 //   repair/        finds corrupted pages, and fetches them from other nodes
 //   space/         rejects work that does not fit the disks, and reports a full disk
 //   inspection/    runs the SQL of the cluster page in a process of its own
@@ -20,6 +21,7 @@ export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";
 export type { BatchStatement, Database, Transaction } from "./database.ts";
 export { sql, type SqlFragment, type SqlPart, type SqlTag } from "./fragments.ts";
+export type { WatchOptions } from "@quorate/state";
 export { openDatabase } from "./open-database.ts";
 export type { DatabaseOptions } from "./options.ts";
 export type { Executed, Queries } from "./queries.ts";

@@ -62,8 +62,10 @@ export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
 export { tableRevealedBy } from "./engine/rows.ts";
 export { TableEngine } from "./engine/table-engine.ts";
 export { resolveLimits, stateLimitOptions } from "./limits.ts";
+export type { ReadObserver } from "./watches/read-observer.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { TableWatches } from "./watches/table-watches.ts";
+export { Watches } from "./watches/watches.ts";
 
 // Tracing.
 export { batchName, callSpan, traced } from "./tracing/call-spans.ts";

@@ -21,6 +21,7 @@ export async function loadBenchmarks({
       file.simulatorBenchmark,
     ]),
     import("./benchmarks/watches.ts").then((file) => file.watchBenchmarks),
+    import("./benchmarks/sql-watches.ts").then((file) => file.sqlWatchBenchmarks),
     import("./benchmarks/messages.ts").then((file) => [
       ...file.codecBenchmarks,
       ...file.transportBenchmarks,

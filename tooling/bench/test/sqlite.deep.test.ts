@@ -1,5 +1,6 @@
 // The benchmarks of the database work. Their values depend on the machine and are not checked.
 import { expect, test } from "vitest";
+import { sqlWatchBenchmarks } from "../src/benchmarks/sql-watches.ts";
 import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
 import { largeBenchmarks } from "../src/benchmarks/sqlite-large.ts";
 import { withoutMissingPrograms } from "../src/foreign-programs.ts";
@@ -24,4 +25,9 @@ test("a database passes all steps for large databases", patiently, async () => {
   expect(series.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["sqlite-large", "sqlite-large-start", "sqlite-large-transfer-rate"]),
   );
+});
+
+test("writes run beside watches, which then see a write to their table", patiently, async () => {
+  const series = await measure(sqlWatchBenchmarks, briefly);
+  expect(series.map(({ name }) => name)).toContain("watches-sql-1000-cpu");
 });

@@ -66,6 +66,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   readonly longWork: LongWork;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
+  /** A database sets this function, because it has watches of its own. */
+  isDatabaseWatched = (): boolean => false;
   /** True if the records come from a snapshot, and not only from the entries of the log. */
   isFromSnapshot = false;
   readonly #engines: readonly Engine[];
@@ -189,7 +191,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   takeIsRead(): boolean {
     const wasRead = this.#wasRead;
     this.#wasRead = false;
-    return wasRead || this.#watches.size > 0;
+    return wasRead || this.#watches.size > 0 || this.isDatabaseWatched();
   }
 
   snapshot(): Iterable<Uint8Array> {

@@ -10,6 +10,7 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
 import { rejected } from "../sql/errors.ts";
 import { beginsLikeWrite, type Result, type Statement } from "../sql/statement.ts";
+import { SqlWatches } from "../watches/sql-watches.ts";
 import type { LeaderLink, SendOptions } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
 import { checkNotWithdrawn } from "./nested-calls.ts";
@@ -33,6 +34,7 @@ export class Driver {
   readonly clock: Clock;
   readonly gate: StartGate;
   readonly strayWrites: StrayWrites;
+  readonly watches: SqlWatches;
   readonly #engine: SqlEngine;
   readonly #repair: Repair;
   readonly #spans: SqlSpans;
@@ -47,6 +49,7 @@ export class Driver {
     this.link = link;
     this.gate = new StartGate(link, clock);
     this.strayWrites = new StrayWrites(link, clock);
+    this.watches = new SqlWatches({ node: link.node, engine, repair, gate: this.gate, clock });
     this.#engine = engine;
     this.#repair = repair;
     this.clock = clock;

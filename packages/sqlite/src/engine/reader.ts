@@ -41,10 +41,15 @@ export class Reader {
 
   /** The cached statements of the connection would keep the columns of the old schema. */
   #closeIfSchemaChanged(): void {
-    const version = this.#versions.findCommitted(1);
-    if (version !== undefined) this.#versions.files.read(version, firstPage);
-    const schema = firstPage.toString("hex", ...SCHEMA_FIELDS);
+    const schema = schemaOf(this.#versions);
     if (schema !== this.#schema) this.close();
     this.#schema = schema;
   }
+}
+
+/** Returns a string that changes with every committed change of the schema. */
+export function schemaOf(versions: Versions): string {
+  const version = versions.findCommitted(1);
+  if (version !== undefined) versions.files.read(version, firstPage);
+  return firstPage.toString("hex", ...SCHEMA_FIELDS);
 }

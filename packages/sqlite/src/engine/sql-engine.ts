@@ -48,6 +48,14 @@ export type EngineSettings = ReplicaSettings &
     readonly onLocked: () => void;
   };
 
+/** Learns of every change of the committed version. It must run no SQL during these calls. */
+type Observer = {
+  /** The keys of `pages` are the numbers of the changed pages. */
+  onCommit(pages: ReadonlyMap<number, unknown>): void;
+  /** Any page may have changed, because of a snapshot or a repair. */
+  onReplaced(): void;
+};
+
 /** A look at the files before every read would make a small read half as fast. */
 const NOTICE_EVERY_MS = 1;
 
@@ -60,6 +68,9 @@ export class SqlEngine implements Engine {
   readonly canBeInterrupted = false;
   /** The files that the next `restore` opens. */
   generation = 0;
+  observer: Observer | undefined;
+  /** True while `restore` runs. */
+  isRestoring = false;
   readonly #settings: EngineSettings;
   readonly #applier: Applier;
   readonly #throttle: Throttle;
@@ -310,6 +321,7 @@ export class SqlEngine implements Engine {
 
   /** Switches to the files of `generation`, which the store has made equal to this snapshot. */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    this.isRestoring = true;
     let hasSummary = false;
     for await (const chunk of chunks) {
       if (hasSummary) this.#open.pages.keepPart(chunk);
@@ -326,6 +338,8 @@ export class SqlEngine implements Engine {
     const isVerified = this.#hasStarted || outsideWrites.isAsSaved;
     if (!isVerified) await this.corruption.checkAll(this.#settings.clock);
     if (!this.isSuspended) outsideWrites.save();
+    this.isRestoring = false;
+    this.observer?.onReplaced();
   }
 
   /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
@@ -397,7 +411,9 @@ export class SqlEngine implements Engine {
     this.#checkNotClosed();
     const name = { directory: settings.directory, generation: this.generation };
     try {
-      return new OpenReplica(name, summary, settings);
+      const replica = new OpenReplica(name, summary, settings);
+      replica.pages.versions.onCommit = (pages) => this.observer?.onCommit(pages);
+      return replica;
     } catch (error) {
       throw sqlErrorOf(error).code === "SQLITE_FULL" ? diskFull(name.directory) : error;
     }

@@ -115,6 +115,11 @@ export class Repair {
     return true;
   }
 
+  /** Resolves when the check of `suspect` and its repairs have ended. Rejects if the node stops. */
+  async untilChecked(): Promise<void> {
+    while (this.#mustWait("forPass")) await this.#wait(Infinity, {});
+  }
+
   /** Call it when the engine has suspended its SQL. Without a page, all pages are suspected. */
   onCorruption(pageNumber: number | undefined): void {
     const { node, engine } = this.#parts;
@@ -172,6 +177,7 @@ export class Repair {
     this.repairedPages += count;
     this.#cancelTransfer();
     if (count > 0) node.reportIncident(corruptionRepaired(count, directory));
+    engine.observer?.onReplaced();
     engine.wake();
     this.#waiters.wake();
     checkpoint();

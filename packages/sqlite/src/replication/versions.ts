@@ -29,6 +29,8 @@ export class Versions {
   readonly files: DatabaseFiles;
   committed: Version;
   pending: Pending;
+  /** Called after each commit, with the pages that it has changed. */
+  onCommit: ((pages: Version["pages"]) => void) | undefined;
   /** Oldest first. */
   #sealed: readonly Version[] = [];
 
@@ -82,6 +84,7 @@ export class Versions {
     for (const [pageNumber, page] of oldest.pages) pages.set(pageNumber, page);
     if (oldest.summary.pageCount < summary.pageCount) removeBeyond(pages, oldest.summary.pageCount);
     this.committed = { ...oldest, pages };
+    this.onCommit?.(oldest.pages);
   }
 
   /** Discards all versions after the committed one. New frames overwrite their frames. */

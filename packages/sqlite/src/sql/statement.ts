@@ -72,7 +72,8 @@ export function isBlank(sql: string): boolean {
   return endOfBlanks(sql) === sql.length;
 }
 
-function endOfBlanks(sql: string): number {
+/** Returns the position at which the first statement begins. */
+export function endOfBlanks(sql: string): number {
   let end = 0;
   BLANKS.lastIndex = 0;
   while (BLANKS.test(sql)) end = BLANKS.lastIndex;

@@ -30,7 +30,7 @@ export type WatchedState = {
   /** Runs a query on the applied state, and reports its reads to the observer. */
   query(call: Call, observer: ReadObserver): unknown;
   lastApplied(): number;
-  /** False while a snapshot is being installed. A call of `Watches.replaced` follows. */
+  /** False during a repair or the installation of a snapshot. `Watches.replaced` follows. */
   canRead(): boolean;
 };
 
@@ -140,6 +140,8 @@ export class SharedWatch implements Job {
     const startedAtMs = state.clock.now();
     const reads = new ReadSet();
     const result = this.#query(reads);
+    // The query has found corruption, so its result may be wrong.
+    if (!state.canRead()) return 0;
     this.#isDue = false;
     this.#replaceReads(reads.list());
     this.#planDelivery(result);

@@ -24,6 +24,12 @@ export function findBooking(orm: LibSQLDatabase, seat: string) {
   return orm.select().from(bookings).where(eq(bookings.seat, seat)).get();
 }
 
+/** Yields the latest bookings, and again whenever a write on any node has changed them. */
+export function watchBookings(db: Database, signal: AbortSignal) {
+  const latest = "select seat, guest from bookings order by rowid desc limit 100";
+  return db.watch<NewBooking>(latest, [], { signal });
+}
+
 /** Resolves when a majority of the nodes has the booking on disk. */
 export function book(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<Result> {
   return retryIfLost(() =>

@@ -5,9 +5,11 @@ import type { LibSQLDatabase } from "drizzle-orm/libsql";
 import { Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { HTTPException } from "hono/http-exception";
+import { streamSSE } from "hono/streaming";
 import { validator } from "hono/validator";
 import * as v from "valibot";
-import { book, findBooking, quorateErrorOf } from "./index.ts";
+import { book, findBooking, quorateErrorOf, watchBookings } from "./index.ts";
+import { page } from "./page.ts";
 
 const newBooking = v.strictObject({
   seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
@@ -22,6 +24,8 @@ export function routes(db: Database, orm: LibSQLDatabase): Hono {
   const app = new Hono();
   app.use(bodyLimit({ maxSize: 4096 }));
 
+  app.get("/", (c) => c.html(page));
+
   app.get("/readyz", async (c) => {
     await db.ready({ timeoutMs: 1000 });
     return c.json({});
@@ -32,6 +36,21 @@ export function routes(db: Database, orm: LibSQLDatabase): Hono {
     const code = await book(orm, { seat, guest });
     return code === "BOOKED" ? c.json({ seat }, 201) : c.json({ code }, 409);
   });
+
+  app.get("/live/bookings", (c) =>
+    streamSSE(c, async (stream) => {
+      const left = new AbortController();
+      stream.onAbort(() => left.abort());
+      try {
+        for await (const rows of watchBookings(db, left.signal)) {
+          await stream.writeSSE({ data: JSON.stringify(rows) });
+        }
+      } catch (error) {
+        // A node that is cut off ends its watches. The browser then connects again.
+        if (quorateErrorOf(error)?.retryable !== true) throw error;
+      }
+    }),
+  );
 
   app.get("/bookings/:seat", async (c) => {
     const booking = await findBooking(orm, c.req.param("seat"));

@@ -1,0 +1,48 @@
+// The cost that watches on one table add to the writes to another table. A single node with its log
+// in memory has the cheapest writes, so the ratio is an upper bound for a real cluster.
+import { openDatabase } from "@quorate/sqlite";
+import { closedLoop } from "../load.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
+
+const IN_FLIGHT = 64;
+const note = "n".repeat(128);
+
+const SCHEMA = `
+  create table messages (id integer primary key, room integer, text text);
+  create index messages_of_room on messages (room);
+  with ids(id) as (select 1 union all select id + 1 from ids where id < 100000)
+  insert into messages select id, id % 1000, hex(randomblob(50)) from ids;
+  create table orders (id integer primary key, note text);`;
+
+export const sqlWatchBenchmarks: readonly Benchmark[] = [0, 1000].map((count) => ({
+  name: `watches-sql-${count}`,
+  group: "watches-sql",
+  unit: "writes/s",
+  comparedTo: count === 0 ? undefined : "watches-sql-0",
+  open: (resources) => writesBesideWatches(count, resources),
+}));
+
+async function writesBesideWatches(
+  count: number,
+  resources: AsyncDisposableStack,
+): Promise<Sampler> {
+  const db = resources.use(await openDatabase({ data: ":memory:", onEvent: () => {} }));
+  await db.migrate([SCHEMA]);
+  const write = () => db.sql`insert into orders (note) values (${note})`;
+  const watchRoom = (room: number) =>
+    db.watch`select * from messages where room = ${room} order by id desc limit 10`;
+  const watches = Array.from({ length: count }, (_, room) => watchRoom(room));
+  await Promise.all(watches.map((watch) => watch.next()));
+  // A watch that has ended would cost nothing. So each must still see a write at the end.
+  resources.defer(async () => {
+    await db.sql`update messages set text = 'edited' where id > 99000`;
+    const results = await Promise.all(watches.map((watch) => watch.next()));
+    if (results.some(({ done }) => done)) throw new Error("a watch has ended");
+  });
+  return async (sampleMs) => {
+    const before = process.cpuUsage();
+    const { completed, perSecond } = await closedLoop(write, IN_FLIGHT, sampleMs);
+    const { user, system } = process.cpuUsage(before);
+    return { value: perSecond, details: { cpu: [(user + system) / completed, "CPU µs/write"] } };
+  };
+}
