@@ -589,6 +589,9 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../contracts
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../locks
       '@quorate/sqlite':
         specifier: workspace:^
         version: link:../sqlite
@@ -596,12 +599,18 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
       better-sqlite3:
         specifier: 'catalog:'
         version: 13.2.0
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))

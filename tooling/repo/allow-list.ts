@@ -19,6 +19,11 @@ export const allowList: readonly Allowance[] = [
     reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
   },
   {
+    rule: "importArrows",
+    path: "packages/better-sqlite3/test/processes.e2e.test.ts",
+    reason: "It shares the search for free ports of the demo, which does not export it.",
+  },
+  {
     rule: "lintExceptions",
     path: "packages/sqlite/src/calls/pending-statements.ts",
     reason: "Its class is a promise, and only its own `then` can notice a missing `await`.",

@@ -27,6 +27,7 @@ type Extras = {
 
 /** A thread starts within milliseconds, unless a preloaded module fails in it. */
 const START_LIMIT_MS = 60_000;
+const MOVES_TO_END = Symbol.for("quorate.movesToEnd");
 
 let shared: Channel | undefined;
 
@@ -56,6 +57,9 @@ export class Channel {
       started: newCounter(),
       crashes: crashes.port2,
     });
+    // Two copies of this package would otherwise overtake each other for ever.
+    Object.assign(this.#onExit, { [MOVES_TO_END]: true });
+    process.on("newListener", this.#onNewListener);
   }
 
   get hasEnded(): boolean {
@@ -95,6 +99,12 @@ export class Channel {
     this.#ending = "the process exits";
   };
 
+  readonly #onNewListener = (event: string | symbol, listener: object): void => {
+    if (event !== "exit" || MOVES_TO_END in listener) return;
+    // The other listener is added after this event.
+    queueMicrotask(() => this.#listenLastForExit());
+  };
+
   /** The application's own listeners may still write. */
   #listenLastForExit(): void {
     if (process.listeners("exit").at(-1) === this.#onExit) return;
@@ -104,7 +114,6 @@ export class Channel {
 
   #checkAlive(outcome: "none" | "unknown"): void {
     if (!this.hasEnded) return;
-    process.off("exit", this.#onExit);
     const message = `the thread of the database has ended: ${this.#ending}`;
     const hint = "correct the cause, then open a new connection or restart the process";
     throw errorOf({ code: "QUORATE_WORKER_FAILED", message, hint, outcome });

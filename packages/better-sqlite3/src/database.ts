@@ -52,6 +52,9 @@ export class Database {
   constructor(filename?: string | Buffer, options?: Options) {
     const bytes = Buffer.isBuffer(filename) ? filename : undefined;
     const name = Buffer.isBuffer(filename) ? ":memory:" : (filename ?? "");
+    if (typeof name === "number") {
+      throw unsupported("a file descriptor cannot be replicated", "pass the name of the file");
+    }
     checkType(name, "string", "first");
     const given = options ?? {};
     checkOptions(given);
@@ -112,6 +115,12 @@ export class Database {
     if (statement.reader) return isSimple ? statement.pluck().get() : statement.all();
     statement.run();
     return isSimple ? undefined : [];
+  }
+
+  /** Returns the rows of `EXPLAIN source`. Its parameters need no values. */
+  explain(source: string): unknown[] {
+    checkType(source, "string", "first");
+    return this.prepare(`EXPLAIN ${source}`).bindNulls().all();
   }
 
   /** Adds a function for reads. A write runs on the leader, so it needs the option `setup`. */
@@ -232,8 +241,9 @@ const backupInterrupted: Failure = {
 function checkOptions(options: Options): void {
   checkType(options, "object", "second");
   const { timeout = 0, verbose, nativeBinding } = options;
-  if ("readOnly" in options)
+  if ("readOnly" in options) {
     throw new TypeError('Misspelled option "readOnly" should be "readonly"');
+  }
   if ("memory" in options) {
     throw new TypeError('Option "memory" was removed in v7.0.0 (use ":memory:" filename instead)');
   }

@@ -40,8 +40,9 @@ export class Functions {
       this.#groups.get(group)?.definition ??
       all.find(({ arity }) => step === "result" || arity === args.length) ??
       all.find(({ arity }) => arity === undefined);
-    if (definition === undefined)
+    if (definition === undefined) {
       return { error: `wrong number of arguments to function ${name}()` };
+    }
     try {
       const value = toValue(this.#run(definition, callback));
       if (value !== undefined) return { value };

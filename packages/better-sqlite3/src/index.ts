@@ -46,7 +46,7 @@ declare namespace Database {
 }
 
 // With the name "module.exports", `require` returns the constructor itself.
-export { Database, Database as default, Database as "module.exports", SqliteError };
-export type { Options };
+export { Database as default, Database as "module.exports", SqliteError };
+export type { Connection as Database, Options };
 export type { ColumnDefinition, RunResult, Statement } from "./statement.ts";
 export type { Transaction } from "./transaction.ts";

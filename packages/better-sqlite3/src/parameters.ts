@@ -17,8 +17,9 @@ export function bindValues(names: readonly (string | null)[], args: readonly unk
     nextPlain = names.indexOf(null, nextPlain + 1);
   };
   const bindNamed = (object: object): void => {
-    if (hasObject)
+    if (hasObject) {
       throw new TypeError("You cannot specify named parameters in two different objects");
+    }
     hasObject = true;
     for (const [at, name] of names.entries()) {
       if (name !== null) values[at] = checkedValue(lookUp(object, name.slice(1)));

@@ -103,6 +103,12 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
     return this;
   }
 
+  /** @internal */
+  bindNulls(): this {
+    this.#bound = this.#parameters.map(() => null);
+    return this;
+  }
+
   /** Makes each row the value of its first column. */
   pluck(isOn = true): this {
     return this.#setMode("pluck", isOn);
@@ -129,6 +135,12 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
   columns(): ColumnDefinition[] {
     this.#checkIsForRows("columns");
     return this.#connection.call("columns", this.source);
+  }
+
+  /** Returns the SQL, with the values of `bind` in place of its parameters. */
+  toString(): string {
+    if (this.#bound === undefined || !this.#connection.isOpen) return this.source;
+    return this.#connection.call("expand", this.source, this.#bound).join("");
   }
 
   #read(values: readonly Value[], maxRows: number): Row[] {

@@ -25,23 +25,21 @@ export function transactionOf<Run extends Body>(
   connection: Connection,
   body: Run,
 ): Transaction<Run> {
-  const beginningWith = (begin: string) => ({
-    value: function (this: unknown, ...args: unknown[]): unknown {
+  const beginningWith = (begin: string) =>
+    function (this: unknown, ...args: unknown[]): unknown {
       const outermost = { begin, commit: "COMMIT", undo: ["ROLLBACK"] };
       const statements = connection.isInTransaction ? nested : outermost;
       return runBetween(connection, statements, () => Reflect.apply(body, this, args));
-    },
-  });
+    };
   const modes = {
     default: beginningWith("BEGIN"),
     deferred: beginningWith("BEGIN DEFERRED"),
     immediate: beginningWith("BEGIN IMMEDIATE"),
     exclusive: beginningWith("BEGIN EXCLUSIVE"),
   };
-  const properties = { ...modes, database: { value: database, enumerable: true } };
-  for (const { value } of Object.values(modes)) Object.defineProperties(value, properties);
+  for (const wrapped of Object.values(modes)) Object.assign(wrapped, modes, { database });
   // The loop has added the modes.
-  return modes.default.value as unknown as Transaction<Run>;
+  return modes.default as unknown as Transaction<Run>;
 }
 
 function runBetween(connection: Connection, statements: Statements, body: () => unknown): unknown {

@@ -1,11 +1,13 @@
 // Sessions and the parts of statements, for @quorate/better-sqlite3. They trust their arguments.
 
 export { parametersOf } from "./parameter-check.ts";
+export { controlOf } from "./sessions/control.ts";
 export { splitScript, tokensOf } from "./sessions/script.ts";
 export { Session } from "./sessions/session.ts";
 export type { Setup } from "./sql/connection.ts";
 export {
   keywordOf,
+  noResult,
   type Origin,
   type Result,
   type Statement,

@@ -27,6 +27,7 @@ type Inventory = {
 const SETUP_HINT = "add it in the option setup, in the module that QUORATE_OPTIONS_FILE names";
 
 export class FunctionProxies {
+  callCount = 0;
   readonly #end: End;
   readonly #usersSetup: Setup | undefined;
   readonly #proxies = new Map<string, FunctionTraits>();
@@ -65,15 +66,6 @@ export class FunctionProxies {
     return this.#takeInventory().extensions.has(path);
   }
 
-  /** Adds the cause and the remedy if the leader has missed a function of the application. */
-  explain(error: unknown): unknown {
-    const name = /(?:no such|unknown) function: (\w+)/.exec(messageOf(error))?.[1];
-    if (name === undefined || !this.#proxies.has(name.toLowerCase())) return error;
-    if (Object(error).outcome !== "none") return error;
-    const message = `${name}() works only in the reads of its connection, outside of write transactions`;
-    return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
-  }
-
   #register(reader: DatabaseSync, name: string, { kind, isDirectOnly }: FunctionTraits): void {
     const options = { varargs: true, useBigIntArguments: true, directOnly: isDirectOnly };
     if (kind === "scalar") {
@@ -99,6 +91,7 @@ export class FunctionProxies {
   }
 
   #call(callback: Omit<Callback, "type">) {
+    this.callCount += 1;
     send(this.#end, { type: "callback", ...callback });
     // The application sends no request until its statement has ended.
     const returned = receive(this.#end) as Returned;
@@ -116,6 +109,18 @@ export class FunctionProxies {
     this.#inventory ??= inventoryOf(this.#usersSetup);
     return this.#inventory;
   }
+}
+
+/** Adds the cause and the remedy if the leader lacks one of these functions of the application. */
+export function explainMissing(error: unknown, names: ReadonlySet<string>): unknown {
+  const name = /(?:no such|unknown) function: (\w+)/.exec(messageOf(error))?.[1] ?? "";
+  const isMissing = names.has(name.toLowerCase()) && Object(error).outcome === "none";
+  return isMissing ? functionInTransaction(`${name}()`) : error;
+}
+
+export function functionInTransaction(name = "a function of the application"): Error {
+  const message = `${name} works only in reads, and not in a transaction that writes`;
+  return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
 }
 
 /** Runs `setup` on an empty database, and notes what it adds. */

@@ -10,17 +10,23 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { messageOf } from "@quorate/contracts";
+import { locks } from "@quorate/locks";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
 import type { End, Target } from "../protocol.ts";
 import { rejection } from "./failures.ts";
 import { FunctionProxies } from "./functions.ts";
+import { MigrationTurn } from "./migration-turn.ts";
 import { checkPlace, defaultDirectoryOf, hasContent, saveRecord } from "./place.ts";
+
+type User = { readonly holdsLock: boolean; readonly isInTransaction: boolean };
 
 export type SharedNode = {
   readonly database: Database;
   readonly functions: FunctionProxies;
+  /** Undefined for a node without peers. */
+  readonly turn: MigrationTurn | undefined;
   /** The open connections. */
-  readonly users: Set<{ readonly holdsLock: boolean }>;
+  readonly users: Set<User>;
   /** Call it when a connection has left `users`. */
   readonly release: () => Promise<void>;
 };
@@ -34,6 +40,7 @@ type Running = SharedNode & {
 
 type Start = Pick<Running, "file" | "isConfigured"> & {
   readonly options: DatabaseOptions;
+  readonly hasPeers?: boolean;
   readonly onReady?: () => Promise<void>;
 };
 
@@ -101,7 +108,7 @@ export class Nodes {
     if (directory === IN_MEMORY) return this.#start({ file, isConfigured, options });
     const record = await checkPlace(file, directory);
     const onReady = () => saveRecord(record, directory);
-    return this.#start({ file, isConfigured, options, onReady });
+    return this.#start({ file, isConfigured, options, onReady, hasPeers: peers !== undefined });
   }
 
   async #startPrivate(bytes: Uint8Array | undefined, given: DatabaseOptions): Promise<Running> {
@@ -115,16 +122,20 @@ export class Nodes {
     return await this.#start({ ...start, options: { ...options, from } });
   }
 
-  async #start({ file, isConfigured, options, onReady }: Start): Promise<Running> {
+  async #start({ file, isConfigured, options, onReady, hasPeers }: Start): Promise<Running> {
     const functions = new FunctionProxies(this.#end, options.setup);
-    const database = await openDatabase({ ...options, setup: functions.setup });
+    const state = { ...options.state, locks: locks.state };
+    const database = await openDatabase({ ...options, state, setup: functions.setup });
+    const users = new Set<User>();
+    const isInTransaction = () => [...users].some((user) => user.isInTransaction);
     let isReady = false;
     const node: Running = {
       file,
       isConfigured,
       database,
       functions,
-      users: new Set(),
+      turn: hasPeers ? new MigrationTurn(locks(database), isInTransaction) : undefined,
+      users,
       async ready() {
         if (isReady) return;
         await database.ready({ timeoutMs: options.timeoutMs ?? MIN_TIMEOUT_MS });
@@ -132,7 +143,7 @@ export class Nodes {
         isReady = true;
       },
       release: async () => {
-        if (!isConfigured && node.users.size === 0) await this.#stop(node);
+        if (!isConfigured && users.size === 0) await this.#stop(node);
       },
     };
     this.#running.add(node);

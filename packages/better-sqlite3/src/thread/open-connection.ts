@@ -4,8 +4,10 @@ import { mkdtempDisposable, readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { MessagePort } from "node:worker_threads";
+import { codeOf } from "@quorate/contracts";
 import {
   keywordOf,
+  noResult,
   parametersOf,
   type Result,
   Session,
@@ -21,7 +23,9 @@ import type {
   Prepared,
   Target,
 } from "../protocol.ts";
+import { FailedCommit } from "./failed-commit.ts";
 import { failureOf, rejection } from "./failures.ts";
+import { explainMissing, functionInTransaction } from "./functions.ts";
 import type { SharedNode } from "./nodes.ts";
 import {
   changesSchema,
@@ -35,11 +39,14 @@ export class OpenConnection implements Methods {
   readonly #node: SharedNode;
   readonly #session: Session;
   readonly #mayWrite: boolean;
+  readonly #functionNames = new Set<string>();
+  readonly #failedCommit = new FailedCommit();
   /** True if the open transaction has written, or has begun with `BEGIN IMMEDIATE`. */
   #holdsLock = false;
   /** True if the open transaction may have changed the schema. */
   #hasOwnSchema = false;
-  #lastInsertRowid = 0n;
+  /** True if a read of the open transaction has called a function of the application. */
+  #hasCalledFunction = false;
 
   constructor(node: SharedNode, target: Target) {
     this.#node = node;
@@ -49,7 +56,7 @@ export class OpenConnection implements Methods {
   }
 
   get isInTransaction(): boolean {
-    return this.#session.isInTransaction;
+    return this.#session.isInTransaction || this.#failedCommit.seemsOpen;
   }
 
   get holdsLock(): boolean {
@@ -61,6 +68,8 @@ export class OpenConnection implements Methods {
       throw new RangeError("The supplied SQL string contains no statements");
     }
     const [first = sql, second] = sql.includes(";") ? splitScript(sql) : [];
+    // A migrator may learn from the error of `prepare` that its table is missing.
+    await this.#takeTurn([first]);
     const traits = traitsOfControl(first) ?? {
       returnsRows: (await this.#compileLocally(first)).columns.length > 0,
       isReadonly: isReadonly(first),
@@ -79,26 +88,20 @@ export class OpenConnection implements Methods {
     });
   }
 
-  async execute({ sql, values, maxRows, ...traits }: Execution): Promise<Executed> {
-    const run = () => this.#session.execute(withValues(sql, values));
-    const { columns, rows, changes, lastInsertRowid } = await this.#run(
-      sql,
-      traits.isReadonly,
-      run,
-    );
-    this.#lastInsertRowid = lastInsertRowid ?? this.#lastInsertRowid;
-    return {
-      columns,
-      rows: rows.slice(0, maxRows),
-      changes,
-      lastInsertRowid: this.#lastInsertRowid,
-    };
+  async execute({ sql, values, maxRows, isReadonly: onlyReads }: Execution): Promise<Executed> {
+    const statement = withValues(sql, values);
+    const limited =
+      onlyReads && maxRows < Infinity ? { ...statement, stopsAtFirstRow: true } : statement;
+    const result = await this.#run([sql], onlyReads, () => this.#session.execute(limited));
+    const { columns, rows, changes } = result ?? noResult;
+    const { lastInsertRowid } = this.#session;
+    return { columns, rows: rows.slice(0, maxRows), changes, lastInsertRowid };
   }
 
   async executeScript(script: string): Promise<void> {
     const statements = splitScript(script);
     const run = () => this.#session.executeScript(script);
-    await this.#run(statements.find(changesSchema) ?? "", statements.every(isReadonly), run);
+    await this.#run(statements, statements.every(isReadonly), run);
   }
 
   expand(sql: string, values: readonly Value[]): string[] {
@@ -107,6 +110,7 @@ export class OpenConnection implements Methods {
 
   addFunction(name: string, traits: FunctionTraits): void {
     this.#node.functions.add(name, traits);
+    this.#functionNames.add(name);
   }
 
   hasExtension(path: string): boolean {
@@ -133,18 +137,44 @@ export class OpenConnection implements Methods {
     await this.#node.release();
   }
 
-  async #run<Value>(sql: string, onlyReads: boolean, run: () => Promise<Value>): Promise<Value> {
-    const writes = !onlyReads && this.#mayWrite;
-    if (writes) this.#checkLockIsFree();
+  async #run<Returned>(
+    statements: readonly string[],
+    onlyReads: boolean,
+    run: () => Promise<Returned>,
+  ): Promise<Returned | undefined> {
+    if (this.#failedCommit.absorb(statements)) return undefined;
+    const { turn, functions } = this.#node;
+    let takesLock = !onlyReads && this.#mayWrite;
+    if (takesLock) this.#checkLockIsFree();
+    await this.#takeTurn(statements);
+    const wasInTransaction = this.#session.isInTransaction;
+    const { callCount } = functions;
     try {
-      return await run();
+      return await (turn?.during(statements, run) ?? run());
     } catch (error) {
-      throw this.#node.functions.explain(error);
+      if (wasInTransaction && !this.#session.isInTransaction) this.#failedCommit.note(error);
+      const isOutdated = codeOf(error) === "SQLITE_BUSY_SNAPSHOT";
+      // `BEGIN IMMEDIATE` fails inside a transaction.
+      if (isOutdated || keywordOf(statements.at(-1) ?? "") === "begin") takesLock = false;
+      // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.
+      throw isOutdated && this.#hasCalledFunction
+        ? functionInTransaction()
+        : explainMissing(error, this.#functionNames);
     } finally {
-      const { isInTransaction } = this.#session;
-      this.#holdsLock = isInTransaction && (this.#holdsLock || writes);
-      this.#hasOwnSchema = isInTransaction && (this.#hasOwnSchema || changesSchema(sql));
+      const isOpen = this.#session.isInTransaction;
+      this.#holdsLock = isOpen && (this.#holdsLock || takesLock);
+      this.#hasOwnSchema = isOpen && (this.#hasOwnSchema || statements.some(changesSchema));
+      this.#hasCalledFunction =
+        isOpen && (this.#hasCalledFunction || functions.callCount > callCount);
     }
+  }
+
+  async #takeTurn(statements: readonly string[]): Promise<void> {
+    const { turn, users } = this.#node;
+    if (turn === undefined || !this.#mayWrite) return;
+    // The node that has the turn would wait for that write lock.
+    if ([...users].some((user) => user.holdsLock)) return;
+    await turn.take(statements);
   }
 
   /** Waiting cannot help: the holder runs in the thread that this call blocks. */
@@ -165,11 +195,12 @@ export class OpenConnection implements Methods {
 
   async #compile(sql: string): Promise<Result> {
     const statements = [{ sql, isOnlyCompiled: true }];
-    const compiling = this.#hasOwnSchema
-      ? this.#session.run(statements)
-      : this.#node.database.driver.read(statements);
+    // In a deferred transaction, the session would choose its version before the first read.
+    const isBeforeWrite = this.#session.isInTransaction && !this.#holdsLock && isReadonly(sql);
+    const compiling = isBeforeWrite
+      ? this.#node.database.driver.read(statements)
+      : this.#session.run(statements);
     const [result] = await compiling;
-    if (result === undefined) throw new Error("a statement has no result");
-    return result;
+    return result ?? noResult;
   }
 }

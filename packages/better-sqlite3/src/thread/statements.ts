@@ -14,6 +14,7 @@ type Traits = Omit<Prepared, "parameters">;
 const controlKeywords = wordsOf("begin commit end rollback savepoint release");
 const readingKeywords = wordsOf("select values explain");
 const schemaKeywords = wordsOf("create alter drop");
+const SCHEMA_WORDS = /sqlite_(?:master|schema)|user_version|table_(?:x?info|list)|migration/i;
 const pragmasWithoutRows = wordsOf("case_sensitive_like incremental_vacuum shrink_memory");
 /** With an argument, the other pragmas return no rows. */
 const pragmasWithRows = wordsOf(
@@ -57,13 +58,20 @@ export function changesSchema(sql: string): boolean {
   return schemaKeywords.has(keywordOf(sql));
 }
 
+/** True for a statement with which a migrator may begin. */
+export function concernsSchema(sql: string): boolean {
+  return changesSchema(sql) || SCHEMA_WORDS.test(sql);
+}
+
 /** Returns a statement that `node:sqlite` accepts: with a list of values, or with only names. */
 export function withValues(sql: string, values: readonly Value[]): Statement {
   const { names, all } = parametersOf(sql);
   if (names.length === 0) return { sql, args: values };
+  // `node:sqlite` rejects `:a` beside `@a`. Other names stay, because they may name a column.
+  const areDistinct = new Set(names.map((name) => name.slice(1))).size === names.length;
   const args: Record<string, Value> = {};
   const named = replaceParameters(sql, (position) => {
-    const name = all[position] ?? `?${position + 1}`;
+    const name = (areDistinct ? all[position] : null) ?? `?${position + 1}`;
     args[name] = values[position] ?? null;
     return name;
   });

@@ -200,13 +200,13 @@ export class Connection {
     this.#database.enableLoadExtension(false);
   }
 
-  #run({ sql, args = [], isOnlyCompiled }: Statement, place: Place): Result {
+  #run({ sql, args = [], isOnlyCompiled, stopsAtFirstRow }: Statement, place: Place): Result {
     this.#noteEndOfTransaction();
     const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
     if (compiled === undefined) return noResult;
     if (isOnlyCompiled) return { ...compiled.empty, origins: originsOf(compiled.statement) };
     try {
-      return this.#execute(compiled, args, place);
+      return this.#execute(compiled, args, place, stopsAtFirstRow ? 1 : Infinity);
     } finally {
       if (sizeOf(args) > MAX_KEPT_VALUE_BYTES) clearValues(compiled.statement);
     }
@@ -302,7 +302,12 @@ export class Connection {
     return statement;
   }
 
-  #execute(compiled: Compiled, args: NonNullable<Statement["args"]>, place: Place): Result {
+  #execute(
+    compiled: Compiled,
+    args: NonNullable<Statement["args"]>,
+    place: Place,
+    maxRows = Infinity,
+  ): Result {
     const { statement, traits, keyword, empty } = compiled;
     if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
     if (traits.ignoredPragma !== undefined) return resultOfIgnored(traits.ignoredPragma);
@@ -316,7 +321,7 @@ export class Connection {
       this.#hasUncommittedSchema = true;
     }
     if (place === "read" || !rowKeywords.has(keyword)) {
-      const rows = this.#budget.collect(rowsOf(statement, args));
+      const rows = this.#budget.collect(rowsOf(statement, args), maxRows);
       if (place !== "read" && traits.analyzes) this.#database.exec(CHANGE_SCHEMA_NUMBER);
       return { ...empty, rows };
     }

@@ -26,13 +26,14 @@ export class RowBudget {
   }
 
   /** Throws `QUORATE_TOO_LARGE`, and ends the statement. A write keeps its changes then. */
-  collect(source: IterableIterator<Value[]>): Value[][] {
+  collect(source: IterableIterator<Value[]>, maxRows: number = Infinity): Value[][] {
     const rows: Value[][] = [];
     try {
       for (const row of source) {
         this.#usedBytes += sizeOf(row);
         if (this.#usedBytes > this.#limitBytes) throw tooLarge(this.#limitBytes);
         rows.push(row);
+        if (rows.length === maxRows) break;
       }
       return rows;
     } catch (error) {

@@ -11,6 +11,8 @@ export type Statement = {
   readonly isScript?: boolean;
   /** True if the statement is compiled but does not run. Its result has only the columns. */
   readonly isOnlyCompiled?: boolean;
+  /** True if only the first row is computed. Only for a statement that does not write. */
+  readonly stopsAtFirstRow?: boolean;
   /** It applies to the later statements of the call too. Without it, the caller has no state. */
   readonly session?: SessionState;
 };

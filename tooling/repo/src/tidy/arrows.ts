@@ -99,7 +99,7 @@ const table: Readonly<Record<string, Arrows>> = {
     // Hono and valibot, which the server uses too. Only the entry point for Hrana loads them.
     outsideLibraries: 2,
   },
-  "packages/better-sqlite3": { mayImport: ["contracts", "sqlite"] },
+  "packages/better-sqlite3": { mayImport: ["contracts", "locks", "sqlite"] },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],

@@ -1,0 +1,91 @@
+// Lets the nodes of a cluster migrate one after the other.
+//
+// A migrator first reads which migrations have run, and then runs the others. Nodes that start
+// together would all find the same ones. They would fail with "table already exists", or would
+// change the data twice. No statement announces a migration, but every migrator begins with a look
+// at the schema. So a process takes a lock before its first such statement, and keeps that lock
+// until it has evidently finished.
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
+import type { Lock, Locks } from "@quorate/locks";
+import { changesSchema, concernsSchema } from "./statements.ts";
+
+const LOCK_NAME = "better-sqlite3/migration";
+/** The turn ends after this time without a statement. */
+const QUIET_MS = 2000;
+/** A process that serves requests is never quiet. */
+const WITHOUT_CHANGE_MS = 10_000;
+const POLL_MS = 100;
+
+export class MigrationTurn {
+  readonly #locks: Locks;
+  readonly #isInTransaction: () => boolean;
+  #hasHadTurn = false;
+  #lock: Lock | undefined;
+  #changedAtMs = 0;
+  #lastStatementAtMs = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(locks: Locks, isInTransaction: () => boolean) {
+    this.#locks = locks;
+    this.#isInTransaction = isInTransaction;
+  }
+
+  /** Waits while another node migrates, if these are the first statements about the schema. */
+  async take(statements: readonly string[]): Promise<void> {
+    if (this.#hasHadTurn || !statements.some(concernsSchema)) return;
+    this.#lock = await this.#acquire();
+    this.#hasHadTurn = true;
+    this.#changedAtMs = performance.now();
+    this.#lastStatementAtMs = this.#changedAtMs;
+    this.#endWhenQuiet();
+  }
+
+  /** Calls `run`, which runs the statements. The turn does not end meanwhile. */
+  async during<Value>(statements: readonly string[], run: () => Promise<Value>): Promise<Value> {
+    if (this.#lock === undefined) return run();
+    clearTimeout(this.#timer);
+    try {
+      return await run();
+    } finally {
+      const nowMs = performance.now();
+      this.#lastStatementAtMs = nowMs;
+      if (statements.some(changesSchema)) this.#changedAtMs = nowMs;
+      if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#endUnlessInTransaction();
+      else this.#endWhenQuiet();
+    }
+  }
+
+  #endWhenQuiet(): void {
+    this.#timer = setTimeout(() => this.#endUnlessInTransaction(), QUIET_MS).unref();
+  }
+
+  #endUnlessInTransaction(): void {
+    // The leader has rolled back a transaction that is still open at this time.
+    const isAbandoned = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
+    if (this.#isInTransaction() && !isAbandoned) {
+      this.#endWhenQuiet();
+      return;
+    }
+    void this.#lock?.release();
+    this.#lock = undefined;
+  }
+
+  /** Unlike `acquire`, this fails if the cluster does not respond. */
+  async #acquire(): Promise<Lock | undefined> {
+    try {
+      for (;;) {
+        const lock = await this.#locks.tryAcquire(LOCK_NAME);
+        if (lock !== undefined) return lock;
+        await sleep(POLL_MS);
+      }
+    } catch (error) {
+      // The leader is a program that calls `openDatabase` itself, without locks.
+      if (codeOf(error) === "QUORATE_NOT_DEFINED") return undefined;
+      // The statement has not begun.
+      throw error instanceof QuorateError ? copyError(error, { outcome: "none" }) : error;
+    }
+  }
+}
