@@ -4,7 +4,7 @@ import { type Clock, type EngineRun, QuorateError, type Random } from "@quorate/
 import { concatBytes } from "@quorate/contracts/internal";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Hooks } from "../sql/connection.ts";
-import { sqlErrorOf, transactionLost } from "../sql/errors.ts";
+import { ABORTED, sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
 import { ok, failed } from "./completions.ts";
@@ -25,7 +25,6 @@ export type RunnerSettings = Hooks & {
 
 const ENDED_BY_CALLER = "its caller has ended it";
 const UNDONE = "the leader has discarded its uncommitted writes";
-const ABORTED = "an earlier statement has failed with a rollback";
 
 export class RequestRunner {
   readonly lock: WriteLock;

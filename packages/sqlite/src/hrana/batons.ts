@@ -1,8 +1,9 @@
-// Keeps the streams between their HTTP requests. Each response carries a new random baton, and the
-// next request exchanges that baton for the stream. So no two requests use a stream at once.
+// Keeps the streams that have a transaction or stored SQL between their HTTP requests. Each
+// response carries a new random baton, and the next request exchanges that baton for the stream. So
+// no two requests use a stream at once. For other streams, see portable-batons.ts.
 //
-// Expired streams are closed during later requests, and need no timer. The leader ends an idle
-// transaction by itself.
+// Only a stream with a transaction expires. It is closed during a later request, and needs no
+// timer. The leader ends an idle transaction by itself.
 
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
@@ -26,7 +27,8 @@ export class Batons {
   keep(stream: Stream, owner: Owner, nowMs: number): string {
     this.#makeRoom(owner.client);
     const baton = `${randomBytes(32).toString("base64url")}@${this.#nodeId}`;
-    this.#waiting.set(baton, { stream, owner, expiresMs: nowMs + IDLE_LIMIT_MS });
+    const expiresMs = stream.isInTransaction ? nowMs + IDLE_LIMIT_MS : Infinity;
+    this.#waiting.set(baton, { stream, owner, expiresMs });
     return baton;
   }
 
@@ -42,8 +44,7 @@ export class Batons {
 
   closeExpired(nowMs: number): void {
     for (const [baton, { expiresMs }] of this.#waiting) {
-      if (expiresMs > nowMs) return;
-      this.#close(baton);
+      if (expiresMs <= nowMs) this.#close(baton);
     }
   }
 
@@ -90,7 +91,7 @@ function streamExpired(): QuorateError {
   return new QuorateError({
     code: "STREAM_EXPIRED",
     message: "the stream has expired, or its baton was already used or belongs to another caller",
-    hint: `begin a new stream, and send its requests within ${IDLE_LIMIT_MS} ms of each other`,
+    hint: `begin a new stream, and pause for less than ${IDLE_LIMIT_MS} ms in a transaction`,
     outcome: "none",
   });
 }

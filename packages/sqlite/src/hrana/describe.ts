@@ -1,14 +1,17 @@
 // Serves the request `describe`: the parameters and columns of a statement, without running it.
 
-import { controlOf } from "../sessions/control.ts";
+import { controlOf, pragmaOf } from "../sessions/control.ts";
 import { parameterNamesOf } from "../parameter-check.ts";
 import type { Session } from "../sessions/session.ts";
+import { flagPragmas } from "../sql/pragmas.ts";
 import { isBlank, keywordOf, noResult, type Value } from "../sql/statement.ts";
 import { encodeColumns } from "./responses.ts";
 
 export async function describe(session: Session, sql: string): Promise<object> {
   const isExplain = keywordOf(sql) === "explain";
-  const hasProgram = !isExplain && !isBlank(sql) && controlOf(sql) === undefined;
+  // The session carries these out itself, and SQLite's connection would reject their `explain`.
+  const isOfSession = controlOf(sql) !== undefined || flagPragmas.has(pragmaOf(sql)?.name ?? "");
+  const hasProgram = !isExplain && !isBlank(sql) && !isOfSession;
   const explain = hasProgram ? [{ sql: `explain ${sql}` }] : [];
   const [compiled, program] = await session.run([{ sql, isOnlyCompiled: true }, ...explain]);
   return {

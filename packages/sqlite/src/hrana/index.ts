@@ -2,8 +2,9 @@
 // languages use the database through their own libsql clients.
 //
 //   stream-routes.ts    rights, limits and errors of one HTTP request
-//   batons.ts           streams between their requests
+//   batons.ts           streams between their requests; see also portable-batons.ts
 //   stream.ts           runs requests in a session; see also batch.ts, cursor.ts and describe.ts
+//   reach.ts            pragmas that would end with their stream
 //   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";

@@ -12,6 +12,7 @@ import {
 import type { Context } from "hono";
 import type { Driver } from "../calls/driver.ts";
 import { Batons } from "./batons.ts";
+import { batonWith, settingsIn } from "./portable-batons.ts";
 import { parseCursor, parsePipeline } from "./requests.ts";
 import { encodeError, stringify } from "./responses.ts";
 import { type Owner, Stream } from "./stream.ts";
@@ -75,7 +76,7 @@ export class StreamRoutes {
       return rejection(c, error);
     }
     const { task, stream, owner } = admitted;
-    const { writes, caller } = scopeOf(c);
+    const { writes } = scopeOf(c);
     // The baton would reach no client, so a transaction would keep the write lock until it expires.
     // And the remaining statements could take effect long after the client has retried them.
     const { signal } = c.req.raw;
@@ -86,8 +87,7 @@ export class StreamRoutes {
       const run = () => task.run(stream);
       // A later failure of this request must not report the outcome `none`.
       const results = await (owner.mayWrite ? writes.track(run) : run());
-      const nowMs = caller.control.clock.now();
-      const baton = stream.isClosed ? null : this.#batons.keep(stream, owner, nowMs);
+      const baton = this.#batonOf(stream, owner);
       const body = endpoint.encode({ baton, base_url: null }, results);
       return c.body(body, 200, { "content-type": endpoint.contentType });
     } catch (error) {
@@ -101,11 +101,20 @@ export class StreamRoutes {
   async #admit<Results>(c: Context, endpoint: Endpoint<Results>): Promise<Admitted<Results>> {
     const owner = await ownerOf(c);
     const task = endpoint.parse(await this.#readBody(c));
-    const { baton } = task;
-    this.#batons.closeExpired(scopeOf(c).caller.control.clock.now());
-    const stream =
-      typeof baton === "string" ? this.#batons.take(baton, owner) : new Stream(this.#driver, owner);
-    return { task, stream, owner };
+    this.#batons.closeExpired(this.#driver.clock.now());
+    return { task, stream: this.#streamOf(task.baton, owner), owner };
+  }
+
+  #streamOf(baton: string | null | undefined, owner: Owner): Stream {
+    if (typeof baton !== "string") return new Stream(this.#driver, owner);
+    const saved = settingsIn(baton);
+    return saved ? new Stream(this.#driver, owner, saved) : this.#batons.take(baton, owner);
+  }
+
+  #batonOf(stream: Stream, owner: Owner): string | null {
+    if (stream.isClosed) return null;
+    const saved = stream.save();
+    return saved ? batonWith(saved) : this.#batons.keep(stream, owner, this.#driver.clock.now());
   }
 
   /** Any content type is accepted, because some clients send none. */

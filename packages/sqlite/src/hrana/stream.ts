@@ -2,15 +2,15 @@
 
 import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import type { Driver } from "../calls/driver.ts";
-import { pragmaOf } from "../sessions/control.ts";
 import { bind } from "../sessions/parameters.ts";
 import { splitScript } from "../sessions/script.ts";
 import { Session } from "../sessions/session.ts";
-import { flagPragmas } from "../sql/pragmas.ts";
+import type { SavedSettings } from "../sessions/settings.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { runBatch } from "./batch.ts";
 import { entriesOfBatch, entriesOfFailure } from "./cursor.ts";
 import { describe } from "./describe.ts";
+import { checkReach, lastBeforeClose } from "./reach.ts";
 import {
   type HranaStatement,
   type HranaStep,
@@ -41,9 +41,10 @@ export class Stream {
   readonly #stored = new Map<number, string>();
   readonly #connection = new AbortController();
 
-  constructor(driver: Driver, { client, userId, mayWrite }: Owner) {
+  constructor(driver: Driver, { client, userId, mayWrite }: Owner, saved?: SavedSettings) {
     this.#session = new Session(driver, {
       mayWrite,
+      saved,
       client: JSON.stringify([client, userId]),
       signal: this.#connection.signal,
     });
@@ -59,13 +60,23 @@ export class Stream {
     return this.#session.isInTransaction;
   }
 
+  /** Returns the whole state of the stream, unless it has a transaction or stored SQL. */
+  save(): SavedSettings | undefined {
+    return this.isInTransaction || this.#stored.size > 0 ? undefined : this.#session.save();
+  }
+
   /** Returns a result for each request. In Hrana, an error does not stop the later requests. */
   async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
     const results: object[] = [];
     const room = new RoomForRows();
-    for (const [at, request] of requests.entries()) {
+    const last = lastBeforeClose(requests);
+    const wasOff = this.#session.hasForeignKeysOff;
+    for (const request of requests) {
       try {
-        await this.#checkReach(request, requests.slice(at + 1, at + 1 + MAX_STORED_STRINGS));
+        if (request === last) {
+          const staysOff = wasOff && this.#session.hasForeignKeysOff;
+          await checkReach(this.#driver, this.#sqlIn(request), staysOff);
+        }
         const fields = await this.#run(request, room);
         results.push({ type: "ok", response: { type: request.type, ...fields } });
       } catch (error) {
@@ -93,21 +104,6 @@ export class Stream {
   abort(): void {
     this.close();
     this.#connection.abort();
-  }
-
-  /**
-   * Clients open a new stream for each call. `PRAGMA foreign_keys = OFF` as such a call would not
-   * reach the rebuild that follows it. Without its session, it is rejected, like the other flags.
-   */
-  async #checkReach(request: StreamRequest, later: readonly StreamRequest[]): Promise<void> {
-    if (request.type !== "execute" && request.type !== "sequence") return;
-    if (later.find(({ type }) => type !== "close_sql")?.type !== "close") return;
-    const script = this.#sqlOf(request.type === "execute" ? request.stmt : request);
-    if (keywordOf(script) !== "pragma") return;
-    const parts = splitScript(script);
-    if (!parts.every((sql) => keywordOf(sql) === "pragma")) return;
-    const flags = parts.filter((sql) => flagPragmas.has(pragmaOf(sql)?.name ?? ""));
-    if (flags.length > 0) await this.#driver.read(flags.map((sql) => ({ sql })));
   }
 
   async #run(request: StreamRequest, room: RoomForRows): Promise<object> {
@@ -165,6 +161,12 @@ export class Stream {
   #outcomeOf(statements: readonly Statement[]): Outcome {
     const onlySelects = statements.every(({ sql }) => keywordOf(sql) === "select");
     return this.#mayWrite && !onlySelects ? "unknown" : "none";
+  }
+
+  #sqlIn(request: StreamRequest): string[] {
+    if (request.type === "execute") return [this.#sqlOf(request.stmt)];
+    if (request.type === "sequence") return splitScript(this.#sqlOf(request));
+    return request.type === "batch" ? request.batch.steps.map(({ stmt }) => this.#sqlOf(stmt)) : [];
   }
 
   #statementOf(statement: HranaStatement): Statement {

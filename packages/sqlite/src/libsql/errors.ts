@@ -1,9 +1,10 @@
 // Gives the errors of the database the fields that tools expect of `@libsql/client`.
 
 import { isDate } from "node:util/types";
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
-import { primaryCodeOf } from "../sql/errors.ts";
+import { SESSION_CLOSED } from "../sessions/session.ts";
+import { ABORTED, primaryCodeOf } from "../sql/errors.ts";
 import { extendRealClasses } from "./real-classes.ts";
 
 let hasExtendedRealClasses = false;
@@ -64,11 +65,20 @@ export function clientClosed(): LibsqlError {
   );
 }
 
-export function transactionClosed(): LibsqlError {
+/** Like `rethrow`, but with libsql's error if an earlier statement has ended the transaction. */
+export function rethrowOfTransaction(error: unknown, otherwise = rethrow): never {
+  const message = messageOf(error);
+  const hasEnded = message.endsWith(ABORTED) || message === SESSION_CLOSED;
+  if (hasEnded && isQuorateError(error)) throw transactionClosed();
+  return otherwise(error);
+}
+
+export function transactionClosed(statementIndex?: number): LibsqlError {
   const hint = "await every statement before the transaction ends";
   const message = "The transaction is closed";
   return new LibsqlError(
     new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),
+    statementIndex,
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Session } from "../sessions/session.ts";
-import { rethrow, rethrowOfBatch, transactionClosed } from "./errors.ts";
+import { rethrowOfBatch, rethrowOfTransaction, transactionClosed } from "./errors.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
 import type { InArgs, InStatement, IntMode, ResultSet, Transaction } from "./types.ts";
@@ -22,20 +22,24 @@ export class LibsqlTransaction implements Transaction {
 
   async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
     this.#checkOpen();
-    const result = await this.#session.execute(statementOf(statement, args)).catch(rethrow);
+    const result = await this.#session
+      .execute(statementOf(statement, args))
+      .catch(rethrowOfTransaction);
     return new LibsqlResultSet(result, this.#intMode);
   }
 
   async batch(statements: Parameters<Transaction["batch"]>[0]): Promise<ResultSet[]> {
     this.#checkOpen();
-    const results = await this.#session.run(statementsOf(statements)).catch(rethrowOfBatch);
+    const results = await this.#session
+      .run(statementsOf(statements))
+      .catch((error) => rethrowOfTransaction(error, rethrowOfBatch));
     return results.map((result) => new LibsqlResultSet(result, this.#intMode));
   }
 
   async executeMultiple(sql: string): Promise<void> {
     this.#checkOpen();
     checkArgument(schema.string, "sql", sql);
-    await this.#session.executeScript(sql).catch(rethrow);
+    await this.#session.executeScript(sql).catch(rethrowOfTransaction);
   }
 
   async commit(): Promise<void> {
@@ -55,7 +59,7 @@ export class LibsqlTransaction implements Transaction {
   async #end(type: "commit" | "rollback"): Promise<void> {
     const ending = this.#session.end(type);
     this.#session.close();
-    await ending.catch(rethrow);
+    await ending.catch(rethrowOfTransaction);
   }
 
   #checkOpen(): void {

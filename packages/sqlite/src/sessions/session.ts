@@ -21,7 +21,7 @@ import { CallOrder, type Kind } from "./call-order.ts";
 import { controlOf, foreignKeysIn, isMigrationScript, pragmaOf, savepointOf } from "./control.ts";
 import { runMigration } from "./migration.ts";
 import { splitScript } from "./script.ts";
-import { asksForPreviousWrite, Settings } from "./settings.ts";
+import { asksForPreviousWrite, type SavedSettings, Settings } from "./settings.ts";
 import { type Mode, SessionTransaction } from "./transaction.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
@@ -29,7 +29,11 @@ export type AtomicMode = "read" | "write" | "migration";
 type SessionOptions = Pick<CallOptions, "signal"> & {
   readonly mayWrite?: boolean;
   readonly client?: string;
+  /** Continues another session, of which this is the result of `save`. */
+  readonly saved?: SavedSettings | undefined;
 };
+
+export const SESSION_CLOSED = "the session was closed";
 
 const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
 
@@ -41,25 +45,25 @@ export class Session {
   readonly #client: string;
   readonly #order: CallOrder;
   readonly #writes: WriteSequence;
-  #settings: Settings;
+  readonly #settings: Settings;
   /**
    * A lost transaction stays here until its caller ends it. Otherwise the caller's next statement
    * would commit by itself.
    */
   #transaction: SessionTransaction | undefined;
-  /** True for the result of `fork`. */
-  #endsWithTransaction = false;
+  /** For the result of `fork`: the session that has returned it. */
+  #parent: Session | undefined;
   #isClosed = false;
 
   constructor(
     driver: Driver,
-    { mayWrite = true, client = LOCAL_CLIENT, ...bounds }: SessionOptions = {},
+    { mayWrite = true, client = LOCAL_CLIENT, saved, ...bounds }: SessionOptions = {},
   ) {
     this.#client = client;
     this.#driver = driver;
     this.#hasWriteAccess = mayWrite;
     this.#bounds = bounds;
-    this.#settings = new Settings(client !== LOCAL_CLIENT);
+    this.#settings = saved ? Settings.restore(saved) : new Settings(client !== LOCAL_CLIENT);
     this.#order = new CallOrder(driver.clock, driver.link.boundsOf(bounds).timeoutMs ?? Infinity);
     this.#writes = driver.newWriteSequence();
   }
@@ -75,6 +79,10 @@ export class Session {
   /** As `sqlite3_last_insert_rowid` reports it. */
   get lastInsertRowid(): bigint {
     return this.#settings.lastInsertRowid;
+  }
+
+  get hasForeignKeysOff(): boolean {
+    return this.#settings.hasForeignKeysOff;
   }
 
   get #mayWrite(): boolean {
@@ -124,12 +132,16 @@ export class Session {
     return this.#inOrder("alone", () => {
       this.#checkNoTransaction();
       const options = { ...this.#bounds, mayWrite: this.#hasWriteAccess, client: this.#client };
-      const fork = new Session(this.#driver, options);
-      fork.#settings = this.#settings.copy();
-      fork.#endsWithTransaction = true;
+      const fork = new Session(this.#driver, { ...options, saved: this.save() });
+      fork.#parent = this;
       fork.#begin(mode);
       return fork;
     });
+  }
+
+  /** Returns the pragmas, the last rowid and the changes. */
+  save(): SavedSettings {
+    return this.#settings.save();
   }
 
   end(type: "commit" | "rollback"): Promise<void> {
@@ -150,7 +162,7 @@ export class Session {
     const position = this.#driver.strayWrites.positionOf(this.#client);
     const kindNow = () => (this.isInTransaction ? "alone" : kind);
     return this.#order.run(kindNow, () => {
-      if (this.#endsWithTransaction && !this.isInTransaction) throw closed();
+      if (this.#parent !== undefined && !this.isInTransaction) throw closed();
       return call(position);
     });
   }
@@ -226,10 +238,15 @@ export class Session {
 
   async #run(statements: readonly Statement[]): Promise<readonly Result[]> {
     const sent = this.#settings.attachTo(statements);
-    const results = await (this.#transaction?.execute(sent) ??
-      this.#driver.read(sent, this.#bounds));
-    this.#settings.record(sent, results);
-    return results;
+    try {
+      const results = await (this.#transaction?.execute(sent) ??
+        this.#driver.read(sent, this.#bounds));
+      this.#settings.record(sent, results);
+      return results;
+    } catch (error) {
+      if (this.isInTransaction) this.#settings.recordFailure(sent);
+      throw error;
+    }
   }
 
   #runAtomically(statements: readonly Statement[], mode: AtomicMode, position: Position) {
@@ -270,6 +287,7 @@ export class Session {
     const transaction = this.#transaction;
     if (transaction === undefined) throw misplaced(`cannot ${type} - no transaction is active`);
     this.#transaction = undefined;
+    if (this.#parent !== undefined) this.#parent.#settings.onEndOfFork(this.#settings);
     await transaction[type]();
   }
 
@@ -307,7 +325,7 @@ function only(results: readonly Result[]): Result {
 function closed(): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
-    message: "the session was closed",
+    message: SESSION_CLOSED,
     outcome: "none",
   });
 }

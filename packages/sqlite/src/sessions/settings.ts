@@ -5,13 +5,24 @@ import {
   isIgnored,
   isOn,
   isRemembered,
+  numberOf,
   type Pragma,
   resultOfIgnored,
   resultOfValue,
 } from "../sql/pragmas.ts";
-import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
+import { beginsLikeWrite, keywordOf, noResult } from "../sql/statement.ts";
+import type { Result, Statement } from "../sql/statement.ts";
 
 const countingKeywords = new Set(["insert", "replace", "update", "delete"]);
+
+/** The state of `Settings` as plain data. */
+export type SavedSettings = {
+  readonly pragmas: Readonly<Record<string, string>>;
+  readonly lastInsertRowid: bigint;
+  readonly changes: number;
+  readonly knowsRowid: boolean;
+  readonly knowsChanges: boolean;
+};
 
 export class Settings {
   lastInsertRowid = 0n;
@@ -19,14 +30,18 @@ export class Settings {
   #flags: Readonly<Record<string, boolean>> = {};
   /** The arguments of the pragmas that this session has set. */
   #arguments = new Map([["query_only", "0"]]);
-  #isBlank: boolean;
+  /** If false, `last_insert_rowid()` is rejected. A wrong id would attach a row to another parent. */
+  #knowsRowid: boolean;
+  #knowsChanges: boolean;
+  #hasWritten = false;
 
   /**
    * Remote clients open a new session for each call. Such a session must not report the rowid 0 for
-   * an insert of the previous call, so it is `isBlank` until its first write.
+   * an insert of the previous call, so it begins `isBlank`.
    */
   constructor(isBlank: boolean) {
-    this.#isBlank = isBlank;
+    this.#knowsRowid = !isBlank;
+    this.#knowsChanges = !isBlank;
   }
 
   get isQueryOnly(): boolean {
@@ -37,13 +52,29 @@ export class Settings {
     return this.#flags["foreign_keys"] === false;
   }
 
-  copy(): Settings {
-    const copy = new Settings(this.#isBlank);
-    copy.lastInsertRowid = this.lastInsertRowid;
-    copy.#changes = this.#changes;
-    copy.#flags = this.#flags;
-    copy.#arguments = new Map(this.#arguments);
-    return copy;
+  /** `saved` may come from a client. */
+  static restore(saved: SavedSettings): Settings {
+    const settings = new Settings(false);
+    for (const [name, argument] of Object.entries(saved.pragmas)) {
+      settings.runPragma({ name, argument });
+    }
+    settings.#setPreviousWrite(saved);
+    return settings;
+  }
+
+  save(): SavedSettings {
+    return {
+      pragmas: Object.fromEntries(this.#arguments),
+      lastInsertRowid: this.lastInsertRowid,
+      changes: this.#changes,
+      knowsRowid: this.#knowsRowid,
+      knowsChanges: this.#knowsChanges,
+    };
+  }
+
+  /** Takes over the last rowid and the changes of a fork whose transaction has ended. */
+  onEndOfFork(fork: Settings): void {
+    if (fork.#hasWritten) this.#setPreviousWrite(fork.save());
   }
 
   /** Sets or reads a pragma. Returns undefined if only SQLite knows its result. */
@@ -57,7 +88,8 @@ export class Settings {
       this.#arguments.set(name, isOn(argument) ? "1" : "0");
       return noResult;
     }
-    if (isRemembered(name)) this.#arguments.set(name, argument);
+    // Only the number is kept, because the argument may have any length.
+    if (isRemembered(name)) this.#arguments.set(name, String(numberOf(argument)));
     return isIgnored(name) ? resultOfIgnored({ name, argument }) : undefined;
   }
 
@@ -68,22 +100,45 @@ export class Settings {
     // The writer has to change as many rows to restore this count.
     const changes = statements.some(asksForPreviousWrite) ? this.#changes : 0;
     const { lastInsertRowid } = this;
-    const session = { flags: this.#flags, lastInsertRowid, changes, isBlank: this.#isBlank };
+    const asksForRowid = statements.some(({ sql }) => /\blast_insert_rowid\W*\(/i.test(sql));
+    const isBlank = !this.#knowsChanges || (!this.#knowsRowid && asksForRowid);
+    const session = { flags: this.#flags, lastInsertRowid, changes, isBlank };
     return [{ ...first, session }, ...others];
   }
 
   /** `statements` is the result of `attachTo`. */
   record(statements: readonly Statement[], results: readonly Result[]): void {
-    // An upsert that updates reports the rowid that it was sent with, which may be outdated.
     let previousRowid = statements[0]?.session?.lastInsertRowid;
     for (const [at, { changes, lastInsertRowid }] of results.entries()) {
-      const isCounted = changes > 0 || countingKeywords.has(keywordOf(statements[at]?.sql ?? ""));
-      if (isCounted) this.#changes = changes;
-      if (isCounted) this.#isBlank = false;
-      if (lastInsertRowid === null || lastInsertRowid === previousRowid) continue;
+      if (changes === 0 && !countingKeywords.has(keywordOf(statements[at]?.sql ?? ""))) continue;
+      this.#hasWritten = true;
+      this.#changes = changes;
+      this.#knowsChanges = true;
+      if (lastInsertRowid === null) continue;
+      if (lastInsertRowid === previousRowid) {
+        // An upsert that updates reports the rowid that it was sent with. If a concurrent write has
+        // replaced that rowid, such an upsert cannot be told from an insert with the same id.
+        this.#knowsRowid &&= lastInsertRowid === this.lastInsertRowid;
+        continue;
+      }
       this.lastInsertRowid = lastInsertRowid;
+      this.#knowsRowid = true;
       previousRowid = lastInsertRowid;
     }
+  }
+
+  /** The statements before a failure stay in their transaction, but have no results. */
+  recordFailure(statements: readonly Statement[]): void {
+    if (!statements.slice(0, -1).some(beginsLikeWrite)) return;
+    this.#hasWritten = true;
+    this.#knowsRowid = false;
+  }
+
+  #setPreviousWrite({ lastInsertRowid, changes, knowsRowid, knowsChanges }: SavedSettings): void {
+    this.lastInsertRowid = lastInsertRowid;
+    this.#changes = changes;
+    this.#knowsRowid = knowsRowid;
+    this.#knowsChanges = knowsChanges;
   }
 }
 

@@ -8,6 +8,9 @@ import { nameOfResultCode } from "./result-codes.ts";
 /** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
 const INDEX_CANNOT_GROW = 4874;
 
+/** The reason of `transactionLost` after a statement such as `INSERT OR ROLLBACK`. */
+export const ABORTED = "an earlier statement has failed with a rollback";
+
 const fullHint =
   "free space on the leader's disk, or on this node's disk if a read has failed; " +
   "a restart is not necessary. Sorts and VACUUM also need space in SQLITE_TMPDIR or /var/tmp";

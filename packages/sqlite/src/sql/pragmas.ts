@@ -61,10 +61,15 @@ export function resultOfIgnored({ name, argument }: Pragma): Result {
 /** Returns the result of reading a pragma that was set to `argument`. */
 export function resultOfValue(name: string, argument: string): Result {
   const column = name === "busy_timeout" ? "timeout" : name;
+  return rowOf({ [column]: numberOf(argument) });
+}
+
+/** Returns the number for the argument of a pragma, which may be a word such as `normal`. */
+export function numberOf(argument: string): bigint {
   const digits = /^[+-]?\d{1,18}/.exec(argument)?.[0];
-  if (digits !== undefined) return rowOf({ [column]: BigInt(digits) });
+  if (digits !== undefined) return BigInt(digits);
   const isWord = Object.hasOwn(numbersOfWords, argument);
-  return rowOf({ [column]: (isWord && numbersOfWords[argument]) || BigInt(isOn(argument)) });
+  return (isWord && numbersOfWords[argument]) || BigInt(isOn(argument));
 }
 
 /** Reads a boolean as SQLite does: every unknown word is false. */

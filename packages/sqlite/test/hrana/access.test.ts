@@ -126,8 +126,10 @@ describe("a baton", () => {
     expect(() => batons.take(baton, { ...owner, mayWrite: false })).toThrow("expired");
   });
 
-  it("expires after 10 s", async () => {
+  it("of a transaction expires after 10 s", async () => {
     const stream = new Stream((await VirtualCluster.start()).follower.driver, owner);
+    const stmt = { sql: "begin", args: [], named_args: [], want_rows: false };
+    await stream.runPipeline([{ type: "execute", stmt }]);
     const batons = new Batons("a");
     const baton = batons.keep(stream, owner, 0);
 

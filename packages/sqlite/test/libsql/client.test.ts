@@ -105,6 +105,23 @@ describe("the libsql client", () => {
     expect(await stored()).toBe(null);
   });
 
+  it.each(["rollback", "insert or rollback into orders (item) values ('tea')"])(
+    "reports TRANSACTION_CLOSED for the statements after %s",
+    async (sql) => {
+      const { cluster, client, stored } = await start();
+      const tx = await client.transaction();
+
+      const calls = [insert("tea"), sql, insert("jam")].map((each) => tx.execute(each));
+      const [, , late] = await cluster.settle(Promise.allSettled(calls));
+
+      const closed = { code: "TRANSACTION_CLOSED", outcome: "none" };
+      expect(late).toMatchObject({ reason: closed });
+      await expect(cluster.settle(tx.commit())).rejects.toMatchObject(closed);
+      await expect(client.batch([insert("oil"), "rollback", items])).rejects.toMatchObject(closed);
+      expect(await stored()).toBe(null);
+    },
+  );
+
   it("commits no statement of a transaction after its loss", async () => {
     const { cluster, client, stored } = await start();
     const tx = await client.transaction();
