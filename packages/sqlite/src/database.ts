@@ -10,7 +10,7 @@ import type { CallOptions } from "@quorate/raft";
 import type { State, WatchOptions } from "@quorate/state";
 import { keySchema } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";
-import type { Driver } from "./calls/driver.ts";
+import type { Driver, ReadOptions } from "./calls/driver.ts";
 import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
 import { PendingStatements } from "./calls/pending-statements.ts";
@@ -76,7 +76,13 @@ export class Database<S extends State = State>
    * meanwhile. A read runs on this node's file, and sees every write that ended before it began.
    */
   readonly sql: Queries["sql"];
-  /** Like `sql`, for a statement that is a string. It also resolves with the number of changes. */
+  /**
+   * Like `sql`, for a statement that is a string. It also resolves with the number of changes.
+   *
+   * With a finite `timeoutMs` or a `signal`, a read runs in another process, and is ended there. It
+   * then rejects with `QUORATE_READ_TIMEOUT` or `QUORATE_ABORTED`, or with `QUORATE_BUSY` if other
+   * reads occupy all processes. The same holds for `stale.execute` and `batch`.
+   */
   readonly execute: Queries<StateCallOptions>["execute"];
   /** Reads without the network. It may miss recent writes, but not those of this node. */
   readonly stale: Queries<CallOptions>;
@@ -93,13 +99,13 @@ export class Database<S extends State = State>
     const queries = queriesOf<StateCallOptions>((statement, options) => {
       checkArgument(writeOptions, "options", options);
       if (this.#isBuildingBatch) throw outsideOfBatch();
-      return driver.run({ place: "alone", statements: [statement] }, options);
+      return driver.run({ place: "alone", statements: [statement] }, killableIfBounded(options));
     });
     this.sql = queries.sql;
     this.execute = queries.execute;
     this.stale = queriesOf<CallOptions>((statement, options) => {
       checkArgument(bounds, "options", options);
-      return driver.readStale([statement], options);
+      return driver.readStale([statement], killableIfBounded(options));
     });
     this.node = node;
     this.driver = driver;
@@ -152,7 +158,7 @@ export class Database<S extends State = State>
     checkArgument(batchStatements, "the result of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
     const work = { place: "transaction", statements } as const;
-    const results = await this.driver.run(work, options).catch(rethrowAtCaller);
+    const results = await this.driver.run(work, killableIfBounded(options)).catch(rethrowAtCaller);
     return results.map((result) => executedOf(result));
   }
 
@@ -279,6 +285,12 @@ function queriesIn(open: OpenTransaction, pending: PendingStatements): Transacti
     checkNotWithdrawn([statement]);
     return open.execute([statement]);
   }, track);
+}
+
+/** Only the caller's own limit counts. The default timeout would make every read pay a process. */
+function killableIfBounded(options: StateCallOptions = {}): StateCallOptions & ReadOptions {
+  const { timeoutMs = Infinity, signal } = options;
+  return timeoutMs < Infinity || signal !== undefined ? { ...options, isKillable: true } : options;
 }
 
 function outsideOfBatch(): QuorateError {

@@ -12,7 +12,8 @@
 //   watches/       runs a query again when a commit changes the pages that it reads
 //   repair/        finds corrupted pages, and fetches them from other nodes
 //   space/         rejects work that does not fit the disks, and reports a full disk
-//   inspection/    runs the SQL of the cluster page in a process of its own
+//   killable/      runs a read in another process, so that it can be ended
+//   inspection/    the SQL of the cluster page, which runs in such a process
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread
 //   pages/         the formats that the engine and the store share

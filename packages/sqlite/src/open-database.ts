@@ -18,6 +18,7 @@ import {
   withEnvironment,
 } from "quorate/internal";
 import type { Database } from "./database.ts";
+import { ReadPool } from "./killable/pool.ts";
 import { checkDatabaseOptions, type DatabaseOptions } from "./options.ts";
 import { peersOf } from "./repair/fetch.ts";
 import { checkPlatform } from "./start/platform.ts";
@@ -115,6 +116,7 @@ async function openIn<S extends State>(
     clock: systemClock,
     random: secureRandom,
     limits: pageLimits,
+    readPool: new ReadPool(directory, setup),
     startNode: (engine) => launch({ ...composed, host: { database: engine, startSignal: signal } }),
     async onCreated() {
       await databaseFolder.mark();

@@ -7,6 +7,7 @@ import type { CallOptions } from "@quorate/raft";
 import { measure, stopped } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
+import type { KillableReads } from "../killable/killable-reads.ts";
 import type { Repair } from "../repair/repair.ts";
 import { rejected } from "../sql/errors.ts";
 import { beginsLikeWrite, type Result, type Statement } from "../sql/statement.ts";
@@ -21,10 +22,15 @@ import { StartGate } from "./start-gate.ts";
 import { LOCAL_CLIENT, type Position, StrayWrites } from "./stray-writes.ts";
 import { WriteSequence } from "./write-sequence.ts";
 
+/** With `isKillable`, a read runs in another process, which its timeout or its signal ends. */
+export type ReadOptions = CallOptions & { readonly isKillable?: boolean };
+
 type Parts = {
   readonly link: LeaderLink;
   readonly engine: SqlEngine;
   readonly repair: Repair;
+  /** Undefined in virtual time, where every read runs in this thread. */
+  readonly killable: KillableReads | undefined;
   readonly clock: Clock;
   readonly runId: string;
 };
@@ -37,6 +43,7 @@ export class Driver {
   readonly watches: SqlWatches;
   readonly #engine: SqlEngine;
   readonly #repair: Repair;
+  readonly #killable: KillableReads | undefined;
   readonly #spans: SqlSpans;
   /** The transaction in whose callback the present code runs. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
@@ -45,13 +52,14 @@ export class Driver {
   /** The confirmation of the leader that the reads of this turn share. */
   #nextCatchUp: Promise<void> | undefined;
 
-  constructor({ link, engine, repair, clock, runId }: Parts) {
+  constructor({ link, engine, repair, killable, clock, runId }: Parts) {
     this.link = link;
     this.gate = new StartGate(link, clock);
     this.strayWrites = new StrayWrites(link, clock);
     this.watches = new SqlWatches({ node: link.node, engine, repair, gate: this.gate, clock });
     this.#engine = engine;
     this.#repair = repair;
+    this.#killable = killable;
     this.clock = clock;
     this.#spans = new SqlSpans(link.node);
     this.#runId = runId;
@@ -60,7 +68,7 @@ export class Driver {
   /** Runs statements atomically and linearizably, whether they read or write. */
   run(
     work: Work,
-    options: SendOptions = {},
+    options: SendOptions & ReadOptions = {},
     position: Position = this.strayWrites.positionOf(LOCAL_CLIENT),
   ): Promise<readonly Result[]> {
     return this.#spans.around(work.statements, (traceparent) =>
@@ -69,12 +77,12 @@ export class Driver {
   }
 
   /** Reads linearizably. Rejects with `SQLITE_READONLY` for a statement that writes. */
-  read(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+  read(statements: readonly Statement[], options: ReadOptions = {}): Promise<Result[]> {
     return this.#spans.around(statements, () => this.#read(statements, options));
   }
 
   /** Reads this node's committed state, which includes its own writes. */
-  readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+  readStale(statements: readonly Statement[], options: ReadOptions = {}): Promise<Result[]> {
     return this.#spans.around(statements, () =>
       this.gate.pass(options, (remaining) => this.#readStale(statements, remaining)),
     );
@@ -116,10 +124,13 @@ export class Driver {
   }
 
   /** Returns a read-only transaction on this node's file. */
-  beginRead(options: CallOptions = {}): ReadTransaction {
+  beginRead(options: ReadOptions = {}): ReadTransaction {
     return new ReadTransaction(this.#spans.begin(), async () => {
       await this.catchUp(options);
-      return this.#repair.whenIntact(() => this.#engine.openView(), this.link.boundsOf(options));
+      const bounds = this.link.boundsOf(options);
+      const killable = options.isKillable === true ? this.#killable : undefined;
+      const open = () => killable?.openView(bounds) ?? this.#engine.openView();
+      return this.#repair.whenIntact(open, bounds);
     });
   }
 
@@ -171,12 +182,14 @@ export class Driver {
     });
   }
 
-  #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
+  #readFile(statements: readonly Statement[], options: ReadOptions): Promise<Result[]> {
     const { node } = this.link;
     checkNotWithdrawn(statements);
     if (node.signal.aborted) throw stopped(node.id, "none", node.signal.reason);
-    const read = () => this.#engine.read(statements);
-    return this.#repair.whenIntact(read, this.link.boundsOf(options));
+    const bounds = this.link.boundsOf(options);
+    const readHere = () => this.#repair.whenIntact(() => this.#engine.read(statements), bounds);
+    if (options.isKillable !== true || this.#killable === undefined) return readHere();
+    return this.#killable.read({ statements, bounds, readHere });
   }
 
   async #readOrWrite(

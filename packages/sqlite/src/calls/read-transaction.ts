@@ -2,18 +2,21 @@
 // All its statements see one version, with every write that ended before its first statement.
 
 import type { ReadView } from "../engine/read-views.ts";
+import type { KillableView } from "../killable/killable-reads.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import type { SqlSpans } from "./sql-spans.ts";
+
+type View = ReadView | KillableView;
 
 /** Has the methods of `OpenTransaction`. Do not call `execute` after the end. */
 export class ReadTransaction {
   /** The hash of the version that it reads, after its first statement. */
   version: string | undefined;
   readonly #spans: SqlSpans;
-  readonly #openView: () => Promise<ReadView>;
-  #view: Promise<ReadView> | undefined;
+  readonly #openView: () => Promise<View>;
+  #view: Promise<View> | undefined;
 
-  constructor(spans: SqlSpans, openView: () => Promise<ReadView>) {
+  constructor(spans: SqlSpans, openView: () => Promise<View>) {
     this.#spans = spans;
     this.#openView = openView;
   }

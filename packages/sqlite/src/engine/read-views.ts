@@ -3,11 +3,16 @@
 //
 // A view depends on the database file and on the numbers of its frames in the WAL. So the engine
 // drops no frames while a view is open, and ends all views before a checkpoint changes the file.
+//
+// A pin is a view whose connection is in another process: see killable/.
 
 import type { Versions } from "../replication/versions.ts";
 import { Connection, type Hooks } from "../sql/connection.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
+import type { DatabaseFiles } from "../wal/database-files.ts";
+import type { WalHeader } from "../wal/wal-index.ts";
+import { schemaOf } from "./reader.ts";
 
 export type ReadView = {
   /** The hash of the version that the view sees. */
@@ -18,6 +23,18 @@ export type ReadView = {
   readonly close: () => void;
 };
 
+/** A version that stays readable in the files until it is released or lost. */
+export type Pin = {
+  readonly files: DatabaseFiles;
+  readonly header: WalHeader;
+  /** A connection can serve two pins of the same files only if this string is equal. */
+  readonly era: string;
+  /** Aborted with `QUORATE_TRANSACTION_LOST` before the files change. */
+  readonly lost: AbortSignal;
+  /** Idempotent. */
+  readonly release: () => void;
+};
+
 /** Each view has its own page cache, and one client may hold more than a hundred views. */
 const CACHE_KIB = 256;
 
@@ -25,6 +42,9 @@ export class ReadViews {
   readonly #versions: Versions;
   readonly #hooks: Hooks;
   readonly #connections = new Set<Connection>();
+  readonly #pins = new Set<AbortController>();
+  /** How often `closeAll` was called. */
+  #closings = 0;
 
   constructor(versions: Versions, hooks: Hooks) {
     this.#versions = versions;
@@ -32,7 +52,7 @@ export class ReadViews {
   }
 
   get isEmpty(): boolean {
-    return this.#connections.size === 0;
+    return this.#connections.size === 0 && this.#pins.size === 0;
   }
 
   open(): ReadView {
@@ -57,14 +77,27 @@ export class ReadViews {
     };
   }
 
+  /** Pins the committed version. */
+  pin(): Pin {
+    const versions = this.#versions;
+    // After a repair, a page cache may have corrupted bytes. After a drop, the frames have moved.
+    const era = `${this.#closings} ${versions.dropCount} ${schemaOf(versions)}`;
+    const loss = new AbortController();
+    this.#pins.add(loss);
+    const release = () => void this.#pins.delete(loss);
+    const { files, committed } = versions;
+    return { files, header: committed.header, era, lost: loss.signal, release };
+  }
+
   closeAll(): void {
+    this.#closings += 1;
+    for (const loss of this.#pins) loss.abort(fileChanged());
+    this.#pins.clear();
     for (const connection of this.#connections) this.#close(connection);
   }
 
   #read(connection: Connection, statements: readonly Statement[]): Result[] {
-    if (!this.#connections.has(connection)) {
-      throw transactionLost("a checkpoint or a repair has changed the file that it was reading");
-    }
+    if (!this.#connections.has(connection)) throw fileChanged();
     // SQLite ends a transaction after some errors. The next read would see any version.
     if (!connection.isInTransaction) throw transactionLost("an earlier statement has failed");
     return connection.runAll(statements, "read");
@@ -73,4 +106,8 @@ export class ReadViews {
   #close(connection: Connection): void {
     if (this.#connections.delete(connection)) connection.close();
   }
+}
+
+function fileChanged(): Error {
+  return transactionLost("a checkpoint or a repair has changed the file that it was reading");
 }

@@ -31,7 +31,7 @@ import { isDiskFull } from "../wal/open-file.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import { failed } from "./completions.ts";
-import type { ReadView } from "./read-views.ts";
+import type { Pin, ReadView } from "./read-views.ts";
 import { decodeRequest, type SqlRequest } from "./requests.ts";
 import { Throttle } from "./throttle.ts";
 import type { Holder } from "./write-lock.ts";
@@ -293,6 +293,11 @@ export class SqlEngine implements Engine {
       return this.#settings.longWork.run(reading, () => read(statements));
     };
     return { version, read: readIntact, close };
+  }
+
+  /** Keeps the committed version readable for another process. The caller releases it. */
+  pin(): Pin {
+    return this.#open.views.pin();
   }
 
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */

@@ -47,6 +47,7 @@ export class Stream {
       saved,
       client: JSON.stringify([client, userId]),
       signal: this.#connection.signal,
+      isKillable: true,
     });
     this.#driver = driver;
     this.#mayWrite = mayWrite;

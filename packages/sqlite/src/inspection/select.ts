@@ -23,10 +23,13 @@ const readingActions = new Set([
 const readingPragmas =
   /^(table_(list|x?info)|index_(list|x?info)|foreign_key_list|data_version|page_size)$/i;
 
-/** Throws `QUORATE_SQL_REJECTED` or an error of `node:sqlite`. */
-export function select(files: DatabaseFiles, sql: string): Inspection {
+export function connectForPage(files: DatabaseFiles): DatabaseSync {
   const limits = { length: MAX_VALUE_BYTES, attach: 0 };
-  const database = files.connect({ readOnly: true, defensive: true, limits });
+  return files.connect({ readOnly: true, defensive: true, limits });
+}
+
+/** Throws `QUORATE_SQL_REJECTED` or an error of `node:sqlite`. */
+export function select(database: DatabaseSync, sql: string): Inspection {
   // A large sort would fill the disk with temporary files. In memory, the watchdog limits it.
   database.exec("pragma temp_store = memory; pragma query_only = on");
   // An R-tree prepares its own writes when it is first used, and the authorizer would deny them.

@@ -31,6 +31,8 @@ export class Versions {
   pending: Pending;
   /** Called after each commit, with the pages that it has changed. */
   onCommit: ((pages: Version["pages"]) => void) | undefined;
+  /** How often `dropFrames` has renumbered the frames. */
+  dropCount = 0;
   /** Oldest first. */
   #sealed: readonly Version[] = [];
 
@@ -102,6 +104,7 @@ export class Versions {
   /** Removes the first frames of the WAL, whose pages a checkpoint has copied to the file. */
   dropFrames(dropped: number): void {
     const { files, pending } = this;
+    this.dropCount += 1;
     files.dropFrames({ dropped, kept: pending.header.frameCount - dropped });
     const moved = ({ frameCount, pageCount }: WalHeader) =>
       files.index.newHeader({ frameCount: frameCount - dropped, pageCount });

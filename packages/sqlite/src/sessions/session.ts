@@ -10,7 +10,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
-import type { Driver } from "../calls/driver.ts";
+import type { Driver, ReadOptions } from "../calls/driver.ts";
 import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
 import type { WriteSequence } from "../calls/write-sequence.ts";
 import type { SequenceMark, Work } from "../engine/requests.ts";
@@ -26,7 +26,7 @@ import { type Mode, SessionTransaction } from "./transaction.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
 
-type SessionOptions = Pick<CallOptions, "signal"> & {
+type SessionOptions = Pick<ReadOptions, "signal" | "isKillable"> & {
   readonly mayWrite?: boolean;
   readonly client?: string;
   /** Continues another session, of which this is the result of `save`. */

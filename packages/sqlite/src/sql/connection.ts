@@ -31,6 +31,8 @@ export type Hooks = {
   readonly setup: Setup | undefined;
   /** Called before each of the user's statements runs, with its text without values. */
   readonly onStatement?: (name: string) => void;
+  /** The most bytes for the rows of one call. Default: a share of the memory of this process. */
+  readonly rowLimitBytes?: number;
 };
 
 type Compiled = {
@@ -56,7 +58,7 @@ export class Connection {
   hasUsedTemporaryObject = false;
   readonly #database: DatabaseSync;
   readonly #authorizer = new Authorizer();
-  readonly #budget = new RowBudget();
+  readonly #budget: RowBudget;
   readonly #cache = new Map<string, Compiled>();
   readonly #own = new Map<string, StatementSync>();
   /** True if a rollback could still change the columns of a statement. */
@@ -70,7 +72,9 @@ export class Connection {
   readonly #onStatement: Hooks["onStatement"];
   #onChange: ((table: string) => void) | undefined;
 
-  constructor(files: DatabaseFiles, role: "reader" | "writer", { setup, onStatement }: Hooks) {
+  constructor(files: DatabaseFiles, role: "reader" | "writer", hooks: Hooks) {
+    const { setup, onStatement } = hooks;
+    this.#budget = new RowBudget(hooks.rowLimitBytes);
     const readOnly = role === "reader";
     const database = files.connect({
       readOnly,

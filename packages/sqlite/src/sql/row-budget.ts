@@ -14,10 +14,8 @@ export class RowBudget {
   readonly #limitBytes: number;
   #usedBytes = 0;
 
-  constructor() {
-    const { heapBytes, processBytes } = memoryOfProcess();
-    // A character can take two bytes, and the caller needs room to work with the rows.
-    this.#limitBytes = Math.floor(Math.min(heapBytes / 4, processBytes / 8));
+  constructor(limitBytes: number = rowLimitOfProcess()) {
+    this.#limitBytes = limitBytes;
   }
 
   /** Begins the next call. */
@@ -42,6 +40,13 @@ export class RowBudget {
       throw error;
     }
   }
+}
+
+/** Returns the most bytes for the rows of one call in this process. */
+export function rowLimitOfProcess(): number {
+  const { heapBytes, processBytes } = memoryOfProcess();
+  // A character can take two bytes, and the caller needs room to work with the rows.
+  return Math.floor(Math.min(heapBytes / 4, processBytes / 8));
 }
 
 function sizeOf(row: readonly Value[]): number {

@@ -195,6 +195,7 @@ export class DatabaseEngine extends SqlEngine {
     const checkpoint = () => void this.#checkpoint("now");
     this.#repair = new Repair({ ...this.#settings, node, engine: this, checkpoint });
     node.beforeClose(() => checkpointBeforeLeaving(node, this));
+    node.afterClose(() => this.#inspector.untilIdle());
     this.#started.resolve(node);
   }
 

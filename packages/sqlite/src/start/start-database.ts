@@ -6,6 +6,8 @@ import type { State } from "@quorate/state";
 import { Driver } from "../calls/driver.ts";
 import { LeaderLink } from "../calls/leader-link.ts";
 import { Database } from "../database.ts";
+import { KillableReads } from "../killable/killable-reads.ts";
+import type { ReadPool } from "../killable/pool.ts";
 import { peersOf } from "../repair/fetch.ts";
 import { untilCreated } from "./creation.ts";
 import { type DatabaseSettings, DatabaseEngine } from "./database-engine.ts";
@@ -14,6 +16,8 @@ import { reportProgress } from "./progress.ts";
 type StartSettings<S extends State> = DatabaseSettings & {
   /** Starts the node with `host.database`, and with a `databaseStore` in `directory`. */
   readonly startNode: (engine: DatabaseEngine) => Promise<StateNode<S>>;
+  /** Runs the reads that can be killed. Virtual time cannot wait for a process, and has none. */
+  readonly readPool?: ReadPool | undefined;
   readonly timeoutMs?: number | undefined;
   readonly statementHangMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -45,7 +49,10 @@ export async function startDatabase<S extends State>(
     throw error;
   }
   const link = new LeaderLink(node, { timeoutMs, statementHangMs });
-  const driver = new Driver({ link, engine, repair: engine.repair, clock, runId });
+  const { repair } = engine;
+  const { readPool: pool } = settings;
+  const killable = pool && new KillableReads({ node, engine, repair, pool });
+  const driver = new Driver({ link, engine, repair, killable, clock, runId });
   const database = new Database(node, driver, engine);
   return { database, opened: open(database, settings) };
 }

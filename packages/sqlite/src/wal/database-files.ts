@@ -35,7 +35,7 @@ export class DatabaseFiles {
   readonly #link: string;
   readonly #database: OpenFile;
   readonly #checksums: OpenFile;
-  readonly #wal: OpenFile;
+  #wal: OpenFile;
   readonly #checksum = Buffer.alloc(CHECKSUM_BYTES);
   readonly #opened: { close(): void }[] = [];
   readonly #onLost: ((error: QuorateError) => void) | undefined;
@@ -71,6 +71,16 @@ export class DatabaseFiles {
   /** The modification time of the database file. */
   get modifiedMs(): number {
     return this.#database.stats.mtimeMs;
+  }
+
+  /**
+   * Makes later connections read their frames from the WAL of another process. The index stays
+   * private. Those connections must be read-only, and the caller must add no frames.
+   */
+  borrowWal(path: string): void {
+    rmSync(this.#wal.path);
+    linkSync(path, this.#wal.path);
+    this.#wal = this.#own(new OpenFile(this.#wal.path, "existing"));
   }
 
   /** Opens a connection. The caller closes it before these files. */
@@ -113,7 +123,7 @@ export class DatabaseFiles {
 
   read({ pageNumber, frame }: PagePlace, target: Uint8Array): void {
     if (frame === undefined) this.#database.read(target, (pageNumber - 1) * PAGE_BYTES);
-    else readFrame(this.#wal, frame, target);
+    else this.#wal.read(target, endOfFrames(frame) - PAGE_BYTES);
   }
 
   /** Replaces a corrupted page in place. */
@@ -194,11 +204,6 @@ export class DatabaseFiles {
     this.#opened.push(resource);
     return resource;
   }
-}
-
-/** Reads the page in a frame of a WAL. */
-export function readFrame(wal: OpenFile, frame: number, target: Uint8Array): void {
-  wal.read(target, endOfFrames(frame) - PAGE_BYTES);
 }
 
 /** Removes a link to the database file, and the WAL and the index that are named after it. */

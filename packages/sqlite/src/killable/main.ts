@@ -1,0 +1,74 @@
+// The read process. It runs one task at a time, and never returns to its event loop.
+
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+import { messageOf } from "@quorate/contracts";
+import { fieldsOf } from "@quorate/contracts/internal";
+import { connectForPage, select } from "../inspection/select.ts";
+import { Connection } from "../sql/connection.ts";
+import { sqlErrorOf } from "../sql/errors.ts";
+import { BlockingChannel } from "./channel.ts";
+import { PrivateView } from "./private-view.ts";
+import type { Job, Opening, Report, Task } from "./protocol.ts";
+import { replaySetup } from "./setup-replay.ts";
+
+// A terminal or systemd signals the whole group, and the node finishes its requests after that.
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => {});
+
+const extension = import.meta.url.endsWith(".ts") ? "ts" : "js";
+const workerData = { nodePid: Number(process.argv[2]) };
+const watchdog = new Worker(new URL(`watchdog.${extension}`, import.meta.url), { workerData });
+await once(watchdog, "message");
+
+const channel = new BlockingChannel();
+let view: PrivateView | undefined;
+let connection: Connection | undefined;
+
+channel.send({ type: "started" });
+// The same release has written the tasks.
+for (;;) channel.send(perform(channel.receive() as Task));
+
+function perform(task: Task): Report {
+  try {
+    if (task.opening === undefined) view?.show(task);
+    else open(task, task.opening);
+  } catch (error) {
+    view?.removeNames();
+    return { type: "notOpened", reason: messageOf(error) };
+  }
+  try {
+    return run(task.job);
+  } catch (thrown) {
+    const error = sqlErrorOf(thrown);
+    const { cause } = error;
+    const fields =
+      cause instanceof Error ? { ...Object(cause), message: cause.message } : undefined;
+    return { type: "failed", error: fieldsOf(error), cause: fields };
+  }
+}
+
+function open(task: Task, opening: Opening): void {
+  connection?.close();
+  connection = undefined;
+  view?.files.close();
+  view = new PrivateView(opening);
+  view.show(task);
+  if (task.job.type === "inspect") return;
+  const setup = opening.setup && replaySetup(opening.setup, channel);
+  const { rowLimitBytes } = opening;
+  connection = new Connection(view.files, "reader", { setup, rowLimitBytes });
+  view.removeNames();
+}
+
+function run(job: Job): Report {
+  if (job.type === "read" && connection !== undefined) {
+    return { type: "done", output: connection.runAll(job.statements, "read") };
+  }
+  if (job.type === "inspect" && view !== undefined) {
+    const database = connectForPage(view.files);
+    view.removeNames();
+    watchdog.postMessage("limit", []);
+    return { type: "done", output: select(database, job.sql) };
+  }
+  return { type: "notOpened", reason: "no task has named the files" };
+}
