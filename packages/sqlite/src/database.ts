@@ -2,11 +2,12 @@
 // driver in calls/.
 
 import { isPromise } from "node:util/types";
-import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { rethrowAtCaller } from "@quorate/contracts/internal";
+import { copyError, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
+import { stopped } from "@quorate/raft/internal";
 import type { State, WatchOptions } from "@quorate/state";
 import { keySchema } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";
@@ -17,6 +18,7 @@ import { PendingStatements } from "./calls/pending-statements.ts";
 import { type MigrateOptions, runSteps } from "./calls/steps.ts";
 import { sql as sqlTag, type SqlPart, type SqlTag } from "./fragments.ts";
 import { type Executed, executedOf, fromString, type Queries, queriesOf } from "./queries.ts";
+import { retriesSchema, retryIfLost } from "./retry-if-lost.ts";
 import { inBatch, transactionLost } from "./sql/errors.ts";
 import type { Statement } from "./sql/statement.ts";
 import type { DatabaseEngine } from "./start/database-engine.ts";
@@ -27,6 +29,15 @@ export type BatchStatement = { readonly sql: string; readonly values?: SqlArgume
 
 /** The statements of one transaction. They see its earlier writes. */
 export type Transaction = Queries;
+
+/** The options of `transaction`. `timeoutMs` applies to each statement, and to the commit. */
+export type TransactionOptions = CallOptions & {
+  /**
+   * How often the callback may run again after the cluster has rolled the transaction back. Set it
+   * only if the callback does nothing but SQL and computation. Default: 0.
+   */
+  readonly retries?: number | undefined;
+};
 
 /** Checks the argument of the other entry points. */
 export const databaseSchema: schema.Schema = schema.port("a database", "migrate", "backup");
@@ -49,6 +60,12 @@ const migrateOptions = schema.optional(
   schema.exactObject<MigrateOptions>({
     ...boundFields,
     trustUserVersion: schema.optional(schema.wholeNumber({ from: 0 })),
+  }),
+);
+const transactionOptions = schema.optional(
+  schema.exactObject<TransactionOptions>({
+    ...boundFields,
+    retries: schema.optional(retriesSchema),
   }),
 );
 const noOptions = schema.is(
@@ -168,27 +185,24 @@ export class Database<S extends State = State>
    * statement that the callback has not awaited is awaited at its end, and its error rolls back.
    *
    * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if the callback runs no
-   * statement for 5 s. The transaction then has no effect, and the callback is not retried.
+   * statement for 5 s. The transaction then has no effect. With `retries`, the callback runs again
+   * after such a loss, unless the callback has caused it. No other error is retried.
    */
   async transaction<Value>(
     callback: (tx: Transaction) => Value | Promise<Value>,
-    options?: CallOptions,
+    options?: TransactionOptions,
   ): Promise<Value> {
     checkArgument(schema.callback, "callback", callback);
-    checkArgument(bounds, "options", options);
-    const open = this.driver.begin(options);
-    const pending = new PendingStatements();
-    const tx = queriesIn(open, pending);
-    let value: Value;
-    try {
-      value = await this.driver.during(open, () => callback(tx));
-      await pending.finish().catch(rethrowAtCaller);
-    } catch (error) {
-      open.span?.fail(error);
-      throw await rollBack(open, error);
-    }
-    await open.commit().catch(rethrowAtCaller);
-    return value;
+    checkArgument(transactionOptions, "options", options);
+    const { retries = 0, ...limits } = options ?? {};
+    let isRetry = false;
+    const attempt = () => {
+      // The node may have stopped since the previous run was lost.
+      if (isRetry && this.signal.aborted) throw stopped(this.node.id, "none", this.signal.reason);
+      isRetry = true;
+      return this.#transaction(callback, limits);
+    };
+    return await retryIfLost(attempt, { retries, signal: limits.signal });
   }
 
   /**
@@ -264,6 +278,25 @@ export class Database<S extends State = State>
     return this.close();
   }
 
+  async #transaction<Value>(
+    callback: (tx: Transaction) => Value | Promise<Value>,
+    options: CallOptions,
+  ): Promise<Value> {
+    const open = this.driver.begin(options);
+    const pending = new PendingStatements();
+    const tx = queriesIn(open, pending);
+    let value: Value;
+    try {
+      value = await this.driver.during(open, () => callback(tx));
+      await pending.finish().catch(rethrowAtCaller);
+    } catch (error) {
+      open.span?.fail(error);
+      throw await rollBack(open, error);
+    }
+    await open.commit().catch(rethrowAtCaller);
+    return value;
+  }
+
   /** `db.sql` in the place of the batch's own tag would commit its statement alone. */
   #build(build: (sql: SqlTag) => readonly BatchStatement[]): readonly BatchStatement[] {
     this.#isBuildingBatch = true;
@@ -333,8 +366,17 @@ async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown
   } catch (failure) {
     const isReported = thrown instanceof QuorateError && thrown.message === messageOf(failure);
     if (isReported || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
-    // Callers retry a lost transaction, which is useless after their abort.
     if (codeOf(failure) === "QUORATE_ABORTED") return failure;
-    return transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);
+    return unconfirmed(failure, thrown);
   }
+}
+
+/**
+ * Keeps the code of `failure`, and whether it is retryable. Otherwise a callback that wraps errors
+ * would be retried after a close, a poison statement or a timeout.
+ */
+function unconfirmed(failure: unknown, thrown: unknown): QuorateError {
+  const lost = transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);
+  if (!isQuorateError(failure)) return lost;
+  return copyError(failure, { message: lost.message, outcome: "none", cause: thrown });
 }

@@ -2,6 +2,7 @@
 //
 //   open-database.ts, database.ts   the interface for applications
 //   queries.ts, fragments.ts        the tags that run and compose statements
+//   retry-if-lost.ts                decides whether a transaction runs again
 //   start/         starts a node, and creates or imports the database
 //   calls/         the caller's side: where a statement runs, and open transactions
 //   libsql/, hrana/   the entry points for existing tools: in this process, and over HTTP
@@ -20,10 +21,11 @@
 
 export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";
-export type { BatchStatement, Database, Transaction } from "./database.ts";
+export type { BatchStatement, Database, Transaction, TransactionOptions } from "./database.ts";
 export { sql, type SqlFragment, type SqlPart, type SqlTag } from "./fragments.ts";
 export type { WatchOptions } from "@quorate/state";
 export { openDatabase } from "./open-database.ts";
 export type { DatabaseOptions } from "./options.ts";
 export type { Executed, Queries } from "./queries.ts";
+export { retryIfLost, type RetryOptions } from "./retry-if-lost.ts";
 export type { SqlArguments, SqlInput, SqlRow, SqlValue } from "./values.ts";

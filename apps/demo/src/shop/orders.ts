@@ -1,5 +1,6 @@
 // Places an order, in an ordinary transaction of Drizzle. It works on every node.
 
+import { retryIfLost } from "@quorate/sqlite";
 import { eq } from "drizzle-orm";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";
 import { isQuorateError, type QuorateError } from "quorate";
@@ -8,19 +9,10 @@ import { orders, stock } from "./schema.ts";
 type NewOrder = typeof orders.$inferInsert;
 type Order = typeof orders.$inferSelect;
 
-const maxAttempts = 5;
-
 /** Resolves with the order when a majority has it on disk, or with undefined if it is sold out. */
-export async function placeOrder(orm: LibSQLDatabase, order: NewOrder): Promise<Order | undefined> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await takeFromStock(orm, order);
-    } catch (error) {
-      // A new leader rolls back the open transactions. They had no effect, so they can run again.
-      const isLost = quorateErrorOf(error)?.code === "QUORATE_TRANSACTION_LOST";
-      if (!isLost || attempt === maxAttempts) throw error;
-    }
-  }
+export function placeOrder(orm: LibSQLDatabase, order: NewOrder): Promise<Order | undefined> {
+  // A new leader rolls back the open transactions. They had no effect, so they can run again.
+  return retryIfLost(() => takeFromStock(orm, order), { retries: 4 });
 }
 
 function takeFromStock(orm: LibSQLDatabase, order: NewOrder): Promise<Order | undefined> {

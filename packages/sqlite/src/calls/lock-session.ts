@@ -89,11 +89,7 @@ export class LockSession {
       this.version = step.version ?? undefined;
       return step;
     } catch (error) {
-      const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
-      // A caller that retried such a transaction would wait for its whole timeout again.
-      const hasNeverBegun = request.ticket.step === 0 && isWithoutLeader(error);
-      this.#failure =
-        isLost || hasNeverBegun ? error : failedStatement(error, this.#link.node.signal);
+      this.#failure = failedStatement(error, request.ticket, this.#link.node.signal);
       this.#releaseLock();
       throw this.#failure;
     }
@@ -111,12 +107,15 @@ export class LockSession {
   }
 }
 
-function isWithoutLeader(error: unknown): error is QuorateError {
-  return isQuorateError(error) && error.code === "QUORATE_NO_LEADER" && error.outcome === "none";
+function withoutEffect(cause: QuorateError): QuorateError {
+  if (cause.outcome === "none") return cause;
+  const hint = "the transaction has no effect; check that a majority runs, or raise timeoutMs";
+  return copyError(cause, { outcome: "none", hint, cause });
 }
 
 /** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
-function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
+function failedStatement(cause: unknown, { step }: Ticket, ending: AbortSignal): QuorateError {
+  if (isQuorateError(cause) && cause.code === "QUORATE_TRANSACTION_LOST") return cause;
   // Callers retry a lost transaction. That is useless after their abort, or on a stopped node.
   // It is harmful if a statement has cost a leader.
   const isPoison = codeOf(cause) === "QUORATE_POISON_COMMAND";
@@ -124,5 +123,8 @@ function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
   if (isFinal && isQuorateError(cause)) {
     return copyError(cause, { outcome: "none", retryable: false, cause });
   }
+  // The node has retried the first request for its whole timeout, whether it has waited for a
+  // leader, for a majority or for the lock. Each retry of the caller would wait that long again.
+  if (step === 0 && isQuorateError(cause)) return withoutEffect(cause);
   return transactionLost(`a request to the leader has failed: ${messageOf(cause)}`, cause);
 }

@@ -4,7 +4,9 @@ import { QuorateError } from "@quorate/contracts";
 import type { Data } from "@quorate/state";
 import { type Completion, encodeCompletion, rejectedWith } from "@quorate/state/internal";
 
-type Fields = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
+type Fields = Pick<QuorateError, "hint" | "outcome" | "retryable"> & {
+  readonly details: Record<string, Data>;
+};
 
 /** SQLite quotes values of any size in its errors. The log and every node's memory get them. */
 const MAX_MESSAGE_LENGTH = 4096;
@@ -13,12 +15,14 @@ export function ok(value: Data | undefined): Uint8Array {
   return encodeCompletion({ type: "ok", value });
 }
 
-export function failed({ code, message, hint, outcome, details }: QuorateError): Uint8Array {
+export function failed(error: QuorateError): Uint8Array {
+  const { code, message, hint, outcome, retryable, details } = error;
   const scalars = Object.entries(details).filter(([, value]) => Object(value) !== value);
   // The filter has left only strings, numbers and the like.
   const fields: Fields = {
     hint,
     outcome,
+    retryable,
     details: Object.fromEntries(scalars) as Fields["details"],
   };
   return encodeCompletion(rejectedWith(code, shortened(message), fields));

@@ -4,13 +4,13 @@ import { type Clock, type EngineRun, QuorateError, type Random } from "@quorate/
 import { concatBytes } from "@quorate/contracts/internal";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Hooks } from "../sql/connection.ts";
-import { ABORTED, sqlErrorOf, transactionLost } from "../sql/errors.ts";
+import { ABORTED, lostByOwnFault, sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
 import { ok, failed } from "./completions.ts";
 import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
 import { Sequences } from "./sequences.ts";
-import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, WriteLock } from "./write-lock.ts";
+import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, type Loss, WriteLock } from "./write-lock.ts";
 import { type Admit, Writer } from "./writer.ts";
 
 export type RunnerSettings = Hooks & {
@@ -66,14 +66,15 @@ export class RequestRunner {
     if (holder === undefined) return;
     // The deadline counts from the start of the last statement, which may itself have taken long.
     const leftMs = (holder.idleSinceMs ?? -Infinity) + holder.idleLimitMs - this.#clock.now();
+    const reason = `it ran no statement for ${holder.idleLimitMs} ms`;
     if (leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
-    else this.abort(`it ran no statement for ${holder.idleLimitMs} ms`);
+    else this.#release(holder.id, () => lostByOwnFault(reason));
   }
 
   /** Takes the lock from its holder, and rolls its transaction back. */
   abort(reason: string): void {
     const { holder } = this.lock;
-    if (holder !== undefined) this.#release(holder.id, reason);
+    if (holder !== undefined) this.#release(holder.id, () => transactionLost(reason));
   }
 
   /** Ends the use of the pending version. A later request opens a new connection. */
@@ -99,7 +100,7 @@ export class RequestRunner {
   #execute(request: SqlRequest, holder: Holder): Uint8Array {
     const statements = decodePayload("execute", payloadOf(request, holder));
     // The statement would otherwise commit by itself.
-    if (holder.transaction === "aborted") return failed(transactionLost(ABORTED));
+    if (holder.transaction === "aborted") return failed(lostByOwnFault(ABORTED));
     try {
       if (holder.transaction === "none") {
         holder.version = this.#committedVersion();
@@ -128,7 +129,7 @@ export class RequestRunner {
     } finally {
       // A call runs a second time only after an undo.
       const reason = type === "rollback" ? ENDED_BY_CALLER : UNDONE;
-      if (type !== "import") this.#release(ticket.id, reason);
+      if (type !== "import") this.#release(ticket.id, () => transactionLost(reason));
     }
   }
 
@@ -140,7 +141,7 @@ export class RequestRunner {
           this.#encode(results),
         );
       case "commit":
-        if (holder?.transaction === "aborted") throw transactionLost(ABORTED);
+        if (holder?.transaction === "aborted") throw lostByOwnFault(ABORTED);
         if (holder?.transaction === "open") this.#writer.commit();
         return ok(undefined);
       case "import":
@@ -162,9 +163,9 @@ export class RequestRunner {
     return failed(error);
   }
 
-  #release(id: string, reason: string): void {
+  #release(id: string, loss: Loss): void {
     if (this.lock.holder?.id === id) this.#writer.rollback();
-    this.lock.end(id, reason);
+    this.lock.end(id, loss);
   }
 
   #encode(results: readonly Result[]): Uint8Array {

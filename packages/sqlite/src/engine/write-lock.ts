@@ -1,7 +1,7 @@
 // The leader's write lock. SQLite has one writer, so an open transaction keeps all other writes
 // waiting. The lock is not replicated: it ends with its leader.
 
-import type { Random } from "@quorate/contracts";
+import type { QuorateError, Random } from "@quorate/contracts";
 import { transactionLost } from "../sql/errors.ts";
 import type { Ticket } from "./requests.ts";
 
@@ -38,11 +38,14 @@ export type Holder = {
   transaction: "none" | "open" | "aborted";
 };
 
+/** Creates the error for a holder that has lost the lock. */
+export type Loss = () => QuorateError;
+
 export class WriteLock {
   #holder: Holder | undefined;
   readonly #random: Random;
   /** Why each recent holder has lost the lock. A late copy of its step 0 must not take it again. */
-  readonly #ended = new Map<string, string>();
+  readonly #ended = new Map<string, Loss>();
 
   constructor(random: Random) {
     this.#random = random;
@@ -68,17 +71,17 @@ export class WriteLock {
     }
     const holder = this.#holder;
     if (holder?.id !== ticket.id || (ticket.token !== 0 && ticket.token !== holder.token)) {
-      throw transactionLost(this.#ended.get(ticket.id) ?? "the leader has changed");
+      throw this.#ended.get(ticket.id)?.() ?? transactionLost("the leader has changed");
     }
     holder.deadlineMs = elapsedMs + holder.idleLimitMs;
     return holder;
   }
 
   /** Frees the lock if `id` has it, and keeps `id` from taking it later. */
-  end(id: string, reason: string): void {
+  end(id: string, loss: Loss): void {
     if (this.#holder?.id === id) this.#holder = undefined;
     if (this.#ended.has(id)) return;
-    this.#ended.set(id, reason);
+    this.#ended.set(id, loss);
     if (this.#ended.size > MAX_ENDED) this.#ended.delete(this.#ended.keys().next().value ?? id);
   }
 }

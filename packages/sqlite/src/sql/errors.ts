@@ -36,6 +36,12 @@ export function transactionLost(reason: string, cause?: unknown): QuorateError {
   return new QuorateError({ code: "QUORATE_TRANSACTION_LOST", message, cause });
 }
 
+/** Like `transactionLost`, if the transaction itself is the cause. A retry would end alike. */
+export function lostByOwnFault(reason: string): QuorateError {
+  const hint = "correct the transaction: do slow work before it, and end it after a rollback";
+  return copyError(transactionLost(reason), { retryable: false, hint });
+}
+
 /** Returns the error for a `setup` that has thrown `cause`. */
 export function setupFailed(cause: unknown): QuorateError {
   return new QuorateError({

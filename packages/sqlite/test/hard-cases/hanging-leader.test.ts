@@ -18,6 +18,10 @@ function errorOf(promise: Promise<unknown>): Promise<unknown> {
   return promise.catch((error: unknown) => error);
 }
 
+function hideError(): never {
+  throw new Error("hidden");
+}
+
 /** A cluster whose SQL function `slow()` blocks the thread of its member until `finish`. */
 class SlowCluster {
   /** The member of each call of `slow()`. */
@@ -263,6 +267,10 @@ describe("A long write", () => {
     ["a statement", (db) => db.execute(insert)],
     ["a migration", (db) => db.migrate(steps)],
     ["a transaction", (db) => db.transaction((tx) => tx.execute(insert))],
+    [
+      "a transaction that has retries, and hides the error",
+      (db) => db.transaction((tx) => tx.execute(insert).catch(hideError), { retries: 3 }),
+    ],
     ["a write in chunks", (db) => db.execute(`${insert}, (?)`, [new Uint8Array(600_000)])],
   ])("costs one leader although all nodes send it: %s", async (_, write) => {
     const { slow, cluster, leader, follower, other, id } = await SlowCluster.start(strict);

@@ -1,5 +1,5 @@
 // A node of a replicated database in the application's process, with files and TCP.
-import { openDatabase, QuorateError } from "@quorate/sqlite";
+import { openDatabase, type Transaction } from "@quorate/sqlite";
 import type { SqlClient, Statement } from "./shop.ts";
 
 export async function openQuorate(
@@ -9,17 +9,12 @@ export async function openQuorate(
   const db = await openDatabase({ id, members, data: id, timeoutMs: 240_000 });
   await db.ready();
 
-  async function transaction(statements: readonly Statement[]): Promise<void> {
-    try {
-      await db.transaction(async (tx) => {
-        for (const { sql, values } of statements) await tx.execute(sql, values);
-      });
-    } catch (error) {
-      // An election on a busy machine must cost time, but not end the benchmark.
-      const isLost = error instanceof QuorateError && error.code === "QUORATE_TRANSACTION_LOST";
-      if (!isLost) throw error;
-      await transaction(statements);
-    }
+  function transaction(statements: readonly Statement[]): Promise<void> {
+    const run = async (tx: Transaction) => {
+      for (const { sql, values } of statements) await tx.execute(sql, values);
+    };
+    // An election on a busy machine must cost time, but not end the benchmark.
+    return db.transaction(run, { retries: 100 });
   }
 
   return {

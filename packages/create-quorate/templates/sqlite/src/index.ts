@@ -1,6 +1,6 @@
 // The rules of the service, in ordinary Drizzle. They work on every node.
 
-import type { Database } from "@quorate/sqlite";
+import { type Database, retryIfLost } from "@quorate/sqlite";
 import { libsql } from "@quorate/sqlite/libsql";
 import { eq } from "drizzle-orm";
 import { drizzle, type LibSQLDatabase } from "drizzle-orm/libsql";
@@ -11,7 +11,6 @@ type NewBooking = { readonly seat: string; readonly guest: string };
 type Result = "BOOKED" | "SEAT_TAKEN" | "TOO_MANY_SEATS";
 
 const MAX_SEATS_OF_GUEST = 4;
-const MAX_ATTEMPTS = 5;
 
 /** Updates the schema. All nodes may do that at the same moment: each step runs once. */
 export async function prepare(db: Database): Promise<LibSQLDatabase> {
@@ -31,28 +30,19 @@ export function watchBookings(db: Database, signal: AbortSignal) {
 }
 
 /** Resolves when a majority of the nodes has the booking on disk. */
-export function book(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<Result> {
-  return retryIfLost(() =>
-    orm.transaction(async (tx) => {
-      // No node can write between this read and the commit.
-      const seatsOfGuest = await tx.$count(bookings, eq(bookings.guest, guest));
-      if (seatsOfGuest >= MAX_SEATS_OF_GUEST) return "TOO_MANY_SEATS";
-      const inserted = await tx.insert(bookings).values({ seat, guest }).onConflictDoNothing();
-      return inserted.rowsAffected === 1 ? "BOOKED" : "SEAT_TAKEN";
-    }),
-  );
+export function book(orm: LibSQLDatabase, booking: NewBooking): Promise<Result> {
+  // A new leader rolls back the open transactions. They had no effect, so they can run again.
+  return retryIfLost(() => takeSeat(orm, booking), { retries: 4 });
 }
 
-/** A new leader rolls back the open transactions. They had no effect, so they can run again. */
-async function retryIfLost<Value>(transaction: () => Promise<Value>): Promise<Value> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await transaction();
-    } catch (error) {
-      const isLost = quorateErrorOf(error)?.code === "QUORATE_TRANSACTION_LOST";
-      if (!isLost || attempt === MAX_ATTEMPTS) throw error;
-    }
-  }
+function takeSeat(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<Result> {
+  return orm.transaction(async (tx) => {
+    // No node can write between this read and the commit.
+    const seatsOfGuest = await tx.$count(bookings, eq(bookings.guest, guest));
+    if (seatsOfGuest >= MAX_SEATS_OF_GUEST) return "TOO_MANY_SEATS";
+    const inserted = await tx.insert(bookings).values({ seat, guest }).onConflictDoNothing();
+    return inserted.rowsAffected === 1 ? "BOOKED" : "SEAT_TAKEN";
+  });
 }
 
 /** Finds the error of the database. Drizzle wraps it in an error of its own. */

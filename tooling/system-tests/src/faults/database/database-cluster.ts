@@ -25,7 +25,7 @@ export const ids: readonly string[] = ["n1", "n2", "n3"];
 /** The errors that an election or a killed process can cause. */
 const usualCodes = [
   /^ended$/,
-  /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER)$/,
+  /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER|BUSY|PROPOSAL_DROPPED)$/,
   /^QUORATE_\w+_TIMEOUT$/,
 ];
 
