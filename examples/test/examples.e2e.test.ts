@@ -47,6 +47,8 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   "recipes/secondary-index.ts": ["by address: notes", "in engines: 0", "in notes: 1"],
   "recipes/timer.ts": ["order 17 was cancelled"],
   "recipes/outbox.ts": [/^Welcome to ada@example.org, under the key [\da-f-]{36}$/],
+  "recipes/work-queue.ts": ["task 1: welcome ada@example.org"],
+  "recipes/rate-limit.ts": ["1: allowed", "2: allowed", "3: too many requests"],
   "recipes/flags.ts": ["enabled: []", 'enabled: ["new-checkout"]'],
   "embed.ts": [/^committed at index \d+: the counter is 1$/, "n1 has 1", "n2 has 1", "n3 has 1"],
   "swap-storage.ts": ["files: 1, and after a restart 2", "SQLite: 1, and after a restart 2"],
