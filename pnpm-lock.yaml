@@ -1598,6 +1598,9 @@ importers:
       '@prometheus-io/client':
         specifier: 'catalog:'
         version: 0.16.1
+      '@quorate/better-sqlite3':
+        specifier: workspace:^
+        version: link:../../packages/better-sqlite3
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli

@@ -45,6 +45,7 @@ export class Channel {
   #isInCall = false;
 
   constructor() {
+    checkRuntime();
     const calls = new MessageChannel();
     const crashes = new MessageChannel();
     const sent = newCounter();
@@ -118,6 +119,20 @@ export class Channel {
     const hint = "correct the cause, then open a new connection or restart the process";
     throw errorOf({ code: "QUORATE_WORKER_FAILED", message, hint, outcome });
   }
+}
+
+/** The node checks more. But here its thread would fail while it loads, with an obscure error. */
+function checkRuntime(): void {
+  const { versions } = process;
+  const other = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);
+  const [major = 0, minor = 0] = versions.node.split(".").map(Number);
+  if (other === undefined && (major > 24 || (major === 24 && minor >= 16))) return;
+  throw errorOf({
+    code: "QUORATE_RUNTIME_UNSUPPORTED",
+    message: `a replicated database needs Node 24.16, and this is ${other ?? process.version}`,
+    hint: "use the latest release of Node 24, or a later Node",
+    outcome: "none",
+  });
 }
 
 function startSupervisor(data: ThreadData): void {

@@ -13,7 +13,7 @@ import { type Body, type Transaction, transactionOf } from "./transaction.ts";
 
 export type Options = {
   readonly readonly?: boolean | undefined;
-  /** Throws `SQLITE_CANTOPEN` instead of creating a database. A cluster's database always exists. */
+  /** Throws `SQLITE_CANTOPEN` instead of creating a database, unless the node has peers. */
   readonly fileMustExist?: boolean | undefined;
   /** The least milliseconds for which a call waits for other nodes. It waits 30 000 in any case. */
   readonly timeout?: number | undefined;

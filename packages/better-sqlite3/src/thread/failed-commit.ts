@@ -1,5 +1,5 @@
-// A failed `COMMIT` ends a session's transaction. But SQLite keeps a transaction open if it violates
-// a deferred foreign key, and programs send `ROLLBACK` after any failed `COMMIT`.
+// A failed `COMMIT` ends a session's transaction. But SQLite keeps a transaction open if it
+// violates a deferred foreign key, and programs send `ROLLBACK` after any failed `COMMIT`.
 
 import { codeOf } from "@quorate/contracts";
 import { controlOf } from "@quorate/sqlite/internal";

@@ -17,19 +17,25 @@ const runtimes = Object.entries<Command>({
 });
 
 const demo = "node_modules/@quorate/demo/dist/main.js";
-/** The example of `@quorate/sqlite`, which runs only in Node 24 and later. */
-const sqliteExample = "sqlite.js";
+/** The packages whose examples run only in Node 24 and later. */
+const withDatabase = ["sqlite", "better-sqlite3"];
 const rejection = /QUORATE_RUNTIME_UNSUPPORTED/;
 
 export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   const project = await install(rehearsal, npm);
   for (const [name, runtime] of runtimes) {
     await check(`the first example of every README runs in ${name}`, () =>
-      runExamples(runtime, project, [sqliteExample]),
+      runExamples(
+        runtime,
+        project,
+        withDatabase.map((each) => `${each}.js`),
+      ),
     );
-    await check(`@quorate/sqlite rejects ${name}, and names the reason`, () =>
-      assert.rejects(runExample(runtime, project, sqliteExample), rejection),
-    );
+    for (const each of withDatabase) {
+      await check(`@quorate/${each} rejects ${name}, and names the reason`, () =>
+        assert.rejects(runExample(runtime, project, `${each}.js`), rejection),
+      );
+    }
   }
   await check("the demo rejects --app sqlite in the oldest supported Node", () =>
     assert.rejects(
