@@ -66,7 +66,7 @@ export function clientClosed(): LibsqlError {
 }
 
 /** Like `rethrow`, but with libsql's error if an earlier statement has ended the transaction. */
-export function rethrowOfTransaction(error: unknown, otherwise = rethrow): never {
+export function rethrowOfTransaction(error: unknown, otherwise: typeof rethrow = rethrow): never {
   const message = messageOf(error);
   const hasEnded = message.endsWith(ABORTED) || message === SESSION_CLOSED;
   if (hasEnded && isQuorateError(error)) throw transactionClosed();

@@ -7,7 +7,7 @@ import { noResult, type Result, type Value } from "./statement.ts";
 export type Pragma = { readonly name: string; readonly argument: string | undefined };
 
 /** These change the meaning of statements. A session sends their values with its statements. */
-export const flagPragmas = wordsOf(
+export const flagPragmas: ReadonlySet<string> = wordsOf(
   "foreign_keys ignore_check_constraints legacy_alter_table recursive_triggers " +
     "reverse_unordered_selects",
 );
