@@ -5,16 +5,20 @@
 // again. If their rows are the same, the transaction might as well have begun now, and continues.
 
 import { hash } from "node:crypto";
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
 import { encodePayload } from "../engine/requests.ts";
+import { flagPragmas } from "../sql/pragmas.ts";
 import { beginsLikeWrite, keywordOf, type Result, type Statement } from "../sql/statement.ts";
+import { pragmaOf, savepointOf } from "./control.ts";
 import type { WriteTransaction } from "./write-transaction.ts";
 
 type Begin = { readonly read: () => ReadTransaction; readonly write: () => WriteTransaction };
 
 /** After more queries, the transaction can write only if nobody else has written. */
 const MAX_REPEATED = 1000;
+/** Each of these needs a round trip under the write lock. */
+const MAX_REPEATED_FAILURES = 10;
 const SQLITE_BUSY_SNAPSHOT = 517;
 
 /** Await each call of a method before the next one. */
@@ -24,6 +28,8 @@ export class DeferredTransaction {
   #writing: WriteTransaction | undefined;
   /** The statements before the first write, including savepoints, with a hash of their rows. */
   readonly #reads: { readonly statement: Statement; readonly rowsHash: string }[] = [];
+  /** A program may learn from an error, for example that a table does not exist. */
+  readonly #failures: { readonly statement: Statement; readonly message: string }[] = [];
   #hasAllReads = true;
 
   constructor(begin: Begin) {
@@ -61,23 +67,35 @@ export class DeferredTransaction {
     } catch (error) {
       const code = codeOf(error);
       if (code === "SQLITE_READONLY" || code === "QUORATE_TRANSACTION_LOST") return undefined;
+      if (code === "SQLITE_ERROR") this.#rememberFailure(statements, error);
       throw error;
     }
   }
 
   #remember(statements: readonly Statement[], results: readonly Result[]): void {
     for (const [at, statement] of statements.entries()) {
+      // A flag is not a part of the database, and the transaction may still change it.
+      if (flagPragmas.has(pragmaOf(statement.sql)?.name ?? "")) continue;
       const isSurplus = this.#reads.length >= MAX_REPEATED && keywordOf(statement.sql) === "select";
       if (isSurplus) this.#hasAllReads = false;
       else this.#reads.push({ statement, rowsHash: hashOf(results[at]) });
     }
   }
 
+  #rememberFailure(statements: readonly Statement[], error: unknown): void {
+    const statement = statements[Object(error).details?.statementIndex ?? 0];
+    // A `RELEASE` that has failed could succeed later, and must not.
+    if (statement === undefined || savepointOf(statement.sql) !== undefined) return;
+    if (this.#failures.length >= MAX_REPEATED_FAILURES) this.#hasAllReads = false;
+    else this.#failures.push({ statement, message: messageOf(error) });
+  }
+
   /** After a failure, the transaction can still read, and its next write tries again. */
   async #takeLock(session: Statement["session"]): Promise<WriteTransaction> {
     const writing = this.#begin.write();
     try {
-      const isValid = this.#reads.length === 0 || (await this.#areReadsValid(writing, session));
+      const hasRead = this.#reads.length > 0 || this.#failures.length > 0;
+      const isValid = !hasRead || (await this.#areReadsValid(writing, session));
       if (!isValid) throw outdated();
     } catch (error) {
       // The caller has seen none of its rows, so nothing depends on this rollback.
@@ -97,12 +115,26 @@ export class DeferredTransaction {
       // Rows that depend on chance or on the time differ even in the same version.
       if (writing.version !== undefined && writing.version === this.#reading?.version) return true;
       const areSame = this.#reads.every(({ rowsHash }, at) => rowsHash === hashOf(results[at]));
-      return areSame && this.#hasAllReads;
+      return areSame && this.#hasAllReads && (await this.#areFailuresSame(writing));
     } catch (error) {
       // Another connection has dropped a table, for example.
       if (codeOf(error) === "SQLITE_ERROR") return false;
       throw error;
     }
+  }
+
+  async #areFailuresSame(writing: WriteTransaction): Promise<boolean> {
+    for (const { statement, message } of this.#failures) {
+      try {
+        // A statement that has become valid may write. The rollback of the caller takes that back.
+        await writing.execute([statement]);
+        return false;
+      } catch (error) {
+        if (codeOf(error) !== "SQLITE_ERROR") throw error;
+        if (messageOf(error) !== message) return false;
+      }
+    }
+    return true;
   }
 }
 

@@ -132,6 +132,7 @@ export class Settings {
     if (!statements.slice(0, -1).some(beginsLikeWrite)) return;
     this.#hasWritten = true;
     this.#knowsRowid = false;
+    this.#knowsChanges = false;
   }
 
   #setPreviousWrite({ lastInsertRowid, changes, knowsRowid, knowsChanges }: SavedSettings): void {

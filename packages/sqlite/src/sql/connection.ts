@@ -133,6 +133,7 @@ export class Connection {
     return statements.map((statement, position) => {
       try {
         if (position === 0 || statement.session !== undefined) this.#adopt(statement.session);
+        if (place === "transaction") this.#restoreChanges(statement.session);
         return this.#inCall(() =>
           statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place),
         );
@@ -184,6 +185,14 @@ export class Connection {
     this.#session = session;
     // The traits of a statement depend on the flags, which switch cascades on and off.
     if (this.#flags.adopt(session?.flags, this.isInTransaction)) this.#cache.clear();
+  }
+
+  /** A session sends its changes only on demand, which may be after the begin of a transaction. */
+  #restoreChanges(session: SessionState | undefined): void {
+    if (session === undefined || session.isBlank || session.changes === 0) return;
+    const [, changes, rowid = 0n] = this.runOwn(COUNTS)[0] ?? [];
+    if (Number(changes) === session.changes) return;
+    this.runOwn(REPLACE_REPEATEDLY, [session.changes, rowid]);
   }
 
   /** A reader has made no write, so SQLite's own functions would always return 0. */
