@@ -1,13 +1,17 @@
 // Compares the list of a b-tree's pages with SQLite's own list, `dbstat`, under random writes. The
 // b-trees have several levels, and exchange their pages. QUORATE_SEED selects the first seed.
 
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
-import { PAGE_BYTES } from "../../src/pages/page.ts";
-import { linksOfOverflowPage, linksOfTreePage } from "../../src/watches/page-links.ts";
+import { emptyDatabase, PAGE_BYTES, setJournalMode } from "../../src/pages/page.ts";
+import {
+  linksOfOverflowPage,
+  linksOfTreePage,
+  usableBytesOf,
+} from "../../src/watches/page-links.ts";
 import { type ReadLinks, TreePages } from "../../src/watches/tree-pages.ts";
 import { randomOf } from "../store/databases.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -24,7 +28,7 @@ test.each(Array.from({ length: seedCount }, (_, offset) => firstSeed + offset))(
   "a list of pages reports every change, and no other once it is complete, with the seed %i",
   (seed) => {
     const random = randomOf(seed * 7919 - firstSeed * 1_000_003);
-    using file = new File(seed % 2 === 0 ? "none" : "full");
+    using file = new File(seed % 2 === 0 ? "usual" : "imported");
     const trees = file.trees().map(({ name, rootPage }) => {
       return { name, list: new TreePages(rootPage, file.readLinks) };
     });
@@ -54,7 +58,7 @@ test.each(Array.from({ length: seedCount }, (_, offset) => firstSeed + offset))(
 );
 
 test("a b-tree with too many pages counts as changed by every commit", () => {
-  using file = new File("none");
+  using file = new File("usual");
   file.commit("insert into keyed values (1, zeroblob(50000))");
   const rootPage = file.trees().find(({ name }) => name === "keyed")?.rootPage ?? 0;
   const list = new TreePages(rootPage, file.readLinks, 10);
@@ -83,12 +87,14 @@ function randomWrite(random: () => number): string {
 /** A database of plain SQLite, with the bytes of its last commit. */
 class File {
   readonly #path = join(temporaryDirectory(), "trees.db");
-  readonly #database = new DatabaseSync(this.#path);
+  readonly #database: DatabaseSync;
   #bytes = Buffer.alloc(0);
 
-  constructor(autoVacuum: "none" | "full") {
+  constructor(format: "usual" | "imported") {
+    if (format === "imported") writeFileSync(this.#path, unusualDatabase());
+    this.#database = new DatabaseSync(this.#path);
     this.#database.exec("pragma synchronous = off; pragma journal_mode = off");
-    this.commit(`pragma auto_vacuum = ${autoVacuum}; ${SCHEMA}`);
+    this.commit(SCHEMA);
   }
 
   /** Returns the numbers of the changed pages. */
@@ -115,12 +121,25 @@ class File {
 
   readonly readLinks: ReadLinks = ({ pageNumber, isOverflow }) => {
     const page = pageOf(this.#bytes, pageNumber);
-    return isOverflow ? linksOfOverflowPage(page) : linksOfTreePage(page, PAGE_BYTES);
+    return isOverflow
+      ? linksOfOverflowPage(page)
+      : linksOfTreePage(page, usableBytesOf(this.#bytes));
   };
 
   [Symbol.dispose](): void {
     this.#database.close();
   }
+}
+
+/** Returns an empty database with `auto_vacuum`, which moves pages, and with reserved bytes. */
+function unusualDatabase(): Buffer {
+  const page = Buffer.from(emptyDatabase());
+  const reservedBytes = 32;
+  setJournalMode(page, "rollback");
+  page.writeUInt8(reservedBytes, 20);
+  page.writeUInt32BE(1, 52); // the largest root page, which switches `auto_vacuum` on
+  page.writeUInt16BE(PAGE_BYTES - reservedBytes, 105); // the start of the cells
+  return page;
 }
 
 function pageOf(bytes: Buffer, pageNumber: number): Buffer {
