@@ -28,8 +28,11 @@ const PRELUDE = `
     }
   };`;
 
-/** `options` is the source of the module that `QUORATE_OPTIONS_FILE` names. */
-function newProject(options = "export default {}") {
+/**
+ * `options` is the source of the module that `QUORATE_OPTIONS_FILE` names. Without `onEvent`, the
+ * warnings about a slow machine would be a part of the output.
+ */
+function newProject(options = "export default { onEvent() {} }") {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-driver-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   mkdirSync(join(cwd, "node_modules"));
@@ -79,7 +82,7 @@ test("a script ends by itself, closes its node last, and has one database", asyn
 
 test("a call fails if the node's thread dies, even without its exit handlers", async () => {
   const { launch } = newProject(`
-    export default { setup: (db) => db.function("die", () => process.reallyExit(7)) };`);
+    export default { onEvent() {}, setup: (db) => db.function("die", () => process.reallyExit(7)) };`);
   const program = launch(
     `const db = new Database("shop.db");
     attempt(() => db.exec("create table t as select die()"));

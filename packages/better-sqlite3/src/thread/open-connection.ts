@@ -154,8 +154,7 @@ export class OpenConnection implements Methods {
     } catch (error) {
       if (wasInTransaction && !this.#session.isInTransaction) this.#failedCommit.note(error);
       const isOutdated = codeOf(error) === "SQLITE_BUSY_SNAPSHOT";
-      // `BEGIN IMMEDIATE` fails inside a transaction.
-      if (isOutdated || keywordOf(statements.at(-1) ?? "") === "begin") takesLock = false;
+      if (isOutdated) takesLock = false;
       // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.
       throw isOutdated && this.#hasCalledFunction
         ? functionInTransaction()
