@@ -22,10 +22,10 @@ export function extendRealClasses(tests: Readonly<Record<string, Test>>): void {
 /** Loads only the small module with the classes, and not the native code of libsql. */
 function loadClasses(origin: string): Record<string, unknown>[] {
   try {
-    const require = createRequire(createRequire(origin).resolve("@libsql/client"));
-    const forRequire = require.resolve("@libsql/core/api");
+    const load = createRequire(createRequire(origin).resolve("@libsql/client"));
+    const forRequire = load.resolve("@libsql/core/api");
     const forImport = join(dirname(forRequire), "../lib-esm/api.js");
-    return [require(forRequire), require(forImport)];
+    return [load(forRequire), load(forImport)];
   } catch {
     // The package is missing or bundled. This failure must not replace the error of a statement.
     return [];

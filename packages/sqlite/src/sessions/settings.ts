@@ -30,7 +30,7 @@ export class Settings {
   #flags: Readonly<Record<string, boolean>> = {};
   /** The arguments of the pragmas that this session has set. */
   #arguments = new Map([["query_only", "0"]]);
-  /** If false, `last_insert_rowid()` is rejected. A wrong id would attach a row to another parent. */
+  /** If false, `last_insert_rowid()` is rejected. A wrong id would give a row a wrong parent. */
   #knowsRowid: boolean;
   #knowsChanges: boolean;
   #hasWritten = false;
