@@ -94,6 +94,14 @@ test("a call fails if the node's thread dies, even without its exit handlers", a
   expect(await program.ended).toEqual({ exitCode: 0, output });
 });
 
+test("the constructor throws if no majority runs, and the script still ends", async () => {
+  const { launch } = newProject("export default { onEvent() {}, timeoutMs: 100 }");
+  const [alone = {}] = await threeNodes();
+  const { exitCode, output } = await launch(`new Database("shop.db")`, alone).ended;
+  expect(output).toMatch(/raise timeoutMs[^]*QUORATE_NO_LEADER[^]*outcome: 'none'/);
+  expect(exitCode).toBe(1);
+});
+
 /** Reports the role of the node, and keeps the wait without a majority short. */
 const CLUSTER_OPTIONS = `
   import { writeFileSync } from "node:fs";

@@ -9,7 +9,8 @@ import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { messageOf } from "@quorate/contracts";
+import { messageOf, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import { locks } from "@quorate/locks";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
 import type { End, Target } from "../protocol.ts";
@@ -138,7 +139,9 @@ export class Nodes {
       users,
       async ready() {
         if (isReady) return;
-        await database.ready({ timeoutMs: options.timeoutMs ?? MIN_TIMEOUT_MS });
+        await database
+          .ready({ timeoutMs: options.timeoutMs ?? MIN_TIMEOUT_MS })
+          .catch(rethrowOfStart);
         await onReady?.();
         isReady = true;
       },
@@ -154,6 +157,13 @@ export class Nodes {
     this.#running.delete(node);
     await node.database.close();
   }
+}
+
+/** The hint of a timeout names `db.ready()`, which this interface lacks. */
+function rethrowOfStart(error: unknown): never {
+  if (!(error instanceof QuorateError) || !error.hint.includes("ready()")) throw error;
+  const hint = "check that the other nodes run, or raise timeoutMs in QUORATE_OPTIONS_FILE";
+  throw copyError(error, { hint });
 }
 
 /** Returns the options of `openDatabase` that no variable can express, such as `setup`. */
