@@ -152,6 +152,7 @@ export class OpenConnection implements Methods {
     try {
       return await (turn?.during(statements, run) ?? run());
     } catch (error) {
+      if (wasInTransaction && this.#hasRolledBackAnyway(statements, error)) return undefined;
       if (wasInTransaction && !this.#session.isInTransaction) this.#failedCommit.note(error);
       const isOutdated = codeOf(error) === "SQLITE_BUSY_SNAPSHOT";
       if (isOutdated) takesLock = false;
@@ -166,6 +167,16 @@ export class OpenConnection implements Methods {
       this.#hasCalledFunction =
         isOpen && (this.#hasCalledFunction || functions.callCount > callCount);
     }
+  }
+
+  /**
+   * Tools such as TypeORM count their open transactions, and do not expect a rollback to fail.
+   * After such a failure they would never send `COMMIT` again. A lost transaction has no effect,
+   * and stays lost after a `ROLLBACK TO`.
+   */
+  #hasRolledBackAnyway([first = "", second]: readonly string[], error: unknown): boolean {
+    if (second !== undefined || keywordOf(first) !== "rollback") return false;
+    return !this.#session.isInTransaction || codeOf(error) === "QUORATE_TRANSACTION_LOST";
   }
 
   async #takeTurn(statements: readonly string[]): Promise<void> {
