@@ -1,0 +1,58 @@
+// Knex with its migrator. Knex rebuilds the table to change a column.
+import createKnex from "knex";
+
+const knex = createKnex({
+  client: "better-sqlite3",
+  connection: { filename: "app.db" },
+  useNullAsDefault: true,
+});
+
+// Knex connects at its first query. Until then, the node would not start.
+await knex.raw("select 1");
+
+const migrations = {
+  async create({ schema }) {
+    await schema
+      .createTable("author", (table) => {
+        table.increments("id");
+        table.string("name");
+      })
+      .createTable("book", (table) => {
+        table.increments("id");
+        table.string("title").unique();
+        table.integer("author_id").references("author.id").onDelete("cascade");
+      });
+  },
+  async requireName({ schema }) {
+    await schema.alterTable("author", (table) => table.string("name").notNullable().alter());
+  },
+};
+const migrationSource = {
+  getMigrations: async () => Object.keys(migrations),
+  getMigrationName: (name) => name,
+  getMigration: async (name) => ({ up: migrations[name], down: async () => {} }),
+};
+
+export async function createSchema() {
+  await knex.migrate.up({ migrationSource });
+}
+
+export async function changeColumn() {
+  await knex.migrate.latest({ migrationSource, disableTransactions: true });
+}
+
+/** Foreign keys stay on in the migrator's transaction. On a plain file, this deletes all books. */
+export async function changeColumnInTransaction() {
+  await knex.migrate.latest({ migrationSource });
+}
+
+export async function add({ name, title }) {
+  await knex.transaction(async (tx) => {
+    const [id] = await tx("author").insert({ name });
+    await tx("book").insert({ title, author_id: id });
+  });
+}
+
+export function list() {
+  return knex("book").join("author", "author.id", "author_id").select("name", "title");
+}

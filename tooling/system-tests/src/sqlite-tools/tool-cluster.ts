@@ -1,0 +1,117 @@
+// Three processes: a leader, a follower, and a second follower that runs the program of a tool.
+
+import { mkdtempSync } from "node:fs";
+import { join } from "node:path";
+import { createClient } from "@libsql/client";
+import { findFreePorts } from "@quorate/demo/ports";
+import { until } from "@quorate/demo/wait";
+import { type Started, start } from "@quorate/testkit/processes";
+import { onTestFinished } from "vitest";
+
+/** A process with an HTTP port. */
+export type Server = { readonly url: string; readonly process: Started };
+
+export type ToolCluster = {
+  readonly leader: Server;
+  /** It leads after the loss of the leader. */
+  readonly follower: Server;
+  readonly tool: Server;
+};
+
+type NodeStatus = {
+  readonly id: string;
+  readonly role: string;
+  readonly members: readonly { readonly voter: boolean }[];
+};
+
+/** The deadline of every condition. It is long, because a busy machine is many times slower. */
+export const PATIENCE_MS = 240_000;
+
+const plainNode = join(import.meta.dirname, "plain-node.ts");
+
+/** Starts Node in a new folder of `project`, with a free port as `PORT`. The test kills it. */
+export async function startServer(
+  project: string,
+  args: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): Promise<Server> {
+  const [port] = await findFreePorts(1);
+  const cwd = mkdtempSync(join(project, "run-"));
+  const env = { ...variables, PORT: String(port) };
+  const place = { cwd, env, deadlineMs: 3_600_000 };
+  const started = start([process.execPath, "--conditions=quorate-source", ...args], place);
+  onTestFinished(() => started[Symbol.asyncDispose]());
+  await started.printed("listening");
+  return { url: `http://127.0.0.1:${port}`, process: started };
+}
+
+/** `program` is the name of a file in sqlite-tools/programs. */
+export async function startToolCluster(project: string, program: string): Promise<ToolCluster> {
+  const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const startNode = (position: number, ...args: string[]) =>
+    startServer(project, args, {
+      QUORATE_PEERS: peers.join(),
+      QUORATE_LISTEN: peers[position],
+      QUORATE_DATA: "data",
+    });
+  const [leader, follower, tool] = await Promise.all([
+    startNode(0, plainNode),
+    startNode(1, plainNode),
+    startNode(2, join(project, "serve.mjs"), program),
+  ]);
+  // The node of the tool has the lowest priority, so it does not stay the leader.
+  await prioritize(leader, 2);
+  await prioritize(follower, 1);
+  await untilLeading(leader);
+  return { leader, follower, tool };
+}
+
+/** Calls a function of the program. Rejects with the name, code and stack of its error. */
+export async function call(tool: Server, name: string, argument: object = {}): Promise<unknown> {
+  const request = { method: "POST", body: JSON.stringify(argument) };
+  const response = await fetch(`${tool.url}/${name}`, request);
+  const { value, error } = Object(await response.json());
+  if (error !== undefined) throw Object.assign(new Error(error.stack), error);
+  return value;
+}
+
+/** Returns the first column of a query at a node without a tool. */
+export async function columnAt({ url }: Server, sql: string): Promise<unknown[]> {
+  const client = createClient({ url });
+  const { rows } = await client.execute(sql).finally(() => client.close());
+  return rows.map((row) => row[0]);
+}
+
+export async function statusOf(url: string): Promise<NodeStatus> {
+  const response = await fetch(`${url}/v1/status`);
+  return Object(await response.json());
+}
+
+/**
+ * Kills the leader with SIGKILL, and waits until the follower leads. The node of the tool may be
+ * elected first, and its transfer would end a transaction.
+ */
+export async function killLeader({ leader, follower }: ToolCluster): Promise<void> {
+  await untilLeading(leader);
+  await leader.process[Symbol.asyncDispose]();
+  await untilLeading(follower);
+}
+
+async function untilLeading({ url }: Server): Promise<void> {
+  await until({ what: `${url} to lead`, withinMs: PATIENCE_MS }, async () => {
+    const { role } = await statusOf(url);
+    return role === "leader" || undefined;
+  });
+}
+
+async function prioritize({ url }: Server, priority: number): Promise<void> {
+  const { id } = await statusOf(url);
+  const headers = { "content-type": "application/json" };
+  const request = { method: "PATCH", headers, body: JSON.stringify({ priority }) };
+  // The request fails while the leadership moves, or while another change is in progress.
+  await until({ what: `the priority of ${url}`, withinMs: PATIENCE_MS }, async () => {
+    const response = await fetch(`${url}/v1/cluster/members/${encodeURIComponent(id)}`, request);
+    await response.text();
+    return response.ok || undefined;
+  });
+}
