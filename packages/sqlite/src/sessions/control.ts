@@ -21,12 +21,13 @@ export type Savepoint = {
 
 const keywords = new Set(["begin", "commit", "end", "rollback"]);
 const forms: readonly (readonly [Control, RegExp])[] = [
-  ["begin", /^begin(?: deferred)?(?: transaction)?$/],
-  ["beginWrite", /^begin (?:immediate|exclusive)(?: transaction)?$/],
   // An extension of libsql.
   ["beginRead", /^begin(?: transaction)? readonly(?: transaction)?$/],
-  ["commit", /^(?:commit|end)(?: transaction)?$/],
-  ["rollback", /^rollback(?: transaction)?$/],
+  // SQLite ignores the name of a transaction.
+  ["begin", /^begin(?: deferred)?(?: transaction(?: \w+)?)?$/],
+  ["beginWrite", /^begin (?:immediate|exclusive)(?: transaction(?: \w+)?)?$/],
+  ["commit", /^(?:commit|end)(?: transaction(?: \w+)?)?$/],
+  ["rollback", /^rollback(?: transaction(?: (?!to$)\w+)?)?$/],
 ];
 const PRAGMA =
   /^pragma (?:(?:main|"main") \. )?(\w+|"\w+")(?: = ([+-] )?(\S+)| \( ([+-] )?(\S+) \))?$/;
@@ -87,6 +88,8 @@ function wordsIn(sql: string): string {
     .replace(/( ;)+$/, "");
 }
 
+/** A doubled quote has split the name into two tokens. */
 function unquoted(word: string): string {
-  return /^["'`[]/.test(word) ? word.slice(1, -1) : word;
+  const quote = /^["'`[]/.exec(word)?.[0];
+  return quote === undefined ? word : word.slice(1, -1).replaceAll(`${quote} ${quote}`, quote);
 }

@@ -19,6 +19,7 @@ type Begin = { readonly read: () => ReadTransaction; readonly write: () => Write
 const MAX_REPEATED = 1000;
 /** Each of these needs a round trip under the write lock. */
 const MAX_REPEATED_FAILURES = 10;
+const queryKeywords = new Set(["select", "with", "values", "explain"]);
 const SQLITE_BUSY_SNAPSHOT = 517;
 
 /** Await each call of a method before the next one. */
@@ -76,8 +77,8 @@ export class DeferredTransaction {
     for (const [at, statement] of statements.entries()) {
       // A flag is not a part of the database, and the transaction may still change it.
       if (flagPragmas.has(pragmaOf(statement.sql)?.name ?? "")) continue;
-      const isSurplus = this.#reads.length >= MAX_REPEATED && keywordOf(statement.sql) === "select";
-      if (isSurplus) this.#hasAllReads = false;
+      const isQuery = queryKeywords.has(keywordOf(statement.sql));
+      if (isQuery && this.#reads.length >= MAX_REPEATED) this.#hasAllReads = false;
       else this.#reads.push({ statement, rowsHash: hashOf(results[at]) });
     }
   }

@@ -111,6 +111,7 @@ it("pragmas, savepoints, last rowid and changes give the rows of a plain connect
     rollback to inner; insert into t values (4); release inner; release savepoint OUTER;
     begin; pragma defer_foreign_keys = on; insert into child values (7);
     insert into parent values (7, 'x'); ${previous}; commit; select * from t;
+    savepoint "a""b"; release 'a"b'; begin transaction named; commit transaction named;
     pragma query_only = on; pragma query_only; pragma query_only = 0; delete from t; ${previous}`;
 
   for (const sql of program.split(";")) {

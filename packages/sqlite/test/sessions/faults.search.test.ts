@@ -26,11 +26,7 @@ async function disturb({ cluster, random, endMs }: World): Promise<void> {
     const id = members[Math.floor(random() * members.length)] ?? "";
     if (random() < 0.3) cluster.isolate(id);
     else if (random() < 0.5) cluster.network.heal();
-    else
-      cluster.nodes
-        .get(id)
-        ?.raft.transferLeadership()
-        .catch(() => {});
+    else void Promise.allSettled([cluster.nodes.get(id)?.raft.transferLeadership()]);
   }
   cluster.isLost = () => false;
   cluster.network.heal();
@@ -41,12 +37,14 @@ async function sendWithoutWaiting({ cluster, random, endMs }: World, db: Databas
   const client = libsql(db);
   const { id } = db.node;
   const calls: Promise<unknown>[] = [];
+  const expectCount = async (expected: number): Promise<void> => {
+    const { rows } = await client.execute("select count(*) from log where node = ?", [id]);
+    expect(rows[0]?.[0]).toBe(expected);
+  };
   let count = 0;
   while (cluster.clock.now() < endMs) {
-    const before = count;
     if (random() < 0.05) {
-      const read = client.execute("select count(*) from log where node = ?", [id]);
-      calls.push(read.then(({ rows }) => expect(rows[0]?.[0]).toBe(before)));
+      calls.push(expectCount(count));
     } else {
       calls.push(client.execute("insert into log values (?, ?)", [id, count]));
       count += 1;
