@@ -81,6 +81,8 @@ function startProgram(): ChildProcess {
   const program = fileURLToPath(new URL(`main.${extension}`, import.meta.url));
   // The process must hold as many rows as the node.
   const flags = [`--max-old-space-size=${Math.ceil(memoryOfProcess().heapBytes / 2 ** 20)}`];
+  // With the default size, garbage of the messages takes 200 MB before it is collected.
+  flags.push("--max-semi-space-size=2");
   if (extension === "ts") flags.push("--conditions=quorate-source");
   try {
     return spawn(process.execPath, [...flags, program, String(process.pid)], {

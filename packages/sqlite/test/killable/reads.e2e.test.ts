@@ -236,6 +236,15 @@ test("a setup that no process can repeat keeps reads in the thread, with an inci
   expect([processes, incidents]).toEqual([[], [expect.stringContaining("connection.prepare")]]);
 });
 
+test("a node that cannot start a process reads in its thread, with an incident", async () => {
+  const { db, incidents } = await opened();
+  const { execPath } = process;
+  onTestFinished(() => void (process.execPath = execPath));
+  process.execPath = `${temporaryDirectory()}/missing`;
+  expect((await db.execute("select 1 as n", [], patient)).rows).toEqual([{ n: 1 }]);
+  expect(incidents).toEqual([expect.stringContaining("ENOENT")]);
+});
+
 test("reads without a limit of their own start no process", async () => {
   const { db, processes } = await opened({ timeoutMs: 100_000 });
   await db.migrate([], patient);

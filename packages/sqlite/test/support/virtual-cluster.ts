@@ -19,6 +19,7 @@ import type { NodeEvent, SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { onTestFinished } from "vitest";
 import type { Database } from "../../src/database.ts";
+import type { ReadPool } from "../../src/killable/pool.ts";
 import { databasePath } from "../../src/pages/file-names.ts";
 import type { DatabaseSettings } from "../../src/start/database-engine.ts";
 import { startDatabase } from "../../src/start/start-database.ts";
@@ -33,6 +34,8 @@ export type MemberOptions = OfEngine & {
     snapshots?: SnapshotTuning;
   };
   readonly timeoutMs?: number;
+  /** Real processes. Await their reads without `settle`, which would let their time run out. */
+  readonly readPool?: ReadPool;
   readonly statementHangMs?: number;
   readonly onRunning?: (database: Database) => void;
   /** Puts Raft behind a port, as in a worker. A test can then block either side: see `threads`. */
