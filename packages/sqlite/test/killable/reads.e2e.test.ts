@@ -1,56 +1,14 @@
 // Reads with a limit of their caller, which run in real processes beside a real node.
 
-import { type ChildProcess, spawn } from "node:child_process";
-import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { once } from "node:events";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
-import { text } from "node:stream/consumers";
 import { fieldsOf } from "@quorate/contracts/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { type DatabaseOptions, openDatabase } from "../../src/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { HranaService } from "../support/hrana-service.ts";
+import { announced, announcing, endless, numbers, opened, patient } from "./real-node.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
-
-const patient = { timeoutMs: 100_000 };
-const numbers = "with recursive n(i) as (select 1 union all select i + 1 from n)";
-const endless = `${numbers} select count(*) from n`;
-/** Calls the function `began` once, and then computes without end. */
-const announced = `${numbers} select count(*) from n where i > 1 or began()`;
-
-async function opened(options: DatabaseOptions = {}) {
-  const processes: ChildProcess[] = [];
-  const onProcess = (message: unknown) => void processes.push(Object(message).process);
-  subscribe("child_process", onProcess);
-  onTestFinished(() => void unsubscribe("child_process", onProcess));
-  const incidents: string[] = [];
-  const db = await openDatabase({
-    data: temporaryDirectory(),
-    onEvent(event) {
-      const isOfReads = event.type === "incident" && event.code === "QUORATE_WORKER_FAILED";
-      if (isOfReads) incidents.push(event.detail);
-    },
-    ...options,
-  });
-  onTestFinished(() => db.close());
-  await db.migrate(["create table notes (id integer primary key, body)"]);
-  await db.sql`insert into notes (body) values ('first')`;
-  return { db, processes, incidents };
-}
-
-/** Returns a `setup` with the function `began`, and a way to wait for its next call. */
-function announcing() {
-  let next = Promise.withResolvers<void>();
-  const setup = (connection: DatabaseSync) =>
-    connection.function("began", () => {
-      next.resolve();
-      next = Promise.withResolvers();
-      return 1;
-    });
-  return { setup, began: () => next.promise };
-}
 
 test("an endless read ends at its timeout, and the node serves other calls meanwhile", async () => {
   const { db, processes } = await opened();
@@ -75,18 +33,6 @@ test("a signal ends a read, and so does close, which leaves no process or file",
   expect(await closed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "none" });
   expect(new Set(processes.map(({ signalCode }) => signalCode))).toEqual(new Set(["SIGKILL"]));
   expect(readdirSync(db.engine.directory).join()).not.toContain("scratch");
-});
-
-test("a read waits for one of four processes only within its timeout", async () => {
-  const { setup, began } = announcing();
-  const { db, processes } = await opened({ setup });
-  for (let count = 0; count < 4; count += 1) {
-    db.execute(announced, [], patient).catch(() => {});
-    await began();
-    processes.at(-1)?.kill("SIGSTOP");
-  }
-  const fifth = db.execute("select 1", [], { timeoutMs: 100 });
-  await expect(fifth).rejects.toMatchObject({ code: "QUORATE_BUSY" });
 });
 
 test("a process sees every commit across checkpoints and schemas, and no open write", async () => {
@@ -252,36 +198,3 @@ test("reads without a limit of their own start no process", async () => {
   await db.stale.sql`select 1`;
   expect(processes).toEqual([]);
 });
-
-test.for([
-  { end: "without close", rest: "process.exit();" },
-  { end: "by SIGKILL during a read", rest: `await db.execute("${announced}", [], patient);` },
-])("a script that ends $end leaves no process or file", async ({ rest }) => {
-  const data = temporaryDirectory();
-  const script = `
-    import { subscribe } from "node:diagnostics_channel";
-    import { openDatabase } from "${new URL("../../src/index.ts", import.meta.url).href}";
-    subscribe("child_process", (child) => child.process.on("spawn", () => console.log("%s", child.process.pid)));
-    const die = () => void setImmediate(() => process.kill(process.pid, "SIGKILL"));
-    const db = await openDatabase({ data: "${data}", setup: (c) => c.function("began", die) });
-    const patient = { timeoutMs: 100000 };
-    await db.execute("select 1", [], patient);
-    ${rest}`;
-  const file = `${temporaryDirectory()}/script.mjs`;
-  writeFileSync(file, script);
-  const child = spawn(process.execPath, ["--conditions=quorate-source", file]);
-  onTestFinished(() => void child.kill("SIGKILL"));
-  const [output] = await Promise.all([text(child.stdout), once(child, "exit")]);
-  expect(output).toMatch(/^\d+\n$/);
-  await vi.waitFor(() => expect(isRunning(Number(output))).toBe(false), 60_000);
-  expect(readdirSync(data, { recursive: true }).join()).not.toContain("scratch");
-});
-
-/** In a container without an init process, an ended orphan stays a zombie. */
-function isRunning(pid: number): boolean {
-  try {
-    return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "latin1"));
-  } catch {
-    return false;
-  }
-}
