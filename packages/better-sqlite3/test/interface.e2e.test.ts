@@ -305,6 +305,23 @@ describe("differences from better-sqlite3", () => {
     expect(names(db.exec("rollback"))).toHaveLength(3);
   });
 
+  test("a script's failed commit counts too, and its successful commit does not", () => {
+    const db = fresh().exec("create table d (t references t deferrable initially deferred)");
+    expect(() => db.exec("begin; insert into d values (9); commit")).toThrow(/FOREIGN KEY/);
+    expect(completionOf(() => db.exec("delete from t")).error).toMatch(/TRANSACTION_LOST/);
+    db.exec("rollback").exec("begin");
+    expect(() => db.exec("commit; insert into d values (9)")).toThrow(/FOREIGN KEY/);
+    expect(names(db.exec("drop table d"))).toHaveLength(3);
+  });
+
+  test("after a failed RELEASE, the usual ROLLBACK TO and RELEASE end the transaction", () => {
+    const db = fresh().exec("create table e (t references t deferrable initially deferred)");
+    db.exec("savepoint s; insert into e values (9)");
+    expect(() => db.exec("release s")).toThrow(/FOREIGN KEY/);
+    db.exec("rollback to s; release s");
+    expect(names(db.exec("drop table e"))).toHaveLength(3);
+  });
+
   test("after a statement that rolls back, no statement commits until the rollback", () => {
     const db = fresh().exec("begin");
     expect(() => db.exec("insert or rollback into t values (1, 'x')")).toThrow(/UNIQUE/);

@@ -10,7 +10,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
-import { changesSchema, concernsSchema } from "./statements.ts";
+import { rejection } from "./failures.ts";
+import { concernsSchema } from "./statements.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
 /** The turn ends after this time without a statement. */
@@ -19,18 +20,26 @@ const QUIET_MS = 2000;
 const WITHOUT_CHANGE_MS = 10_000;
 const POLL_MS = 100;
 
+type Parts = {
+  readonly locks: Locks;
+  readonly isInTransaction: () => boolean;
+  /** Returns a value that changes with the committed schema. */
+  readonly schemaVersion: () => Promise<unknown>;
+  /** The longest wait for the turn. */
+  readonly timeoutMs: number;
+};
+
 export class MigrationTurn {
-  readonly #locks: Locks;
-  readonly #isInTransaction: () => boolean;
+  readonly #parts: Parts;
+  #schemaVersion: unknown;
   #hasHadTurn = false;
   #lock: Lock | undefined;
   #changedAtMs = 0;
   #lastStatementAtMs = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(locks: Locks, isInTransaction: () => boolean) {
-    this.#locks = locks;
-    this.#isInTransaction = isInTransaction;
+  constructor(parts: Parts) {
+    this.#parts = parts;
   }
 
   /** Waits while another node migrates, if these are the first statements about the schema. */
@@ -38,21 +47,25 @@ export class MigrationTurn {
     if (this.#hasHadTurn || !statements.some(concernsSchema)) return;
     this.#lock = await this.#acquire();
     this.#hasHadTurn = true;
+    this.#schemaVersion = await this.#parts.schemaVersion();
     this.#changedAtMs = performance.now();
     this.#lastStatementAtMs = this.#changedAtMs;
     this.#endWhenQuiet();
   }
 
   /** Calls `run`, which runs the statements. The turn does not end meanwhile. */
-  async during<Value>(statements: readonly string[], run: () => Promise<Value>): Promise<Value> {
+  async during<Value>(run: () => Promise<Value>): Promise<Value> {
     if (this.#lock === undefined) return run();
     clearTimeout(this.#timer);
     try {
       return await run();
     } finally {
+      // The statements do not tell: CREATE TABLE IF NOT EXISTS may run for every request.
+      const schemaVersion = await this.#parts.schemaVersion();
       const nowMs = performance.now();
       this.#lastStatementAtMs = nowMs;
-      if (statements.some(changesSchema)) this.#changedAtMs = nowMs;
+      if (schemaVersion !== this.#schemaVersion) this.#changedAtMs = nowMs;
+      this.#schemaVersion = schemaVersion;
       if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#endUnlessInTransaction();
       else this.#endWhenQuiet();
     }
@@ -65,7 +78,7 @@ export class MigrationTurn {
   #endUnlessInTransaction(): void {
     // The leader has rolled back a transaction that is still open at this time.
     const isAbandoned = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
-    if (this.#isInTransaction() && !isAbandoned) {
+    if (this.#parts.isInTransaction() && !isAbandoned) {
       this.#endWhenQuiet();
       return;
     }
@@ -75,12 +88,16 @@ export class MigrationTurn {
 
   /** Unlike `acquire`, this fails if the cluster does not respond. */
   async #acquire(): Promise<Lock | undefined> {
+    const { locks, timeoutMs } = this.#parts;
+    const deadlineMs = performance.now() + timeoutMs;
     try {
-      for (;;) {
-        const lock = await this.#locks.tryAcquire(LOCK_NAME);
+      while (performance.now() < deadlineMs) {
+        const lock = await locks.tryAcquire(LOCK_NAME);
         if (lock !== undefined) return lock;
         await sleep(POLL_MS);
       }
+      const hint = `another node has been changing the schema for ${timeoutMs} ms: try again`;
+      throw rejection("SQLITE_BUSY", "database is locked", hint);
     } catch (error) {
       // The leader is a program that calls `openDatabase` itself, without locks.
       if (codeOf(error) === "QUORATE_NOT_DEFINED") return undefined;

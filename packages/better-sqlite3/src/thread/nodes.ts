@@ -11,7 +11,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
-import { locks } from "@quorate/locks";
+import { type Locks, locks } from "@quorate/locks";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
 import type { End, Target } from "../protocol.ts";
 import { rejection } from "./failures.ts";
@@ -135,7 +135,7 @@ export class Nodes {
       isConfigured,
       database,
       functions,
-      turn: hasPeers ? new MigrationTurn(locks(database), isInTransaction) : undefined,
+      turn: hasPeers ? turnOf(database, locks(database), isInTransaction) : undefined,
       users,
       async ready() {
         if (isReady) return;
@@ -181,4 +181,14 @@ async function loadOptions(): Promise<DatabaseOptions> {
       "name a module whose default export has options of openDatabase",
     );
   }
+}
+
+function turnOf({ driver }: Database, locksOfNode: Locks, isInTransaction: () => boolean) {
+  const schemaVersion = async () => {
+    // A failure here must not replace the result of the application's statement.
+    const results = await driver.readStale([{ sql: "pragma schema_version" }]).catch(() => []);
+    return results[0]?.rows[0]?.[0];
+  };
+  const timeoutMs = driver.link.migrationTimeoutMs;
+  return new MigrationTurn({ locks: locksOfNode, isInTransaction, schemaVersion, timeoutMs });
 }

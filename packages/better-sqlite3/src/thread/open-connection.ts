@@ -148,12 +148,13 @@ export class OpenConnection implements Methods {
     if (takesLock) this.#checkLockIsFree();
     await this.#takeTurn(statements);
     const wasInTransaction = this.#session.isInTransaction;
+    const { failedCommits } = this.#session;
     const { callCount } = functions;
     try {
-      return await (turn?.during(statements, run) ?? run());
+      return await (turn?.during(run) ?? run());
     } catch (error) {
       if (wasInTransaction && this.#hasRolledBackAnyway(statements, error)) return undefined;
-      if (wasInTransaction && !this.#session.isInTransaction) this.#failedCommit.note(error);
+      if (this.#session.failedCommits > failedCommits) this.#failedCommit.note(error);
       const isOutdated = codeOf(error) === "SQLITE_BUSY_SNAPSHOT";
       if (isOutdated) takesLock = false;
       // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.

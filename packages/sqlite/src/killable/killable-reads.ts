@@ -89,7 +89,7 @@ export class KillableReads {
       version: view.version,
       read: (statements) => {
         const readHere = () => view.read(statements);
-        if (statements.some(({ sql }) => savepointKeywords.has(keywordOf(sql)))) return readHere();
+        if (statements.every(({ sql }) => savepointKeywords.has(keywordOf(sql)))) return readHere();
         return this.read({ statements, bounds, pin, readHere });
       },
       close() {

@@ -20,6 +20,7 @@ export type Savepoint = {
 };
 
 const keywords = new Set(["begin", "commit", "end", "rollback"]);
+const cascadingKeywords = new Set(["insert", "replace", "update", "delete", "with", "drop"]);
 const forms: readonly (readonly [Control, RegExp])[] = [
   // An extension of libsql.
   ["beginRead", /^begin(?: transaction)? readonly(?: transaction)?$/],
@@ -69,15 +70,26 @@ export function foreignKeysIn(sql: string): boolean | undefined {
  * rebuild of a table. It runs as one migration. Otherwise a rebuild would lose the rows that other
  * nodes write between its copy and its drop.
  */
-export function isMigrationScript(statements: readonly Statement[]): boolean {
+export function isMigrationScript(statements: readonly Statement[], areKeysOn: boolean): boolean {
   const controls = statements.map(({ sql }) => controlOf(sql));
   if (!controls.includes("foreignKeysOff")) return false;
+  if (mayCascade(statements, areKeysOn)) return false;
   if (controls.includes("rollback") || controls.includes("beginRead")) return false;
   const lastBegin = controls.findLastIndex((each) => each === "begin" || each === "beginWrite");
   if (lastBegin > controls.lastIndexOf("commit")) return false;
   const pragmas = statements.flatMap(({ sql }) => pragmaOf(sql) ?? []);
   const hasOtherFlag = pragmas.some(({ name }) => name !== "foreign_keys" && flagPragmas.has(name));
   return !hasOtherFlag && pragmas.length < statements.length;
+}
+
+/** True if a statement changes rows while foreign keys are on. A migration would skip cascades. */
+function mayCascade(statements: readonly Statement[], areKeysOnAtFirst: boolean): boolean {
+  let areKeysOn = areKeysOnAtFirst;
+  for (const { sql } of statements) {
+    areKeysOn = foreignKeysIn(sql) ?? areKeysOn;
+    if (areKeysOn && cascadingKeywords.has(keywordOf(sql))) return true;
+  }
+  return false;
 }
 
 function wordsIn(sql: string): string {

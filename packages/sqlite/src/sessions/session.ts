@@ -7,7 +7,7 @@
 //   control.ts, script.ts, parameters.ts   recognize, split and bind statements
 //   migration.ts     the migrations of tools
 
-import { QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import type { Driver, ReadOptions } from "../calls/driver.ts";
@@ -38,6 +38,8 @@ export const SESSION_CLOSED = "the session was closed";
 const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
 
 export class Session {
+  /** Counts the commits that have failed, each of which has ended its transaction. */
+  failedCommits = 0;
   readonly #driver: Driver;
   /** If false, all statements run on read-only connections, and the write lock is never taken. */
   readonly #hasWriteAccess: boolean;
@@ -104,7 +106,7 @@ export class Session {
     return this.#inOrder("alone", async (position) => {
       const before = this.#transaction;
       try {
-        if (before !== undefined || !isMigrationScript(statements)) {
+        if (before !== undefined || !isMigrationScript(statements, !this.hasForeignKeysOff)) {
           await this.#runScript(statements, position);
         } else await this.#runMigrationScript(statements, position);
       } finally {
@@ -204,8 +206,13 @@ export class Session {
     try {
       await this.#run([statement]);
     } catch (error) {
-      if (begins) await this.#end("rollback");
-      throw error;
+      const isLost = codeOf(error) === "QUORATE_TRANSACTION_LOST";
+      const isOutermost = savepoint && this.#transaction?.isOutermost(savepoint);
+      // A program that has begun with a savepoint never sends a plain ROLLBACK.
+      if (!begins && !(isLost && isOutermost)) throw error;
+      await this.#end("rollback");
+      if (savepoint?.verb !== "rollback") throw error;
+      return this.#runSavepoint({ sql: `savepoint "${savepoint.name.replaceAll('"', '""')}"` });
     }
     if (savepoint && this.#transaction?.onSavepoint(savepoint)) await this.#end("commit");
   }
@@ -231,9 +238,17 @@ export class Session {
   }
 
   async #runMigrationScript(statements: readonly Statement[], position: Position): Promise<void> {
-    await this.#runAtomically(statements, "migration", position);
-    const last = statements.findLast(({ sql }) => foreignKeysIn(sql) !== undefined);
-    if (last !== undefined) await this.#execute(last, position);
+    let reached = statements;
+    try {
+      await this.#runAtomically(statements, "migration", position);
+    } catch (error) {
+      reached = statements.slice(0, Object(error).details?.statementIndex);
+      throw error;
+    } finally {
+      // The program may catch the error, and continue its rebuild with single statements.
+      const last = reached.findLast(({ sql }) => foreignKeysIn(sql) !== undefined);
+      if (last !== undefined) await this.#execute(last, position);
+    }
   }
 
   async #run(statements: readonly Statement[]): Promise<readonly Result[]> {
@@ -258,10 +273,9 @@ export class Session {
 
   async #runAlone(work: Work, position: Position): Promise<readonly Result[]> {
     const statements = this.#settings.attachTo(work.statements);
-    const isLong = work.place === "migration" || this.#settings.hasForeignKeysOff;
-    const timeoutMs = this.#driver.link.migrationTimeoutMs;
     const isWrite = kindOf(statements) === "write";
-    const bounds = isLong && statements.some(beginsLikeWrite) ? { timeoutMs } : {};
+    const timeoutMs = this.#driver.link.migrationTimeoutMs;
+    const bounds = work.place === "migration" ? { timeoutMs } : {};
     const send = (mark?: SequenceMark) =>
       this.#driver.run({ ...work, statements }, { ...this.#bounds, ...bounds, mark }, position);
     // A migration that has already run has no results either.
@@ -272,10 +286,7 @@ export class Session {
 
   #begin(mode: Mode, isOfSavepoint = false): void {
     this.#checkNoTransaction();
-    const { migrationTimeoutMs: timeoutMs } = this.#driver.link;
-    // Tools switch foreign keys off to copy whole tables.
-    const bounds = this.#settings.hasForeignKeysOff ? { ...this.#bounds, timeoutMs } : this.#bounds;
-    const parts = { driver: this.#driver, bounds, client: this.#client };
+    const parts = { driver: this.#driver, bounds: this.#bounds, client: this.#client };
     this.#transaction = new SessionTransaction(
       parts,
       this.#mayWrite ? mode : "read",
@@ -288,7 +299,12 @@ export class Session {
     if (transaction === undefined) throw misplaced(`cannot ${type} - no transaction is active`);
     this.#transaction = undefined;
     if (this.#parent !== undefined) this.#parent.#settings.onEndOfFork(this.#settings);
-    await transaction[type]();
+    try {
+      await transaction[type]();
+    } catch (error) {
+      if (type === "commit") this.failedCommits += 1;
+      throw error;
+    }
   }
 
   #checkNoTransaction(): void {

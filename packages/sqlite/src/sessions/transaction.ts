@@ -44,6 +44,11 @@ export class SessionTransaction {
     return this.#inner.execute([{ ...first, session: { ...first.session, flags } }, ...others]);
   }
 
+  /** True if the statement releases, or rolls back to, the savepoint that has begun this. */
+  isOutermost({ verb, name }: Savepoint): boolean {
+    return verb !== "savepoint" && this.#savepoints?.lastIndexOf(name) === 0;
+  }
+
   /** Call it after such a statement has run. Returns true if it ends the transaction. */
   onSavepoint({ verb, name }: Savepoint): boolean {
     const open = this.#savepoints;

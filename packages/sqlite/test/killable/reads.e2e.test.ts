@@ -142,9 +142,12 @@ test("a remote read ends when its client disconnects, even in a transaction", as
     ["read", [announced]],
     ["write", [announced]],
     ["write", ["begin", "savepoint a", announced]],
+    ["read", [`begin; ${announced}; release`]],
   ] as const) {
     const client = new AbortController();
-    const requests = statements.map((sql) => ({ type: "execute", stmt: { sql } }));
+    const requests = statements.map((sql) => {
+      return sql.includes(";") ? { type: "sequence", sql } : { type: "execute", stmt: { sql } };
+    });
     const replying = service.post(role, { requests }, { signal: client.signal });
     await began();
     client.abort();

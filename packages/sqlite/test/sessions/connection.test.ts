@@ -83,6 +83,38 @@ describe("foreign keys", () => {
     for (const attempt of attempts) await expect(attempt()).rejects.toThrow("delete its children");
   });
 
+  it("stay off after a script that has switched them off and then failed", async () => {
+    const { cluster } = await start();
+    const client = libsql(cluster.follower);
+
+    const failing = client.executeMultiple(`${OFF}; alter table parent add column name; ${ON}`);
+    await expect(cluster.settle(failing)).rejects.toThrow("duplicate column");
+    for (const sql of rebuild) await cluster.settle(client.execute(sql));
+
+    await expectEverywhere(cluster, "select * from child", [{ parent: 1 }]);
+  });
+
+  it("cascade in the parts of a script in which they are on", async () => {
+    const { cluster } = await start();
+    const replace = "delete from parent; insert into parent values (1, 'b')";
+
+    const script = `${OFF}; create table u (a); ${ON}; ${replace}`;
+    await cluster.settle(libsql(cluster.follower).executeMultiple(script));
+
+    await expectEverywhere(cluster, "select * from child", []);
+  });
+
+  it("do not change the timeout", async () => {
+    const { cluster, one } = await start();
+    await one(OFF);
+    cluster.isolate(cluster.follower.node.id);
+    const startMs = cluster.clock.now();
+
+    await expect(one("delete from t")).rejects.toThrow("QUORATE_");
+
+    expect(cluster.clock.now() - startMs).toBeLessThanOrEqual(30_000);
+  });
+
   it("are checked at the commit if SQLite would have ignored their pragma", async () => {
     const { cluster, one } = await start();
 
@@ -192,6 +224,31 @@ describe("a deferred transaction", () => {
     await one("insert into t values (2)", "commit");
 
     await expectEverywhere(cluster, "select a from t", [{ a: 2 }]);
+  });
+});
+
+describe("a lost transaction that a savepoint has begun", () => {
+  async function lose() {
+    const { cluster, one } = await start();
+    await one("savepoint s", "insert into t values (1)");
+    await cluster.clock.run(6000);
+    return one;
+  }
+
+  it("begins again at ROLLBACK TO that savepoint", async () => {
+    const one = await lose();
+
+    await one("rollback to s", "insert into t values (2)", "release s");
+
+    expect(await one("select a from t")).toEqual([[2]]);
+  });
+
+  it("ends with an error at its RELEASE", async () => {
+    const one = await lose();
+
+    await expect(one("release s")).rejects.toMatchObject({ code: "QUORATE_TRANSACTION_LOST" });
+
+    expect(await one("select a from t")).toEqual([]);
   });
 });
 
