@@ -3,7 +3,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { Socket } from "node:net";
 import { join } from "node:path";
-import { isSea } from "node:sea";
 import { fileURLToPath } from "node:url";
 import { messageOf, type QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
@@ -75,8 +74,10 @@ export class Child {
 }
 
 function startProgram(): ChildProcess {
+  // Bun lacks this module. With a static import, it would fail before `openDatabase` could say why.
+  const sea = process.getBuiltinModule("node:sea");
   // The executable would start the application again.
-  if (isSea()) throw noProcess("the application is a single executable");
+  if (sea.isSea()) throw noProcess("the application is a single executable");
   const extension = /\.ts(\?.*)?$/.test(import.meta.url) ? "ts" : "js";
   const program = fileURLToPath(new URL(`main.${extension}`, import.meta.url));
   // The process must hold as many rows as the node.
