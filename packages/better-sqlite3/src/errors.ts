@@ -24,7 +24,8 @@ export class SqliteError extends Error {
 export function errorOf({ code, message, hint, outcome }: Failure): Error {
   if (code === undefined) return new RangeError(message);
   // Tools print only the message. That of SQLite stays as it is, because tools also parse it.
-  const text = code.startsWith("SQLITE_") || hint === "" ? message : `${message}. To do: ${hint}`;
+  const remedy = hint === "" ? "" : `. To do: ${hint}`;
+  const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;
   return Object.assign(new SqliteError(text, code), { outcome, hint });
 }
 
