@@ -12,7 +12,7 @@ import { freeAddresses } from "../free-addresses.ts";
 
 const program = ["--conditions=quorate-source", join(import.meta.dirname, "../shop-cli.ts")];
 
-test("the shop is started, inspected, backed up and recovered", { timeout: 120_000 }, async () => {
+test("the shop is started, inspected, backed up and recovered", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-shop-"));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   const [peer, http] = await freeAddresses(3);
@@ -47,10 +47,13 @@ test("the shop is started, inspected, backed up and recovered", { timeout: 120_0
 
   const stop = await start("first");
   expect(await shop("sell tea")).toBe("1\n");
-  const commands = ["status", "doctor", "members list", "backup backups"];
+  // On a busy machine, `doctor` rightly reports slowness, and then exits with 1.
+  const report = JSON.parse(await shop("doctor -o json").catch((error) => error.stdout));
+  expect(report.findings.filter(({ kind }: { kind: string }) => kind !== "slow")).toEqual([]);
+  expect(report).toMatchObject({ nodes: [{ id: "n1", status: { role: "leader" } }] });
+  const commands = ["status", "members list", "backup backups"];
   expect(await Promise.all(commands.map(shop))).toEqual([
     expect.stringMatching(/^n1 .* LEADER/m),
-    expect.stringContaining("n1 leads and responds."),
     expect.stringContaining("1 voter"),
     expect.stringMatching(/^backups.shop-.*\.snapshot holds the state/),
   ]);
