@@ -121,12 +121,18 @@ export async function ask(
   readonly body: Readonly<Record<string, unknown>>;
 }> {
   const { method = "GET", body, headers = {} } = request;
-  const response = await fetch(url + path, {
-    method,
-    redirect: "manual",
-    headers: body === undefined ? headers : { "content-type": "application/json", ...headers },
-    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    signal: AbortSignal.timeout(15_000),
+  const send = () =>
+    fetch(url + path, {
+      method,
+      redirect: "manual",
+      headers: body === undefined ? headers : { "content-type": "application/json", ...headers },
+      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      signal: AbortSignal.timeout(15_000),
+    });
+  const response = await send().catch((error) => {
+    // The node may close an idle connection just when this request reuses it.
+    if (method === "GET" && error.cause?.code === "UND_ERR_SOCKET") return send();
+    throw error;
   });
   const text = await response.text();
   // Every response body of the service is a JSON object.
