@@ -48,8 +48,13 @@ test("the shop is started, inspected, backed up and recovered", async () => {
   const stop = await start("first");
   expect(await shop("sell tea")).toBe("1\n");
   // On a busy machine, `doctor` rightly reports slowness, and then exits with 1.
-  const report = JSON.parse(await shop("doctor -o json").catch((error) => error.stdout));
+  const { stdout, code } = await shop("doctor -o json").then(
+    (printed) => ({ stdout: printed, code: 0 }),
+    (error) => error,
+  );
+  const report = JSON.parse(stdout);
   expect(report.findings.filter(({ kind }: { kind: string }) => kind !== "slow")).toEqual([]);
+  expect(code).toBe(report.findings.length === 0 ? 0 : 1);
   expect(report).toMatchObject({ nodes: [{ id: "n1", status: { role: "leader" } }] });
   const commands = ["status", "members list", "backup backups"];
   expect(await Promise.all(commands.map(shop))).toEqual([
