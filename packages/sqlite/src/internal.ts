@@ -1,9 +1,10 @@
 // Sessions and the parts of statements, for @quorate/better-sqlite3. They trust their arguments.
 
 export { parametersOf } from "./parameter-check.ts";
-export { controlOf } from "./sessions/control.ts";
+export { controlOf, traitsOfPragma } from "./sessions/control.ts";
 export { splitScript, tokensOf } from "./sessions/script.ts";
 export { Session } from "./sessions/session.ts";
+export { categoryOf } from "./sql/categories.ts";
 export type { Setup } from "./sql/connection.ts";
 export {
   keywordOf,

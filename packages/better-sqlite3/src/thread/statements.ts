@@ -1,61 +1,41 @@
 // What a statement does, as far as its text tells, and how its values reach its parameters.
 
 import {
-  keywordOf,
+  categoryOf,
+  controlOf,
   parametersOf,
   type Statement,
   tokensOf,
+  traitsOfPragma,
   type Value,
 } from "@quorate/sqlite/internal";
 import type { Prepared } from "../protocol.ts";
 
 type Traits = Omit<Prepared, "parameters">;
 
-const controlKeywords = wordsOf("begin commit end rollback savepoint release");
-const readingKeywords = wordsOf("select values explain");
-const schemaKeywords = wordsOf("create alter drop");
 const SCHEMA_WORDS = /sqlite_(?:master|schema)|user_version|table_(?:x?info|list)|migration/i;
-const pragmasWithoutRows = wordsOf("case_sensitive_like incremental_vacuum shrink_memory");
-/** With an argument, the other pragmas return no rows. */
-const pragmasWithRows = wordsOf(
-  "analysis_limit busy_timeout foreign_key_check foreign_key_list hard_heap_limit index_info " +
-    "index_list index_xinfo integrity_check journal_mode journal_size_limit locking_mode " +
-    "max_page_count mmap_size optimize quick_check secure_delete soft_heap_limit table_info " +
-    "table_list table_xinfo threads wal_autocheckpoint wal_checkpoint",
-);
-const storedPragmas = wordsOf("application_id user_version");
-const writingPragmas = wordsOf("incremental_vacuum optimize");
 
 /**
  * Returns the traits of a pragma, or of a statement that controls a transaction. These are not
  * compiled by `prepare`, because SQLite runs a pragma while it compiles it.
  */
 export function traitsOfControl(sql: string): Traits | undefined {
-  const keyword = keywordOf(sql);
-  if (keyword !== "pragma" && !controlKeywords.has(keyword)) return undefined;
-  const words = wordsIn(sql);
-  if (keyword !== "pragma") {
-    const takesLock = keyword === "begin" && (words[1] === "immediate" || words[1] === "exclusive");
-    return { returnsRows: false, isReadonly: !takesLock };
-  }
-  const [name = "", next = ";"] = words.slice(words[2] === "." ? 3 : 1);
-  const hasArgument = next !== ";";
-  return {
-    returnsRows: hasArgument ? pragmasWithRows.has(name) : !pragmasWithoutRows.has(name),
-    isReadonly: !writingPragmas.has(name) && !(hasArgument && storedPragmas.has(name)),
-  };
+  const category = categoryOf(sql);
+  if (category === "pragma") return traitsOfPragma(sql);
+  if (category !== "transaction") return undefined;
+  return { returnsRows: false, isReadonly: controlOf(sql) !== "beginWrite" };
 }
 
 export function isReadonly(sql: string): boolean {
-  const keyword = keywordOf(sql);
-  if (keyword !== "with") return traitsOfControl(sql)?.isReadonly ?? readingKeywords.has(keyword);
+  const category = categoryOf(sql);
+  if (category === "query" || category === "explain") return true;
+  if (category !== "queryOrChange") return traitsOfControl(sql)?.isReadonly ?? false;
   // `replace` alone may be the function. The other words are reserved.
-  const words = wordsIn(sql);
-  return !words.some((word) => word === "into" || word === "update" || word === "delete");
+  return ![...tokensOf(sql)].some(({ text }) => /^(?:into|update|delete)$/.test(text));
 }
 
 export function changesSchema(sql: string): boolean {
-  return schemaKeywords.has(keywordOf(sql));
+  return categoryOf(sql) === "schema";
 }
 
 /** True for a statement with which a migrator may begin. */
@@ -106,12 +86,4 @@ function literalOf(value: Value): string {
   if (typeof value === "string") return `'${value.replaceAll("'", "''")}'`;
   if (typeof value === "object") return `x'${Buffer.from(value).toString("hex")}'`;
   return Number.isSafeInteger(value) ? `${value}.0` : String(value);
-}
-
-function wordsIn(sql: string): string[] {
-  return Array.from(tokensOf(sql), ({ text }) => text);
-}
-
-function wordsOf(words: string): ReadonlySet<string> {
-  return new Set(words.split(" "));
 }

@@ -2,14 +2,10 @@
 
 import { codeOf } from "@quorate/contracts";
 import { batchName, isTracing, Span, type TracedNode } from "@quorate/state/internal";
+import { categoryOf } from "../sql/categories.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { withoutValues } from "../sql/without-values.ts";
 
-/** Any other first word is a mistake, and may be a value. */
-const operations = new Set([
-  ..."select insert replace update delete with values create drop alter pragma".split(" "),
-  ..."explain analyze vacuum reindex savepoint release commit rollback".split(" "),
-]);
 /** Finds the table of a simple statement. It searches only before the first value. */
 const TABLE =
   /^(?:update(?: or \w+)?|[\w ]+? into|(?:select|delete)(?:[\w ,.*()]|"\w+")*? from) "?(\w+)/i;
@@ -85,8 +81,8 @@ function attributesOf(operation: string) {
 }
 
 function operationOf({ sql }: Statement): string {
-  const keyword = keywordOf(sql);
-  return operations.has(keyword) ? keyword.toUpperCase() : "SQL";
+  // An unknown first word is a mistake, and may be a value.
+  return categoryOf(sql) === undefined ? "SQL" : keywordOf(sql).toUpperCase();
 }
 
 function textOf(texts: readonly string[]): string {

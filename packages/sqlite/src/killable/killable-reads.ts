@@ -19,7 +19,8 @@ import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { Pin, ReadView } from "../engine/read-views.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
-import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
+import { categoryOf } from "../sql/categories.ts";
+import type { Result, Statement } from "../sql/statement.ts";
 import { timedOut } from "./errors.ts";
 import type { ReadPool } from "./pool.ts";
 import type { Limits, ReadProcess } from "./read-process.ts";
@@ -44,8 +45,6 @@ export type KillableView = Omit<ReadView, "read"> & {
   readonly read: (statements: readonly Statement[]) => Result[] | Promise<Result[]>;
 };
 
-/** These statements change the state of their connection, and always end at once. */
-const savepointKeywords = new Set(["savepoint", "release", "rollback"]);
 /** A full disk would otherwise cause an incident for each read. */
 const REPORT_EVERY_MS = 3_600_000;
 
@@ -89,7 +88,8 @@ export class KillableReads {
       version: view.version,
       read: (statements) => {
         const readHere = () => view.read(statements);
-        if (statements.every(({ sql }) => savepointKeywords.has(keywordOf(sql)))) return readHere();
+        // Savepoints change the state of their connection, and always end at once.
+        if (statements.every(({ sql }) => categoryOf(sql) === "transaction")) return readHere();
         return this.read({ statements, bounds, pin, readHere });
       },
       close() {

@@ -2,26 +2,25 @@
 // itself. This is no check of access: SQLite's authorizer rejects every such statement that is not
 // recognized here.
 
-import { flagPragmas, isOn, type Pragma } from "../sql/pragmas.ts";
+import { categoryOf, mayBeChange } from "../sql/categories.ts";
+import { flagPragmas, isOn, mayWrite, type Pragma, returnsRows } from "../sql/pragmas.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
 import { tokensOf } from "./script.ts";
 
-export type Control =
-  | "begin"
-  | "beginWrite"
-  | "beginRead"
-  | "commit"
-  | "rollback"
-  | "foreignKeysOff";
+type Boundary = "begin" | "beginWrite" | "beginRead" | "commit" | "rollback";
 
 export type Savepoint = {
   readonly verb: "savepoint" | "release" | "rollback";
   readonly name: string;
 };
 
-const keywords = new Set(["begin", "commit", "end", "rollback"]);
-const cascadingKeywords = new Set(["insert", "replace", "update", "delete", "with", "drop"]);
-const forms: readonly (readonly [Control, RegExp])[] = [
+/** A statement that may change the state of its session. */
+export type Command =
+  | { readonly type: Boundary }
+  | ({ readonly type: "savepoint" } & Savepoint)
+  | ({ readonly type: "pragma" } & Pragma);
+
+const forms: readonly (readonly [Boundary, RegExp])[] = [
   // An extension of libsql.
   ["beginRead", /^begin(?: transaction)? readonly(?: transaction)?$/],
   // SQLite ignores the name of a transaction.
@@ -30,32 +29,42 @@ const forms: readonly (readonly [Control, RegExp])[] = [
   ["commit", /^(?:commit|end)(?: transaction(?: \w+)?)?$/],
   ["rollback", /^rollback(?: transaction(?: (?!to$)\w+)?)?$/],
 ];
-const PRAGMA =
-  /^pragma (?:(?:main|"main") \. )?(\w+|"\w+")(?: = ([+-] )?(\S+)| \( ([+-] )?(\S+) \))?$/;
 const SAVEPOINT = /^(?:savepoint|(?:release|rollback(?: transaction)? to)(?: savepoint)?) (.+)$/s;
+const PRAGMA = /^pragma (?:(\S+) \. )?(\S+)(?: (.+))?$/s;
+const ARGUMENT = /^(?:= ([+-] )?(\S+)|\( ([+-] )?(\S+) \))$/;
 
-/** Returns undefined for an ordinary statement, which includes `ROLLBACK TO`. */
-export function controlOf(sql: string): Control | undefined {
-  const keyword = keywordOf(sql);
-  if (keyword === "pragma") return foreignKeysIn(sql) === false ? "foreignKeysOff" : undefined;
-  if (!keywords.has(keyword)) return undefined;
+/** Returns undefined for an ordinary statement. */
+export function commandOf(sql: string): Command | undefined {
+  const category = categoryOf(sql);
+  if (category === "pragma") return pragmaCommandOf(sql);
+  if (category !== "transaction") return undefined;
   const words = wordsIn(sql);
-  return forms.find(([, form]) => form.test(words))?.[0];
+  const type = forms.find(([, form]) => form.test(words))?.[0];
+  if (type !== undefined) return { type };
+  const name = SAVEPOINT.exec(words)?.[1];
+  if (name === undefined) return undefined;
+  // The pattern allows no other first word.
+  const verb = keywordOf(sql) as Savepoint["verb"];
+  return { type: "savepoint", verb, name: unquoted(name) };
+}
+
+/** Returns the role of a statement in the frame that tools put around a batch or a migration. */
+export function controlOf(sql: string): Boundary | "foreignKeysOff" | undefined {
+  const type = commandOf(sql)?.type;
+  if (type === "pragma") return foreignKeysIn(sql) === false ? "foreignKeysOff" : undefined;
+  return type === "savepoint" ? undefined : type;
 }
 
 export function pragmaOf(sql: string): Pragma | undefined {
-  const match = keywordOf(sql) === "pragma" ? PRAGMA.exec(wordsIn(sql)) : null;
-  if (match === null) return undefined;
-  const [, name = "", ...parts] = match;
-  const argument = parts.join("").replace(/^\+? /, "").replace("- ", "-");
-  return { name: unquoted(name), argument: argument === "" ? undefined : unquoted(argument) };
+  const command = commandOf(sql);
+  return command?.type === "pragma" ? command : undefined;
 }
 
-export function savepointOf(sql: string): Savepoint | undefined {
-  const verb = keywordOf(sql);
-  if (verb !== "savepoint" && verb !== "release" && verb !== "rollback") return undefined;
-  const name = SAVEPOINT.exec(wordsIn(sql))?.[1];
-  return name === undefined ? undefined : { verb, name: unquoted(name) };
+/** Accepts every pragma, even one of another schema, for which `pragmaOf` returns undefined. */
+export function traitsOfPragma(sql: string): { returnsRows: boolean; isReadonly: boolean } {
+  const { name, rest } = splitPragma(sql);
+  const hasArgument = rest !== undefined;
+  return { returnsRows: returnsRows(name, hasArgument), isReadonly: !mayWrite(name, hasArgument) };
 }
 
 /** Returns the value that the statement gives to `PRAGMA foreign_keys`, if any. */
@@ -87,9 +96,25 @@ function mayCascade(statements: readonly Statement[], areKeysOnAtFirst: boolean)
   let areKeysOn = areKeysOnAtFirst;
   for (const { sql } of statements) {
     areKeysOn = foreignKeysIn(sql) ?? areKeysOn;
-    if (areKeysOn && cascadingKeywords.has(keywordOf(sql))) return true;
+    const changesRows = mayBeChange(categoryOf(sql)) || keywordOf(sql) === "drop";
+    if (areKeysOn && changesRows) return true;
   }
   return false;
+}
+
+function pragmaCommandOf(sql: string): Command | undefined {
+  const { schema, name, rest } = splitPragma(sql);
+  if (schema !== "main") return undefined;
+  if (rest === undefined) return { type: "pragma", name, argument: undefined };
+  const parts = ARGUMENT.exec(rest)?.slice(1);
+  if (parts === undefined) return undefined;
+  const argument = parts.join("").replace(/^\+? /, "").replace("- ", "-");
+  return { type: "pragma", name, argument: unquoted(argument) };
+}
+
+function splitPragma(sql: string) {
+  const [, schema = "main", name = "", rest] = PRAGMA.exec(wordsIn(sql)) ?? [];
+  return { schema: unquoted(schema), name: unquoted(name), rest };
 }
 
 function wordsIn(sql: string): string {

@@ -8,9 +8,10 @@ import { hash } from "node:crypto";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
 import { encodePayload } from "../engine/requests.ts";
+import { beginsLikeWrite, categoryOf, mayBeQuery } from "../sql/categories.ts";
 import { flagPragmas } from "../sql/pragmas.ts";
-import { beginsLikeWrite, keywordOf, type Result, type Statement } from "../sql/statement.ts";
-import { pragmaOf, savepointOf } from "./control.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import { pragmaOf } from "./control.ts";
 import type { WriteTransaction } from "./write-transaction.ts";
 
 type Begin = { readonly read: () => ReadTransaction; readonly write: () => WriteTransaction };
@@ -19,7 +20,6 @@ type Begin = { readonly read: () => ReadTransaction; readonly write: () => Write
 const MAX_REPEATED = 1000;
 /** Each of these needs a round trip under the write lock. */
 const MAX_REPEATED_FAILURES = 10;
-const queryKeywords = new Set(["select", "with", "values", "explain"]);
 const SQLITE_BUSY_SNAPSHOT = 517;
 
 /** Await each call of a method before the next one. */
@@ -77,7 +77,8 @@ export class DeferredTransaction {
     for (const [at, statement] of statements.entries()) {
       // A flag is not a part of the database, and the transaction may still change it.
       if (flagPragmas.has(pragmaOf(statement.sql)?.name ?? "")) continue;
-      const isQuery = queryKeywords.has(keywordOf(statement.sql));
+      const category = categoryOf(statement.sql);
+      const isQuery = mayBeQuery(category) || category === "explain";
       if (isQuery && this.#reads.length >= MAX_REPEATED) this.#hasAllReads = false;
       else this.#reads.push({ statement, rowsHash: hashOf(results[at]) });
     }
@@ -86,7 +87,7 @@ export class DeferredTransaction {
   #rememberFailure(statements: readonly Statement[], error: unknown): void {
     const statement = statements[Object(error).details?.statementIndex ?? 0];
     // A `RELEASE` that has failed could succeed later, and must not.
-    if (statement === undefined || savepointOf(statement.sql) !== undefined) return;
+    if (statement === undefined || categoryOf(statement.sql) === "transaction") return;
     if (this.#failures.length >= MAX_REPEATED_FAILURES) this.#hasAllReads = false;
     else this.#failures.push({ statement, message: messageOf(error) });
   }
@@ -140,8 +141,8 @@ export class DeferredTransaction {
 }
 
 function needsLock(statement: Statement): boolean {
-  if (statement.isOnlyCompiled === true || keywordOf(statement.sql) === "savepoint") return false;
-  return beginsLikeWrite(statement);
+  const isSavepoint = categoryOf(statement.sql) === "transaction";
+  return statement.isOnlyCompiled !== true && !isSavepoint && beginsLikeWrite(statement);
 }
 
 function hashOf(result: Result | undefined): string {

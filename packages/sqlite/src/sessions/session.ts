@@ -14,11 +14,17 @@ import type { Driver, ReadOptions } from "../calls/driver.ts";
 import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
 import type { WriteSequence } from "../calls/write-sequence.ts";
 import type { SequenceMark, Work } from "../engine/requests.ts";
+import { beginsLikeWrite } from "../sql/categories.ts";
 import { isOn, type Pragma } from "../sql/pragmas.ts";
-import { beginsLikeWrite, keywordOf, noResult } from "../sql/statement.ts";
-import type { Result, Statement } from "../sql/statement.ts";
+import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
 import { CallOrder, type Kind } from "./call-order.ts";
-import { controlOf, foreignKeysIn, isMigrationScript, pragmaOf, savepointOf } from "./control.ts";
+import {
+  type Command,
+  commandOf,
+  foreignKeysIn,
+  isMigrationScript,
+  type Savepoint,
+} from "./control.ts";
 import { runMigration } from "./migration.ts";
 import { splitScript } from "./script.ts";
 import { asksForPreviousWrite, type SavedSettings, Settings } from "./settings.ts";
@@ -31,6 +37,12 @@ type SessionOptions = Pick<ReadOptions, "signal" | "isKillable"> & {
   readonly client?: string;
   /** Continues another session, of which this is the result of `save`. */
   readonly saved?: SavedSettings | undefined;
+};
+
+type Classified = {
+  readonly statement: Statement;
+  readonly command: Command | undefined;
+  readonly kind: Kind;
 };
 
 export const SESSION_CLOSED = "the session was closed";
@@ -93,7 +105,8 @@ export class Session {
 
   /** Runs any statement, including `BEGIN`, `COMMIT`, `ROLLBACK` and pragmas. */
   execute(statement: Statement): Promise<Result> {
-    return this.#inOrder(kindOf([statement]), (position) => this.#execute(statement, position));
+    const classified = classify(statement);
+    return this.#inOrder(classified.kind, (position) => this.#execute(classified, position));
   }
 
   /**
@@ -123,10 +136,13 @@ export class Session {
 
   /** Runs statements as a transaction of their own, in one round trip. */
   runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
-    const kinds = { read: "read", write: kindOf(statements), migration: "alone" } as const;
-    return this.#inOrder(kinds[mode], (position) =>
-      this.#runAtomically(statements, mode, position),
-    );
+    const kind = kindOfBatch(statements, mode);
+    return this.#inOrder(kind, (position) => {
+      this.#checkNoTransaction();
+      if (mode === "read" || !this.#mayWrite) return this.#run(statements);
+      if (mode === "migration") return this.#runMigration(statements, position);
+      return this.#runAlone({ place: "transaction", statements }, kind, position);
+    });
   }
 
   /** Returns another session with these settings, which ends with its one transaction. */
@@ -169,21 +185,34 @@ export class Session {
     });
   }
 
-  async #execute(statement: Statement, position: Position): Promise<Result> {
-    const { sql } = statement;
-    const control = controlOf(sql);
-    const pragma = pragmaOf(sql);
-    const ofPragma = pragma && this.#runPragma(pragma);
-    if (ofPragma !== undefined) return ofPragma;
-    if (control === "commit" || control === "rollback") await this.#end(control);
-    else if (control !== undefined && control !== "foreignKeysOff") this.#begin(modes[control]);
-    else if (savepointOf(sql) !== undefined) await this.#runSavepoint(statement);
-    else if (this.isInTransaction || !this.#mayWrite) return only(await this.#run([statement]));
-    else return only(await this.#runAlone({ place: "alone", statements: [statement] }, position));
-    return noResult;
+  async #execute({ statement, command, kind }: Classified, position: Position): Promise<Result> {
+    const ofCommand = command && (await this.#runCommand(command, statement));
+    if (ofCommand !== undefined) return ofCommand;
+    const statements = [statement];
+    if (this.isInTransaction || !this.#mayWrite) return only(await this.#run(statements));
+    return only(await this.#runAlone({ place: "alone", statements }, kind, position));
   }
 
-  /** Returns undefined if SQLite must run the pragma, or reject it. */
+  /** Returns undefined if SQLite must run the statement, or reject it. */
+  async #runCommand(command: Command, statement: Statement): Promise<Result | undefined> {
+    switch (command.type) {
+      case "pragma":
+        return this.#runPragma(command);
+      case "savepoint":
+        await this.#runSavepoint(command, statement);
+        return noResult;
+      case "commit":
+      case "rollback":
+        await this.#end(command.type);
+        return noResult;
+      case "begin":
+      case "beginWrite":
+      case "beginRead":
+        this.#begin(modes[command.type]);
+        return noResult;
+    }
+  }
+
   #runPragma(pragma: Pragma): Result | undefined {
     const { name, argument } = pragma;
     const transaction = this.#transaction;
@@ -198,23 +227,23 @@ export class Session {
   }
 
   /** Outside of a transaction, `SAVEPOINT` begins one, and its `RELEASE` commits. */
-  async #runSavepoint(statement: Statement): Promise<void> {
-    const savepoint = savepointOf(statement.sql);
-    const begins = !this.isInTransaction && savepoint?.verb === "savepoint";
+  async #runSavepoint(savepoint: Savepoint, statement: Statement): Promise<void> {
+    const begins = !this.isInTransaction && savepoint.verb === "savepoint";
     if (begins) this.#begin("deferred", true);
-    if (!this.isInTransaction) throw misplaced(`no such savepoint: ${savepoint?.name}`);
+    if (!this.isInTransaction) throw misplaced(`no such savepoint: ${savepoint.name}`);
     try {
       await this.#run([statement]);
     } catch (error) {
       const isLost = codeOf(error) === "QUORATE_TRANSACTION_LOST";
-      const isOutermost = savepoint && this.#transaction?.isOutermost(savepoint);
+      const isOutermost = this.#transaction?.isOutermost(savepoint);
       // A program that has begun with a savepoint never sends a plain ROLLBACK.
       if (!begins && !(isLost && isOutermost)) throw error;
       await this.#end("rollback");
-      if (savepoint?.verb !== "rollback") throw error;
-      return this.#runSavepoint({ sql: `savepoint "${savepoint.name.replaceAll('"', '""')}"` });
+      if (savepoint.verb !== "rollback") throw error;
+      const sql = `savepoint "${savepoint.name.replaceAll('"', '""')}"`;
+      return this.#runSavepoint({ ...savepoint, verb: "savepoint" }, { sql });
     }
-    if (savepoint && this.#transaction?.onSavepoint(savepoint)) await this.#end("commit");
+    if (this.#transaction?.onSavepoint(savepoint)) await this.#end("commit");
   }
 
   async #runScript(statements: readonly Statement[], position: Position): Promise<void> {
@@ -223,13 +252,14 @@ export class Session {
       // The statements within a transaction share one round trip.
       const collected: Statement[] = [];
       for (const statement of statements) {
-        if (this.isInTransaction && isOrdinary(statement)) {
+        const classified = classify(statement);
+        if (this.isInTransaction && classified.command === undefined) {
           collected.push(statement);
           continue;
         }
         if (collected.length > 0) await this.#run(collected.splice(0));
-        await this.#execute(statement, position);
-        hasCommitted ||= this.#mayWrite && !this.isInTransaction && mayCommit(statement);
+        await this.#execute(classified, position);
+        hasCommitted ||= this.#mayWrite && !this.isInTransaction && mayCommit(classified);
       }
       if (collected.length > 0) await this.#run(collected);
     } catch (error) {
@@ -240,14 +270,14 @@ export class Session {
   async #runMigrationScript(statements: readonly Statement[], position: Position): Promise<void> {
     let reached = statements;
     try {
-      await this.#runAtomically(statements, "migration", position);
+      await (this.#mayWrite ? this.#runMigration(statements, position) : this.#run(statements));
     } catch (error) {
       reached = statements.slice(0, Object(error).details?.statementIndex);
       throw error;
     } finally {
       // The program may catch the error, and continue its rebuild with single statements.
       const last = reached.findLast(({ sql }) => foreignKeysIn(sql) !== undefined);
-      if (last !== undefined) await this.#execute(last, position);
+      if (last !== undefined) await this.#execute(classify(last), position);
     }
   }
 
@@ -264,22 +294,17 @@ export class Session {
     }
   }
 
-  #runAtomically(statements: readonly Statement[], mode: AtomicMode, position: Position) {
-    this.#checkNoTransaction();
-    if (mode === "read" || !this.#mayWrite) return this.#run(statements);
-    if (mode === "write") return this.#runAlone({ place: "transaction", statements }, position);
-    return runMigration((work) => this.#runAlone(work, position), statements);
+  #runMigration(statements: readonly Statement[], position: Position) {
+    return runMigration((work) => this.#runAlone(work, "alone", position), statements);
   }
 
-  async #runAlone(work: Work, position: Position): Promise<readonly Result[]> {
+  async #runAlone(work: Work, kind: Kind, position: Position): Promise<readonly Result[]> {
     const statements = this.#settings.attachTo(work.statements);
-    const isWrite = kindOf(statements) === "write";
     const timeoutMs = this.#driver.link.migrationTimeoutMs;
     const bounds = work.place === "migration" ? { timeoutMs } : {};
     const send = (mark?: SequenceMark) =>
       this.#driver.run({ ...work, statements }, { ...this.#bounds, ...bounds, mark }, position);
-    // A migration that has already run has no results either.
-    const results = await (isWrite && work.place !== "migration" ? this.#writes.run(send) : send());
+    const results = await (kind === "write" ? this.#writes.run(send) : send());
     this.#settings.record(statements, results);
     return results;
   }
@@ -312,21 +337,28 @@ export class Session {
   }
 }
 
-function kindOf(statements: readonly Statement[]): Kind {
-  if (statements.some(asksForPreviousWrite) || !statements.every(isOrdinary)) return "alone";
+function classify(statement: Statement): Classified {
+  const command = commandOf(statement.sql);
+  return { statement, command, kind: command ? "alone" : kindOfOrdinary([statement]) };
+}
+
+function kindOfBatch(statements: readonly Statement[], mode: AtomicMode): Kind {
+  if (mode === "read") return "read";
+  // A migration that has already run has no results, like a write that is out of its sequence.
+  if (mode === "migration") return "alone";
+  return statements.some(({ sql }) => commandOf(sql)) ? "alone" : kindOfOrdinary(statements);
+}
+
+function kindOfOrdinary(statements: readonly Statement[]): Kind {
+  if (statements.some(asksForPreviousWrite)) return "alone";
   if (statements.some(beginsLikeWrite)) return "write";
   return statements.every(({ sql }) => keywordOf(sql) === "select") ? "read" : "alone";
 }
 
-/** False for a statement that may change the state of the session. */
-function isOrdinary({ sql }: Statement): boolean {
-  return (controlOf(sql) ?? pragmaOf(sql) ?? savepointOf(sql)) === undefined;
-}
-
 /** For a statement after which no transaction is open. */
-function mayCommit({ sql }: Statement): boolean {
-  const control = controlOf(sql);
-  return control === undefined ? keywordOf(sql) !== "select" : control === "commit";
+function mayCommit({ statement: { sql }, command }: Classified): boolean {
+  if (command?.type === "pragma") return foreignKeysIn(sql) !== false;
+  return command?.type !== "rollback" && keywordOf(sql) !== "select";
 }
 
 function afterCommit(cause: unknown): unknown {

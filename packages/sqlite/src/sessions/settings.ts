@@ -1,5 +1,6 @@
 // What a connection of SQLite remembers between its statements: pragmas, last rowid and changes.
 
+import { beginsLikeWrite, categoryOf } from "../sql/categories.ts";
 import {
   flagPragmas,
   isIgnored,
@@ -10,10 +11,7 @@ import {
   resultOfIgnored,
   resultOfValue,
 } from "../sql/pragmas.ts";
-import { beginsLikeWrite, keywordOf, noResult } from "../sql/statement.ts";
-import type { Result, Statement } from "../sql/statement.ts";
-
-const countingKeywords = new Set(["insert", "replace", "update", "delete"]);
+import { noResult, type Result, type Statement } from "../sql/statement.ts";
 
 /** The state of `Settings` as plain data. */
 export type SavedSettings = {
@@ -27,7 +25,6 @@ export type SavedSettings = {
 export class Settings {
   lastInsertRowid = 0n;
   #changes = 0;
-  #flags: Readonly<Record<string, boolean>> = {};
   /** The arguments of the pragmas that this session has set. */
   #arguments = new Map([["query_only", "0"]]);
   /** If false, `last_insert_rowid()` is rejected. A wrong id would give a row a wrong parent. */
@@ -49,7 +46,7 @@ export class Settings {
   }
 
   get hasForeignKeysOff(): boolean {
-    return this.#flags["foreign_keys"] === false;
+    return this.#arguments.get("foreign_keys") === "0";
   }
 
   /** `saved` may come from a client. */
@@ -83,7 +80,6 @@ export class Settings {
       const known = this.#arguments.get(name);
       return known === undefined ? undefined : resultOfValue(name, known);
     }
-    if (flagPragmas.has(name)) this.#flags = { ...this.#flags, [name]: isOn(argument) };
     if (flagPragmas.has(name) || name === "query_only") {
       this.#arguments.set(name, isOn(argument) ? "1" : "0");
       return noResult;
@@ -102,7 +98,7 @@ export class Settings {
     const { lastInsertRowid } = this;
     const asksForRowid = statements.some(({ sql }) => /\blast_insert_rowid\W*\(/i.test(sql));
     const isBlank = !this.#knowsChanges || (!this.#knowsRowid && asksForRowid);
-    const session = { flags: this.#flags, lastInsertRowid, changes, isBlank };
+    const session = { flags: this.#flags(), lastInsertRowid, changes, isBlank };
     return [{ ...first, session }, ...others];
   }
 
@@ -110,7 +106,7 @@ export class Settings {
   record(statements: readonly Statement[], results: readonly Result[]): void {
     let previousRowid = statements[0]?.session?.lastInsertRowid;
     for (const [at, { changes, lastInsertRowid }] of results.entries()) {
-      if (changes === 0 && !countingKeywords.has(keywordOf(statements[at]?.sql ?? ""))) continue;
+      if (changes === 0 && categoryOf(statements[at]?.sql ?? "") !== "change") continue;
       this.#hasWritten = true;
       this.#changes = changes;
       this.#knowsChanges = true;
@@ -133,6 +129,11 @@ export class Settings {
     this.#hasWritten = true;
     this.#knowsRowid = false;
     this.#knowsChanges = false;
+  }
+
+  #flags(): Record<string, boolean> {
+    const flags = [...this.#arguments].filter(([name]) => flagPragmas.has(name));
+    return Object.fromEntries(flags.map(([name, argument]) => [name, isOn(argument)]));
   }
 
   #setPreviousWrite({ lastInsertRowid, changes, knowsRowid, knowsChanges }: SavedSettings): void {

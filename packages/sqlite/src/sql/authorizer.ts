@@ -5,7 +5,15 @@
 
 import type { QuorateError } from "@quorate/contracts";
 import { rejected } from "./errors.ts";
-import { flagPragmas, isIgnored, isOn, type Pragma, wordsOf } from "./pragmas.ts";
+import {
+  flagPragmas,
+  headerPragmas,
+  isIgnored,
+  isOn,
+  type Pragma,
+  reservedPragmas,
+  runsWithArgument,
+} from "./pragmas.ts";
 
 /** The properties of a compiled statement that decide where it may run. */
 export type Traits = {
@@ -32,16 +40,7 @@ export type Traits = {
   analyzes?: true;
 };
 
-/** The pragmas whose argument selects something to read, or is stored in the database. */
-const pragmasWithArgument = wordsOf(
-  "application_id user_version optimize incremental_vacuum defer_foreign_keys foreign_key_check " +
-    "foreign_key_list index_info index_list index_xinfo integrity_check quick_check table_info " +
-    "table_list table_xinfo",
-);
-/** The pragmas on which replication depends. Not even `setup` may set them. */
-const reservedPragmas = wordsOf("query_only schema_version writable_schema");
-const headerPragmas = wordsOf("application_id user_version");
-const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
+const functionsOnWrite = new Set(["changes", "last_insert_rowid", "total_changes"]);
 /**
  * With a bound value, this function reveals an address, or makes SQLite call any address. It works
  * on a read-only connection and in defensive mode, so any reader could take over the process.
@@ -192,7 +191,7 @@ export class Authorizer {
       traits.ignoredPragma = { name, argument };
       return SQLITE_IGNORE;
     }
-    if (argument === undefined || pragmasWithArgument.has(name)) return SQLITE_OK;
+    if (argument === undefined || runsWithArgument(name)) return SQLITE_OK;
     if (this.#isInSetup && !reservedPragmas.has(name)) return SQLITE_OK;
     if (flagPragmas.has(name) || name === "writable_schema") {
       traits.setsFlag = { name, isOn: isOn(argument) };

@@ -7,6 +7,7 @@ import { inEmptyContext } from "@quorate/contracts/internal";
 import { noValue, parameterNamesOf } from "../parameter-check.ts";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, RESET_TABLE, type Traits } from "./authorizer.ts";
+import { type Category, categoryOf, mayBeChange } from "./categories.ts";
 import { inBatch, rejected, setupFailed, sqlErrorOf } from "./errors.ts";
 import { Flags } from "./flags.ts";
 import { checkPlace, type Place, type Situation } from "./places.ts";
@@ -39,7 +40,7 @@ type Compiled = {
   readonly name: string;
   readonly statement: StatementSync;
   readonly traits: Traits;
-  readonly keyword: string;
+  readonly category: Category | undefined;
   /** The result without rows and changes. */
   readonly empty: Result;
 };
@@ -50,8 +51,6 @@ const MAX_CACHED_SQL_LENGTH = 20_000;
 const MAX_KEPT_VALUE_BYTES = 16 * 1024;
 const SCRIPT_WINDOW_LENGTH = 4096;
 const CACHE_KIB = 16 * 1024;
-const schemaKeywords = new Set(["create", "drop", "alter"]);
-const rowKeywords = new Set(["insert", "replace", "update", "delete", "with"]);
 
 export class Connection {
   /** True if a statement has used a temporary object since this was last set to false. */
@@ -305,7 +304,7 @@ export class Connection {
       types: described.map(({ type }) => type),
     };
     const name = withoutValues(statement.sourceSQL);
-    return { name, statement, traits, keyword: keywordOf(sql), empty };
+    return { name, statement, traits, category: categoryOf(sql), empty };
   }
 
   #prepare(sql: string): StatementSync {
@@ -321,19 +320,19 @@ export class Connection {
     place: Place,
     maxRows = Infinity,
   ): Result {
-    const { statement, traits, keyword, empty } = compiled;
+    const { statement, traits, category, empty } = compiled;
     if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
     if (traits.ignoredPragma !== undefined) return resultOfIgnored(traits.ignoredPragma);
     this.#onStatement?.(compiled.name);
     if (this.#onChange && !addsPlainColumn(compiled)) traits.changedTables?.forEach(this.#onChange);
-    if (traits.inserts && rowKeywords.has(keyword)) this.#hasInserted = true;
+    if (traits.inserts && mayBeChange(category)) this.#hasInserted = true;
     if (traits.usesTemporaryObject) this.hasUsedTemporaryObject = true;
     // A cached `select *` would keep its old columns.
-    if (schemaKeywords.has(keyword)) {
+    if (category === "schema") {
       this.#cache.clear();
       this.#hasUncommittedSchema = true;
     }
-    if (place === "read" || !rowKeywords.has(keyword)) {
+    if (place === "read" || !mayBeChange(category)) {
       const rows = this.#budget.collect(rowsOf(statement, args), maxRows);
       if (place !== "read" && traits.analyzes) this.#database.exec(CHANGE_SCHEMA_NUMBER);
       return { ...empty, rows };
@@ -361,8 +360,8 @@ function checkNoParameters({ sourceSQL }: StatementSync): void {
 }
 
 /** The most frequent migration takes no time, and changes no key. */
-function addsPlainColumn({ keyword, statement }: Compiled): boolean {
-  return keyword === "alter" && !/\b(?:rename|drop|references)\b/i.test(statement.sourceSQL);
+function addsPlainColumn({ statement: { sourceSQL } }: Compiled): boolean {
+  return keywordOf(sourceSQL) === "alter" && !/\b(?:rename|drop|references)\b/i.test(sourceSQL);
 }
 
 function callSetup(setup: Setup, database: DatabaseSync): void {

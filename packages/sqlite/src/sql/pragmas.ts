@@ -1,5 +1,5 @@
-// The pragmas that set the state of a connection. Callers share their connections, so such a
-// statement never reaches SQLite.
+// The facts about each pragma. Callers share their connections, so a pragma that sets the state of
+// a connection never reaches SQLite.
 
 import { noResult, type Result, type Value } from "./statement.ts";
 
@@ -23,12 +23,28 @@ const replicationPragmas = wordsOf(
 );
 /** These keep their values. SQLite does the same where a change is not possible. */
 const fixedPragmas = wordsOf("auto_vacuum encoding journal_mode locking_mode page_size");
+/** Not even `setup` may set these, because replication depends on them. */
+export const reservedPragmas: ReadonlySet<string> = wordsOf(
+  "query_only schema_version writable_schema",
+);
+
+/** The argument of these is stored in the database. */
+export const headerPragmas: ReadonlySet<string> = wordsOf("application_id user_version");
+/** These may write, with or without an argument. */
+const maintenancePragmas = wordsOf("incremental_vacuum optimize");
+/** The argument of these selects something to read. */
+const inspectingPragmas = wordsOf(
+  "foreign_key_check foreign_key_list index_info index_list index_xinfo integrity_check " +
+    "quick_check table_info table_list table_xinfo",
+);
 
 /** The pragmas that return their value even when they are set. */
 const echoingPragmas = wordsOf(
-  "analysis_limit busy_timeout journal_size_limit mmap_size soft_heap_limit threads " +
-    "wal_autocheckpoint",
+  "analysis_limit busy_timeout hard_heap_limit journal_mode journal_size_limit locking_mode " +
+    "max_page_count mmap_size secure_delete soft_heap_limit threads wal_autocheckpoint",
 );
+/** The pragmas that return no rows even without an argument. */
+const silentPragmas = wordsOf("case_sensitive_like incremental_vacuum shrink_memory");
 const numbersOfWords: Readonly<Record<string, bigint>> = {
   normal: 1n,
   file: 1n,
@@ -36,6 +52,23 @@ const numbersOfWords: Readonly<Record<string, bigint>> = {
   memory: 2n,
   extra: 3n,
 };
+
+/** True if SQLite may run this pragma with an argument, because its connection keeps no value. */
+export function runsWithArgument(name: string): boolean {
+  // The end of its transaction resets this flag.
+  if (name === "defer_foreign_keys") return true;
+  return headerPragmas.has(name) || maintenancePragmas.has(name) || inspectingPragmas.has(name);
+}
+
+export function returnsRows(name: string, hasArgument: boolean): boolean {
+  if (!hasArgument) return !silentPragmas.has(name);
+  if (name === "optimize" || name === "wal_checkpoint") return true;
+  return echoingPragmas.has(name) || inspectingPragmas.has(name);
+}
+
+export function mayWrite(name: string, hasArgument: boolean): boolean {
+  return maintenancePragmas.has(name) || (hasArgument && headerPragmas.has(name));
+}
 
 /** True if a value for this pragma is accepted without an effect. */
 export function isIgnored(name: string, isInSetup = false): boolean {
@@ -77,7 +110,7 @@ export function isOn(argument: string): boolean {
   return /^(?:on|yes|true)$|^0*[1-9]/.test(argument);
 }
 
-export function wordsOf(words: string): ReadonlySet<string> {
+function wordsOf(words: string): ReadonlySet<string> {
   return new Set(words.split(" "));
 }
 

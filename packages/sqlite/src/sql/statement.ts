@@ -54,14 +54,6 @@ export const noResult: Result = {
 /** White space, comments and empty statements. */
 const BLANKS = /(?:[\s;]+|--[^\n]*|\/\*[^]*?(?:\*\/|$))/y;
 const WORD = /[a-z]*/iy;
-const writingKeywords = new Set(
-  "insert replace update delete create drop alter vacuum analyze reindex savepoint".split(" "),
-);
-
-/** True if the first word shows that an attempt on a read-only connection would be in vain. */
-export function beginsLikeWrite({ sql }: Statement): boolean {
-  return writingKeywords.has(keywordOf(sql));
-}
 
 /** Returns the first word of a statement in lower case, such as `select`. */
 export function keywordOf(sql: string): string {

@@ -1,13 +1,8 @@
 // Finds out on what the result of a query depends, from the program that EXPLAIN lists for it.
 // The authorizer would not be enough: it does not report a table that is only joined with USING.
 
-import {
-  endOfBlanks,
-  keywordOf,
-  type Result,
-  type Statement,
-  type Value,
-} from "../sql/statement.ts";
+import { categoryOf, mayBeQuery } from "../sql/categories.ts";
+import { endOfBlanks, type Result, type Statement, type Value } from "../sql/statement.ts";
 
 export type Sources = {
   /** The root pages of the b-trees that the query reads. Undefined if it may read anything. */
@@ -23,7 +18,6 @@ type Instruction = { readonly opcode: string; readonly p2: number; readonly p4: 
 /** Limits the memory for programs that build a new string for each watch. */
 const MAX_CACHED_QUERIES = 4096;
 const unknownSources: Sources = { rootPages: undefined, readsTime: "no" };
-const queryKeywords = new Set(["select", "with", "values"]);
 
 const DATE_FUNCTION = /^(?:current_\w+|date|time|datetime|julianday|unixepoch|strftime|timediff)$/;
 /** The arguments that make a date function read the clock. */
@@ -73,7 +67,7 @@ export class QuerySources {
   }
 
   #find(sql: string): Sources {
-    if (!queryKeywords.has(keywordOf(sql))) return unknownSources;
+    if (!mayBeQuery(categoryOf(sql))) return unknownSources;
     // Without values, SQLite chooses a program that is correct for all values.
     const program = this.#explain(`explain ${sql.slice(endOfBlanks(sql))}`);
     const functions = functionsOf(program);
