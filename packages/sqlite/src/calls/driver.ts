@@ -66,6 +66,11 @@ export class Driver {
     this.#runId = runId;
   }
 
+  /** True if the present code runs in the callback of an open transaction. */
+  get isInCallback(): boolean {
+    return this.#inCallback.getStore()?.isOpen === true;
+  }
+
   /** Runs statements atomically and linearizably, whether they read or write. */
   run(
     work: Work,
@@ -247,7 +252,7 @@ export class Driver {
   }
 
   #checkOutsideOfCallback(): void {
-    if (this.#inCallback.getStore()?.isOpen !== true) return;
+    if (!this.isInCallback) return;
     throw rejected(
       "a write inside the callback of transaction would wait for that transaction forever",
       "write with the argument of the callback, or write after the transaction",

@@ -26,8 +26,6 @@ export class LibsqlClient implements Client {
   readonly protocol = "file";
   readonly #driver: Driver;
   readonly #intMode: IntMode;
-  /** The sessions of the transactions that may still be open. */
-  readonly #forks = new Set<Session>();
   #session: Session;
 
   constructor(driver: Driver, intMode: IntMode) {
@@ -67,13 +65,7 @@ export class LibsqlClient implements Client {
   async transaction(mode: TransactionMode = "write"): Promise<Transaction> {
     this.#checkOpen();
     checkArgument(modeSchema, "mode", mode);
-    const session = this.#session;
-    const fork = await session.fork(mode).catch(rethrow);
-    for (const earlier of this.#forks) {
-      if (!earlier.isInTransaction) this.#forks.delete(earlier);
-    }
-    this.#forks.add(fork);
-    if (session.isClosed) fork.close();
+    const fork = await this.#session.fork(mode).catch(rethrow);
     return new LibsqlTransaction(fork, this.#intMode);
   }
 
@@ -90,8 +82,7 @@ export class LibsqlClient implements Client {
   }
 
   close(): void {
-    for (const session of [this.#session, ...this.#forks]) session.close();
-    this.#forks.clear();
+    this.#session.close();
   }
 
   reconnect(): void {

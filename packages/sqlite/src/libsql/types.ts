@@ -4,7 +4,7 @@
 /** The type of an INTEGER in a row. With `number`, one above 2^53 is a `RangeError`. */
 export type IntMode = "number" | "bigint" | "string";
 
-/** `write` and `deferred` are the same here: the first statement takes the write lock. */
+/** `write` takes the write lock at its first statement, and `deferred` at its first write. */
 export type TransactionMode = "write" | "read" | "deferred";
 
 export type Value = null | string | number | bigint | ArrayBuffer;

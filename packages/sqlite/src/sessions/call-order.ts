@@ -3,31 +3,38 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 
-/** A call of the kind `alone` runs with no other call. */
-export type Kind = "read" | "write" | "alone";
+/**
+ * A call of the kind `alone` runs with no other call. So does a `command`, such as a pragma or
+ * `BEGIN`, which also changes the meaning of later calls.
+ */
+export type Kind = "read" | "write" | "alone" | "command";
 
-type Waiter = { readonly kindNow: () => Kind; readonly start: () => void };
+type Waiter = { readonly kind: Kind; readonly start: () => void };
 
 export class CallOrder {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
+  readonly #isInTransaction: () => boolean;
   /** In the order of the calls. */
   readonly #waiting = new Set<Waiter>();
   #running = 0;
   #runningKind: Kind = "alone";
+  /** The commands that wait or run. */
+  #commandCount = 0;
   /** When a call has last ended for a reason other than a failure of the cluster. */
   #progressMs = -Infinity;
 
-  constructor(clock: Clock, timeoutMs: number) {
+  constructor(clock: Clock, timeoutMs: number, isInTransaction: () => boolean) {
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
+    this.#isInTransaction = isInTransaction;
   }
 
-  /** `kindNow` is a function, because an earlier call may open a transaction. */
-  async run<Value>(kindNow: () => Kind, call: () => Value | Promise<Value>): Promise<Value> {
+  async run<Value>(kind: Kind, call: () => Value | Promise<Value>): Promise<Value> {
     const calledMs = this.#clock.now();
+    if (kind === "command") this.#commandCount += 1;
     await new Promise<void>((start) => {
-      this.#waiting.add({ kindNow, start });
+      this.#waiting.add({ kind, start });
       this.#startNext();
     });
     try {
@@ -41,14 +48,25 @@ export class CallOrder {
       if (!isQuorateError(error)) this.#progressMs = this.#clock.now();
       throw error;
     } finally {
+      if (kind === "command") this.#commandCount -= 1;
       this.#running -= 1;
       this.#startNext();
     }
   }
 
+  /** Starts a read before the earlier calls, unless one of them could change its meaning. */
+  overtake<Value>(read: () => Value | Promise<Value>): Promise<Value> {
+    if (this.#commandCount > 0 || this.#isInTransaction()) return this.run("read", read);
+    const result = new Promise<Value>((resolve) => resolve(read()));
+    // The read also keeps its place, or it could see a later write.
+    this.run("read", () => result).catch(() => {});
+    return result;
+  }
+
   #startNext(): void {
     for (const waiter of this.#waiting) {
-      const kind = waiter.kindNow();
+      const isAlone = waiter.kind === "command" || this.#isInTransaction();
+      const kind = isAlone ? "alone" : waiter.kind;
       if (this.#running > 0 && (kind === "alone" || kind !== this.#runningKind)) return;
       this.#waiting.delete(waiter);
       this.#running += 1;

@@ -42,6 +42,10 @@ export class DeferredTransaction {
     return this.#writing !== undefined;
   }
 
+  get blocksWrites(): boolean {
+    return this.#writing?.blocksWrites === true;
+  }
+
   async execute(statements: readonly Statement[]): Promise<readonly Result[]> {
     const mayOnlyRead = this.#writing === undefined && !statements.some(needsLock);
     const results = mayOnlyRead ? await this.#tryToRead(statements) : undefined;

@@ -14,7 +14,7 @@ import type { Driver, ReadOptions } from "../calls/driver.ts";
 import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
 import type { WriteSequence } from "../calls/write-sequence.ts";
 import type { SequenceMark, Work } from "../engine/requests.ts";
-import { beginsLikeWrite } from "../sql/categories.ts";
+import { beginsLikeWrite, categoryOf } from "../sql/categories.ts";
 import { isOn, type Pragma } from "../sql/pragmas.ts";
 import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
 import { CallOrder, type Kind } from "./call-order.ts";
@@ -67,6 +67,8 @@ export class Session {
   #transaction: SessionTransaction | undefined;
   /** For the result of `fork`: the session that has returned it. */
   #parent: Session | undefined;
+  /** The results of `fork` whose transactions are open. */
+  readonly #forks = new Set<Session>();
   #isClosed = false;
 
   constructor(
@@ -78,7 +80,8 @@ export class Session {
     this.#hasWriteAccess = mayWrite;
     this.#bounds = bounds;
     this.#settings = saved ? Settings.restore(saved) : new Settings(client !== LOCAL_CLIENT);
-    this.#order = new CallOrder(driver.clock, driver.link.boundsOf(bounds).timeoutMs ?? Infinity);
+    const { timeoutMs = Infinity } = driver.link.boundsOf(bounds);
+    this.#order = new CallOrder(driver.clock, timeoutMs, () => this.isInTransaction);
     this.#writes = driver.newWriteSequence();
   }
 
@@ -116,7 +119,8 @@ export class Session {
    */
   executeScript(script: string, end: "keepOpen" | "rollBackOpen" = "keepOpen"): Promise<void> {
     const statements = splitScript(script).map((sql) => ({ sql, isScript: true }));
-    return this.#inOrder("alone", async (position) => {
+    const kind = statements.some(({ sql }) => commandOf(sql)) ? "command" : "alone";
+    return this.#inOrder(kind, async (position) => {
       const before = this.#transaction;
       try {
         if (before !== undefined || !isMigrationScript(statements, !this.hasForeignKeysOff)) {
@@ -147,12 +151,14 @@ export class Session {
 
   /** Returns another session with these settings, which ends with its one transaction. */
   fork(mode: Mode): Promise<Session> {
-    return this.#inOrder("alone", () => {
+    return this.#inOrder(mode === "read" ? "read" : "alone", () => {
       this.#checkNoTransaction();
       const options = { ...this.#bounds, mayWrite: this.#hasWriteAccess, client: this.#client };
       const fork = new Session(this.#driver, { ...options, saved: this.save() });
       fork.#parent = this;
       fork.#begin(mode);
+      this.#forks.add(fork);
+      if (this.#isClosed) fork.close();
       return fork;
     });
   }
@@ -163,26 +169,37 @@ export class Session {
   }
 
   end(type: "commit" | "rollback"): Promise<void> {
-    return this.#inOrder("alone", () => this.#end(type));
+    return this.#inOrder("command", () => this.#end(type));
   }
 
-  /** Rejects later calls. After the earlier ones, it rolls an open transaction back. */
+  /** Rejects later calls. After the earlier ones, it rolls back. It closes the forks too. */
   close(): void {
     if (this.#isClosed) return;
     // Without an open transaction, the rollback fails.
     this.end("rollback").catch(() => {});
     this.#isClosed = true;
+    for (const fork of this.#forks) fork.close();
   }
 
   #inOrder<Value>(kind: Kind, call: (position: Position) => Value | Promise<Value>) {
     if (this.#isClosed) return Promise.reject(closed());
     // A write that waits here may still belong to a transaction that is open now.
     const position = this.#driver.strayWrites.positionOf(this.#client);
-    const kindNow = () => (this.isInTransaction ? "alone" : kind);
-    return this.#order.run(kindNow, () => {
+    const start = () => {
       if (this.#parent !== undefined && !this.isInTransaction) throw closed();
       return call(position);
-    });
+    };
+    const mayOvertake = kind === "read" && this.#mayBeCalledByLockHolder();
+    return mayOvertake ? this.#order.overtake(start) : this.#order.run(kind, start);
+  }
+
+  /**
+   * The function of a transaction may read through the client that it shares with other requests.
+   * That read must not wait for their writes, because they wait for the transaction.
+   */
+  #mayBeCalledByLockHolder(): boolean {
+    if (this.#driver.isInCallback) return true;
+    return [...this.#forks].some((fork) => fork.#transaction?.blocksWrites);
   }
 
   async #execute({ statement, command, kind }: Classified, position: Position): Promise<Result> {
@@ -323,7 +340,10 @@ export class Session {
     const transaction = this.#transaction;
     if (transaction === undefined) throw misplaced(`cannot ${type} - no transaction is active`);
     this.#transaction = undefined;
-    if (this.#parent !== undefined) this.#parent.#settings.onEndOfFork(this.#settings);
+    if (this.#parent !== undefined) {
+      this.#parent.#forks.delete(this);
+      this.#parent.#settings.onEndOfFork(this.#settings);
+    }
     try {
       await transaction[type]();
     } catch (error) {
@@ -339,7 +359,7 @@ export class Session {
 
 function classify(statement: Statement): Classified {
   const command = commandOf(statement.sql);
-  return { statement, command, kind: command ? "alone" : kindOfOrdinary([statement]) };
+  return { statement, command, kind: command ? "command" : kindOfOrdinary([statement]) };
 }
 
 function kindOfBatch(statements: readonly Statement[], mode: AtomicMode): Kind {
@@ -352,7 +372,13 @@ function kindOfBatch(statements: readonly Statement[], mode: AtomicMode): Kind {
 function kindOfOrdinary(statements: readonly Statement[]): Kind {
   if (statements.some(asksForPreviousWrite)) return "alone";
   if (statements.some(beginsLikeWrite)) return "write";
-  return statements.every(({ sql }) => keywordOf(sql) === "select") ? "read" : "alone";
+  return statements.every(isSurelyQuery) ? "read" : "alone";
+}
+
+function isSurelyQuery({ sql }: Statement): boolean {
+  const category = categoryOf(sql);
+  if (category === "queryOrChange") return !/\b(?:into|update|delete)\b/i.test(sql);
+  return category === "query";
 }
 
 /** For a statement after which no transaction is open. */

@@ -35,6 +35,11 @@ export class SessionTransaction {
     return "hasBegun" in this.#inner && this.#inner.hasBegun;
   }
 
+  /** True while other writes wait for this transaction. */
+  get blocksWrites(): boolean {
+    return "blocksWrites" in this.#inner && this.#inner.blocksWrites;
+  }
+
   execute(statements: readonly Statement[]): Promise<readonly Result[]> {
     const [first, ...others] = statements;
     if (!this.suspendsForeignKeys || first?.session === undefined) {

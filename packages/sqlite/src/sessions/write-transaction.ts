@@ -30,6 +30,11 @@ export class WriteTransaction {
     return this.#open.version;
   }
 
+  /** True while other writes wait for this transaction. It ends if the caller forgets it. */
+  get blocksWrites(): boolean {
+    return this.#strayWrites.positionOfOpen(this.#open) !== undefined;
+  }
+
   async execute(statements: readonly Statement[]): Promise<readonly Result[]> {
     this.hasBegun = true;
     this.#strayWrites.onActive(this.#open, this.#client);
