@@ -80,9 +80,10 @@ function findAtomic(steps: readonly Step[]): Atomic | undefined {
   const commit = controls.indexOf("commit");
   if (controls[begin]?.startsWith("begin") !== true) return undefined;
   if (commit < begin || controls[commit + 1] !== "rollback") return undefined;
-  const hasControls = controls
+  // The session rejects a batch with `ROLLBACK`. Step by step, its rest would commit by itself.
+  const hasSecondBegin = controls
     .slice(begin + 1, commit)
-    .some((control) => control !== undefined && control !== "foreignKeysOff");
+    .some((control) => control?.startsWith("begin"));
   const isChain = steps.slice(0, commit + 1).every(({ condition }, position) => {
     return position <= begin ? condition === undefined : followsStep(condition, position - 1);
   });
@@ -91,7 +92,7 @@ function findAtomic(steps: readonly Step[]): Atomic | undefined {
   const rollsBack = [unlessCommitted, ifBegun].some((form) => {
     return isDeepStrictEqual(steps[commit + 1]?.condition, form);
   });
-  if (hasControls || !isChain || !rollsBack) return undefined;
+  if (hasSecondBegin || !isChain || !rollsBack) return undefined;
   if (controls[begin] === "beginRead") return { mode: "read", begin, commit };
   return { mode: begin === 1 ? "migration" : "write", begin, commit };
 }

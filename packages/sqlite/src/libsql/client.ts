@@ -3,10 +3,9 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Driver } from "../calls/driver.ts";
-import { controlOf } from "../sessions/control.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
 import { type Statement } from "../sql/statement.ts";
-import { clientClosed, rethrow, rethrowOfBatch, transactionClosed } from "./errors.ts";
+import { clientClosed, rethrow, rethrowOfBatch } from "./errors.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
 import { LibsqlTransaction } from "./transaction.ts";
@@ -50,11 +49,7 @@ export class LibsqlClient implements Client {
   ): Promise<ResultSet[]> {
     this.#checkOpen();
     checkArgument(modeSchema, "mode", mode);
-    const statements = statementsOf(listed);
-    // As with libsql, the statement after it fails, and the batch has no effect.
-    const rollback = statements.findIndex(({ sql }) => controlOf(sql) === "rollback");
-    if (rollback >= 0) throw transactionClosed(Math.min(rollback + 1, statements.length - 1));
-    return this.#runAtomically(statements, mode === "read" ? "read" : "write");
+    return this.#runAtomically(statementsOf(listed), mode === "read" ? "read" : "write");
   }
 
   async migrate(listed: readonly InStatement[]): Promise<ResultSet[]> {

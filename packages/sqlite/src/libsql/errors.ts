@@ -73,12 +73,11 @@ export function rethrowOfTransaction(error: unknown, otherwise: typeof rethrow =
   return otherwise(error);
 }
 
-export function transactionClosed(statementIndex?: number): LibsqlError {
+export function transactionClosed(): LibsqlError {
   const hint = "await every statement before the transaction ends";
   const message = "The transaction is closed";
   return new LibsqlError(
     new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),
-    statementIndex,
   );
 }
 

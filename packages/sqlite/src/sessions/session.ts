@@ -143,6 +143,7 @@ export class Session {
     const kind = kindOfBatch(statements, mode);
     return this.#inOrder(kind, (position) => {
       this.#checkNoTransaction();
+      if (mode !== "migration") checkNoRollback(statements);
       if (mode === "read" || !this.#mayWrite) return this.#run(statements);
       if (mode === "migration") return this.#runMigration(statements, position);
       return this.#runAlone({ place: "transaction", statements }, kind, position);
@@ -379,6 +380,19 @@ function isSurelyQuery({ sql }: Statement): boolean {
   const category = categoryOf(sql);
   if (category === "queryOrChange") return !/\b(?:into|update|delete)\b/i.test(sql);
   return category === "query";
+}
+
+/** As with libsql, the statement after a `ROLLBACK` fails, and the batch has no effect. */
+function checkNoRollback(statements: readonly Statement[]): void {
+  const rollback = statements.findIndex(({ sql }) => commandOf(sql)?.type === "rollback");
+  if (rollback < 0) return;
+  throw new QuorateError({
+    code: "TRANSACTION_CLOSED",
+    message: "a ROLLBACK has ended the transaction of the batch",
+    hint: "remove it, and the statements that it would undo",
+    details: { statementIndex: Math.min(rollback + 1, statements.length - 1) },
+    outcome: "none",
+  });
 }
 
 /** For a statement after which no transaction is open. */

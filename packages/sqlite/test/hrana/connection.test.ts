@@ -24,6 +24,29 @@ async function start() {
   return { cluster, service, post, children };
 }
 
+describe("the libsql client", () => {
+  const closed = { code: "TRANSACTION_CLOSED" };
+
+  it("commits no statement of a batch that contains ROLLBACK", async () => {
+    const { cluster, service, children } = await start();
+
+    const batch = service.client("write").batch(["select 1", "rollback", "delete from child"]);
+
+    await expect(cluster.settle(batch)).rejects.toMatchObject({ ...closed, statementIndex: 2 });
+    expect(await children()).toHaveLength(1);
+  });
+
+  it("reports TRANSACTION_CLOSED after a statement that has failed with a rollback", async () => {
+    const { cluster, service } = await start();
+    const tx = await cluster.settle(service.client("write").transaction("write"));
+    const run = (sql: string) => cluster.settle(tx.execute(sql));
+
+    await expect(run("insert or rollback into parent values (1)")).rejects.toThrow("UNIQUE");
+
+    await expect(run("delete from child")).rejects.toMatchObject(closed);
+  });
+});
+
 describe("a stream without a transaction", () => {
   it("continues with its state after a pause, after many other streams, at any node", async () => {
     const { cluster, post, children } = await start();
