@@ -24,6 +24,7 @@ const SCHEMA = `
 
 const { ours, real } = newPair();
 
+/** Without -0, which the encoding of the messages between nodes turns into 0. */
 const odd = [null, undefined, 1.5, NaN, "", "a", "é\0🙂", 2n ** 60n, Buffer.from([0, 255]), true];
 const value = fc.oneof(fc.integer({ min: 1, max: 4 }), fc.constantFrom<unknown>(...odd));
 const reads = [

@@ -6,7 +6,6 @@
 // at the schema. So a process takes a lock before its first such statement, and keeps that lock
 // until it has evidently finished.
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
@@ -94,7 +93,7 @@ export class MigrationTurn {
       while (performance.now() < deadlineMs) {
         const lock = await locks.tryAcquire(LOCK_NAME);
         if (lock !== undefined) return lock;
-        await sleep(POLL_MS);
+        await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       }
       const hint = `another node has been changing the schema for ${timeoutMs} ms: try again`;
       throw rejection("SQLITE_BUSY", "database is locked", hint);
