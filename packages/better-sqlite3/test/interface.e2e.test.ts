@@ -297,6 +297,12 @@ describe("differences from better-sqlite3", () => {
     expect(holder.exec("commit").inTransaction).toBe(false);
   });
 
+  test("a write stores -0 as 0", () => {
+    const db = fresh().exec("create table c (a)");
+    db.prepare("insert into c values (?)").run(-0);
+    expect(db.prepare("select a from c").pluck().get()).toBe(0);
+  });
+
   test("after a failed commit, no statement commits until the rollback", () => {
     const db = fresh().exec("create table c (t references t deferrable initially deferred)");
     db.exec("begin; insert into c values (9)");

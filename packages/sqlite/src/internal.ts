@@ -7,6 +7,7 @@ export { Session } from "./sessions/session.ts";
 export { categoryOf } from "./sql/categories.ts";
 export type { Setup } from "./sql/connection.ts";
 export {
+  isBlank,
   keywordOf,
   noResult,
   type Origin,

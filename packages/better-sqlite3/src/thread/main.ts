@@ -3,7 +3,6 @@
 //   nodes.ts, place.ts   which node a filename means, and when that node starts and stops
 //   open-connection.ts   one connection, as a session of @quorate/sqlite
 //   statements.ts        what a statement does, judged by its text
-//   failed-commit.ts     the state of a connection after a failed COMMIT
 //   migration-turn.ts    lets the nodes migrate one after the other
 //   functions.ts         calls the functions of the application
 

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { MessagePort } from "node:worker_threads";
 import { codeOf } from "@quorate/contracts";
 import {
+  isBlank,
   keywordOf,
   noResult,
   parametersOf,
@@ -23,7 +24,6 @@ import type {
   Prepared,
   Target,
 } from "../protocol.ts";
-import { FailedCommit } from "./failed-commit.ts";
 import { failureOf, rejection } from "./failures.ts";
 import { explainMissing, functionInTransaction } from "./functions.ts";
 import type { SharedNode } from "./nodes.ts";
@@ -40,7 +40,6 @@ export class OpenConnection implements Methods {
   readonly #session: Session;
   readonly #mayWrite: boolean;
   readonly #functionNames = new Set<string>();
-  readonly #failedCommit = new FailedCommit();
   /** True if the open transaction has written, or has begun with `BEGIN IMMEDIATE`. */
   #holdsLock = false;
   /** True if the open transaction may have changed the schema. */
@@ -56,7 +55,7 @@ export class OpenConnection implements Methods {
   }
 
   get isInTransaction(): boolean {
-    return this.#session.isInTransaction || this.#failedCommit.seemsOpen;
+    return this.#session.isInTransaction;
   }
 
   get holdsLock(): boolean {
@@ -64,7 +63,7 @@ export class OpenConnection implements Methods {
   }
 
   async prepare(sql: string): Promise<Prepared> {
-    if (keywordOf(sql) === "" && splitScript(sql).length === 0) {
+    if (isBlank(sql)) {
       throw new RangeError("The supplied SQL string contains no statements");
     }
     const [first = sql, second] = sql.includes(";") ? splitScript(sql) : [];
@@ -142,19 +141,16 @@ export class OpenConnection implements Methods {
     onlyReads: boolean,
     run: () => Promise<Returned>,
   ): Promise<Returned | undefined> {
-    if (this.#failedCommit.absorb(statements)) return undefined;
     const { turn, functions } = this.#node;
     let takesLock = !onlyReads && this.#mayWrite;
     if (takesLock) this.#checkLockIsFree();
     await this.#takeTurn(statements);
     const wasInTransaction = this.#session.isInTransaction;
-    const { failedCommits } = this.#session;
     const { callCount } = functions;
     try {
       return await (turn?.during(run) ?? run());
     } catch (error) {
       if (wasInTransaction && this.#hasRolledBackAnyway(statements, error)) return undefined;
-      if (this.#session.failedCommits > failedCommits) this.#failedCommit.note(error);
       const isOutdated = codeOf(error) === "SQLITE_BUSY_SNAPSHOT";
       if (isOutdated) takesLock = false;
       // The leader cannot repeat a read that calls a closure, so a retry would fail for ever.

@@ -50,8 +50,6 @@ export const SESSION_CLOSED = "the session was closed";
 const modes = { begin: "deferred", beginWrite: "write", beginRead: "read" } as const;
 
 export class Session {
-  /** Counts the commits that have failed, each of which has ended its transaction. */
-  failedCommits = 0;
   readonly #driver: Driver;
   /** If false, all statements run on read-only connections, and the write lock is never taken. */
   readonly #hasWriteAccess: boolean;
@@ -65,6 +63,8 @@ export class Session {
    * would commit by itself.
    */
   #transaction: SessionTransaction | undefined;
+  /** The transaction that the previous statement has ended with a failed commit. */
+  #failedTransaction: SessionTransaction | undefined;
   /** For the result of `fork`: the session that has returned it. */
   #parent: Session | undefined;
   /** The results of `fork` whose transactions are open. */
@@ -204,6 +204,9 @@ export class Session {
   }
 
   async #execute({ statement, command, kind }: Classified, position: Position): Promise<Result> {
+    // Tools roll back after any failed commit. An error would hide the outcome of that commit.
+    if (this.#failedTransaction?.isUndoneBy(command)) this.#transaction = this.#failedTransaction;
+    this.#failedTransaction = undefined;
     const ofCommand = command && (await this.#runCommand(command, statement));
     if (ofCommand !== undefined) return ofCommand;
     const statements = [statement];
@@ -220,8 +223,10 @@ export class Session {
         await this.#runSavepoint(command, statement);
         return noResult;
       case "commit":
+        await this.#runCommit();
+        return noResult;
       case "rollback":
-        await this.#end(command.type);
+        await this.#end("rollback");
         return noResult;
       case "begin":
       case "beginWrite":
@@ -248,12 +253,15 @@ export class Session {
   async #runSavepoint(savepoint: Savepoint, statement: Statement): Promise<void> {
     const begins = !this.isInTransaction && savepoint.verb === "savepoint";
     if (begins) this.#begin("deferred", true);
-    if (!this.isInTransaction) throw misplaced(`no such savepoint: ${savepoint.name}`);
+    const transaction = this.#transaction;
+    if (transaction === undefined) throw misplaced(`no such savepoint: ${savepoint.name}`);
+    const isOutermost = transaction.isOutermost(savepoint);
+    const ends = isOutermost && savepoint.verb === "release";
+    if (transaction.absorb(savepoint)) return ends ? this.#end("rollback") : undefined;
     try {
       await this.#run([statement]);
     } catch (error) {
       const isLost = codeOf(error) === "QUORATE_TRANSACTION_LOST";
-      const isOutermost = this.#transaction?.isOutermost(savepoint);
       // A program that has begun with a savepoint never sends a plain ROLLBACK.
       if (!begins && !(isLost && isOutermost)) throw error;
       await this.#end("rollback");
@@ -261,7 +269,19 @@ export class Session {
       const sql = `savepoint "${savepoint.name.replaceAll('"', '""')}"`;
       return this.#runSavepoint({ ...savepoint, verb: "savepoint" }, { sql });
     }
-    if (this.#transaction?.onSavepoint(savepoint)) await this.#end("commit");
+    if (ends) await this.#runCommit();
+    else transaction.onSavepoint(savepoint);
+  }
+
+  async #runCommit(): Promise<void> {
+    const transaction = this.#transaction;
+    try {
+      await this.#end("commit");
+    } catch (error) {
+      if (transaction?.needsRollback) this.#transaction = transaction;
+      else this.#failedTransaction = transaction;
+      throw error;
+    }
   }
 
   async #runScript(statements: readonly Statement[], position: Position): Promise<void> {
@@ -345,12 +365,7 @@ export class Session {
       this.#parent.#forks.delete(this);
       this.#parent.#settings.onEndOfFork(this.#settings);
     }
-    try {
-      await transaction[type]();
-    } catch (error) {
-      if (type === "commit") this.failedCommits += 1;
-      throw error;
-    }
+    await transaction[type]();
   }
 
   #checkNoTransaction(): void {

@@ -1,11 +1,14 @@
 // The open transaction of a session, in any mode.
 
+import { codeOf, type QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import type { Driver } from "../calls/driver.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
 import { missingParent } from "../engine/foreign-keys.ts";
+import { lostByOwnFault } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
-import type { Savepoint } from "./control.ts";
+import type { Command, Savepoint } from "./control.ts";
 import { DeferredTransaction } from "./deferred-transaction.ts";
 import { WriteTransaction } from "./write-transaction.ts";
 
@@ -18,6 +21,14 @@ const VIOLATION = { sql: "select * from pragma_foreign_key_check limit 1" };
 export class SessionTransaction {
   /** True if foreign keys are off in this transaction, but on outside of it. */
   suspendsForeignKeys = false;
+  /**
+   * True after a commit that has violated a foreign key. SQLite keeps such a transaction open, so
+   * its program may correct the rows. The leader has rolled it back, so they would commit alone.
+   */
+  needsRollback = false;
+  #hasFailedCommit = false;
+  /** True after a failed commit and a `ROLLBACK TO` the outermost savepoint. */
+  #awaitsRelease = false;
   readonly #inner: ReadTransaction | WriteTransaction | DeferredTransaction;
   /** The open savepoints, if the first of them has begun this transaction. */
   readonly #savepoints: string[] | undefined;
@@ -41,6 +52,7 @@ export class SessionTransaction {
   }
 
   execute(statements: readonly Statement[]): Promise<readonly Result[]> {
+    if (this.#hasFailedCommit) return Promise.reject(lostByCommit());
     const [first, ...others] = statements;
     if (!this.suspendsForeignKeys || first?.session === undefined) {
       return this.#inner.execute(statements);
@@ -54,25 +66,47 @@ export class SessionTransaction {
     return verb !== "savepoint" && this.#savepoints?.lastIndexOf(name) === 0;
   }
 
-  /** Call it after such a statement has run. Returns true if it ends the transaction. */
-  onSavepoint({ verb, name }: Savepoint): boolean {
+  /** True if the command rolls the whole transaction back. */
+  isUndoneBy(command: Command | undefined): boolean {
+    if (command?.type !== "savepoint") return command?.type === "rollback";
+    return command.verb === "rollback" && this.isOutermost(command);
+  }
+
+  /**
+   * Returns true for the `ROLLBACK TO` and the `RELEASE` that follow a failed commit. They must not
+   * run, because they would fail without a leader, and their error would hide that of the commit.
+   */
+  absorb(savepoint: Savepoint): boolean {
+    if (!this.#hasFailedCommit || !this.isOutermost(savepoint)) return false;
+    this.#awaitsRelease ||= savepoint.verb === "rollback";
+    return this.#awaitsRelease;
+  }
+
+  /** Call it after such a statement has run, unless it ends the transaction. */
+  onSavepoint({ verb, name }: Savepoint): void {
     const open = this.#savepoints;
-    if (open === undefined) return false;
+    if (open === undefined) return;
     if (verb === "savepoint") open.push(name);
     const at = open.lastIndexOf(name);
     // `ROLLBACK TO` keeps its savepoint.
     if (at >= 0) open.length = verb === "release" ? at : at + 1;
-    return open.length === 0;
   }
 
-  /** After an error, the transaction is over too. */
+  /** After an error, only `rollback` succeeds. */
   async commit(): Promise<void> {
-    if (this.suspendsForeignKeys && this.hasBegun) await this.#checkForeignKeys();
-    await this.#inner.commit();
+    if (this.#hasFailedCommit) throw lostByCommit();
+    try {
+      if (this.suspendsForeignKeys && this.hasBegun) await this.#checkForeignKeys();
+      await this.#inner.commit();
+    } catch (error) {
+      this.#hasFailedCommit = true;
+      this.needsRollback = codeOf(error) === "SQLITE_CONSTRAINT_FOREIGNKEY";
+      throw error;
+    }
   }
 
-  rollback(): Promise<void> {
-    return this.#inner.rollback();
+  async rollback(): Promise<void> {
+    if (!this.#hasFailedCommit) await this.#inner.rollback();
   }
 
   /** SQLite would have ignored the pragma, so the program may rely on the keys after all. */
@@ -86,4 +120,9 @@ export class SessionTransaction {
       throw error;
     }
   }
+}
+
+function lostByCommit(): QuorateError {
+  const hint = "run ROLLBACK, then the whole transaction";
+  return copyError(lostByOwnFault("its commit has failed"), { hint });
 }
