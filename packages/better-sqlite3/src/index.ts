@@ -6,12 +6,12 @@
 //   connection.ts, channel.ts, protocol.ts      the blocking calls
 //   thread/                                     the node's thread. See main.ts first.
 
-import { Database as Connection, type Options } from "./database.ts";
+import { Database as Connection, type Options as OpenOptions } from "./database.ts";
 import { SqliteError } from "./errors.ts";
 import type * as statements from "./statement.ts";
 import type * as transactions from "./transaction.ts";
 
-type Opening = [filename?: string | Buffer, options?: Options];
+type Opening = [filename?: string | Buffer, options?: OpenOptions];
 
 type DatabaseConstructor = {
   new (...opening: Opening): Connection;
@@ -36,7 +36,7 @@ type Database = Connection;
 /** Programs name the types in this way, because `@types/better-sqlite3` does. */
 declare namespace Database {
   export type Database = Connection;
-  export type Options = NonNullable<Opening[1]>;
+  export type Options = OpenOptions;
   export type RunResult = statements.RunResult;
   export type ColumnDefinition = statements.ColumnDefinition;
   export type SqliteError = InstanceType<DatabaseConstructor["SqliteError"]>;
@@ -47,6 +47,6 @@ declare namespace Database {
 
 // With the name "module.exports", `require` returns the constructor itself.
 export { Database as default, Database as "module.exports", SqliteError };
-export type { Connection as Database, Options };
+export type { Connection as Database, OpenOptions as Options };
 export type { ColumnDefinition, RunResult, Statement } from "./statement.ts";
 export type { Transaction } from "./transaction.ts";

@@ -2,9 +2,9 @@
 
 export { parametersOf } from "./parameter-check.ts";
 export { controlOf, traitsOfPragma } from "./sessions/control.ts";
-export { splitScript, tokensOf } from "./sessions/script.ts";
+export { splitScript } from "./sessions/script.ts";
 export { Session } from "./sessions/session.ts";
-export { categoryOf } from "./sql/categories.ts";
+export { categoryOf, isQuery } from "./sql/categories.ts";
 export type { Setup } from "./sql/connection.ts";
 export {
   isBlank,
@@ -15,3 +15,4 @@ export {
   type Statement,
   type Value,
 } from "./sql/statement.ts";
+export { tokensOf } from "./sql/tokens.ts";

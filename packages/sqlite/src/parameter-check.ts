@@ -2,13 +2,11 @@
 // parameter without a value, so a typing mistake could erase a column.
 
 import { QuorateError } from "@quorate/contracts";
-import { tokensOf } from "./sessions/script.ts";
+import { tokensOf } from "./sql/tokens.ts";
 
 type Parameters = {
-  /** The result of `parameterNamesOf`. */
+  /** The result of `parameterNamesOf`. As SQLite counts, `?3` alone has three parameters. */
   readonly all: readonly (string | null)[];
-  /** The highest position, as SQLite counts it: `?3` alone has three parameters. */
-  readonly count: number;
   /** With their prefixes. They include `?3`, but not a plain `?`. */
   readonly names: readonly string[];
 };
@@ -26,11 +24,12 @@ const SURPLUS_HINT =
 
 /** Throws `QUORATE_ARGUMENT_INVALID` unless a list of this length fills the parameters exactly. */
 export function checkValueCount(sql: string, valueCount: number): void {
-  const { count, names } = parametersOf(sql);
+  const { all, names } = parametersOf(sql);
   const name = names.find((each) => !each.startsWith("?"));
   if (name !== undefined) {
     throw invalid(`the parameter ${name} has no value`, "pass named values in an object");
   }
+  const count = all.length;
   if (valueCount === count) return;
   const message = `the statement has ${counted(count, "parameter")}`;
   const hint = valueCount < count ? MISSING_HINT : SURPLUS_HINT;
@@ -39,8 +38,8 @@ export function checkValueCount(sql: string, valueCount: number): void {
 
 /** Throws `QUORATE_ARGUMENT_INVALID` unless the object fills the parameters exactly. */
 export function checkValueNames(sql: string, values: object): void {
-  const { count, names } = parametersOf(sql);
-  if (names.length < count) {
+  const { all, names } = parametersOf(sql);
+  if (names.length < all.length) {
     throw invalid("a parameter ? has no value", "pass an array, or give each parameter a name");
   }
   const hasValue = (name: string) =>
@@ -61,7 +60,7 @@ export function parametersOf(sql: string): Parameters {
   const cached = cache.get(sql);
   if (cached !== undefined) return cached;
   const all = /[?:@$]/.test(sql) ? parameterNamesOf(sql) : [];
-  const parameters = { all, count: all.length, names: all.filter((name) => name !== null) };
+  const parameters = { all, names: all.filter((name) => name !== null) };
   if (cache.size >= MAX_CACHED_STATEMENTS) cache.clear();
   if (sql.length <= MAX_CACHED_SQL_LENGTH) cache.set(sql, parameters);
   return parameters;

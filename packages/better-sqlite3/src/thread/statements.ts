@@ -3,6 +3,7 @@
 import {
   categoryOf,
   controlOf,
+  isQuery,
   parametersOf,
   type Statement,
   tokensOf,
@@ -27,11 +28,7 @@ export function traitsOfControl(sql: string): Traits | undefined {
 }
 
 export function isReadonly(sql: string): boolean {
-  const category = categoryOf(sql);
-  if (category === "query" || category === "explain") return true;
-  if (category !== "queryOrChange") return traitsOfControl(sql)?.isReadonly ?? false;
-  // `replace` alone may be the function. The other words are reserved.
-  return ![...tokensOf(sql)].some(({ text }) => /^(?:into|update|delete)$/.test(text));
+  return traitsOfControl(sql)?.isReadonly ?? (isQuery(sql) || categoryOf(sql) === "explain");
 }
 
 export function changesSchema(sql: string): boolean {

@@ -10,7 +10,7 @@ import { afterPossibleEffect } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { checkUnchanged, inStep } from "../engine/migration.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
-import { tokensOf } from "../sessions/script.ts";
+import { tokensOf } from "../sql/tokens.ts";
 import { rejected } from "../sql/errors.ts";
 import type { Statement } from "../sql/statement.ts";
 import type { Driver } from "./driver.ts";

@@ -5,7 +5,7 @@
 import { categoryOf, mayBeChange } from "../sql/categories.ts";
 import { flagPragmas, isOn, mayWrite, type Pragma, returnsRows } from "../sql/pragmas.ts";
 import { keywordOf, type Statement } from "../sql/statement.ts";
-import { tokensOf } from "./script.ts";
+import { tokensOf } from "../sql/tokens.ts";
 
 type Boundary = "begin" | "beginWrite" | "beginRead" | "commit" | "rollback";
 

@@ -2,10 +2,8 @@
 // statement may use a table that an earlier statement creates.
 
 import { isBlank } from "../sql/statement.ts";
+import { tokensOf } from "../sql/tokens.ts";
 
-/** A comment, a string, a quoted name, a parameter, a word, or any other visible character. */
-const TOKEN =
-  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*'?|"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|\?\d+|[:@]?[\w$\u0080-\uffff]+|\S/g;
 const TRIGGER = /^(?:explain (?:query plan )?)?create (?:temp |temporary )?trigger\b/;
 /** The length of `explain query plan create temporary trigger`. */
 const HEAD_TOKENS = 6;
@@ -30,17 +28,4 @@ export function splitScript(script: string): string[] {
   }
   statements.push(script.slice(start));
   return statements.filter((statement) => !isBlank(statement));
-}
-
-/** Yields the tokens in lower case, without the comments. */
-export function* tokensOf(sql: string): Generator<{ text: string; index: number }> {
-  for (const { 0: token, index } of sql.matchAll(TOKEN)) {
-    const isComment = token.startsWith("--") || token.startsWith("/*");
-    if (!isComment) yield { text: token.replaceAll(/[A-Z]+/g, lowerCase), index };
-  }
-}
-
-/** Only for ASCII, because the lower case of another letter may have another length. */
-function lowerCase(letters: string): string {
-  return letters.toLowerCase();
 }

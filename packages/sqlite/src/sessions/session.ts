@@ -1,7 +1,7 @@
 // What tools expect of a connection of their own. The libsql client, a stream of Hrana and a
 // connection of the better-sqlite3 driver are sessions. Start reading here.
 //
-//   call-order.ts    runs the calls in their order
+//   call-order.ts    runs the calls in their order; see also classify.ts
 //   settings.ts      pragmas, last rowid and changes
 //   transaction.ts   the statements from BEGIN to COMMIT; see also deferred-transaction.ts
 //   control.ts, script.ts, parameters.ts   recognize, split and bind statements
@@ -14,10 +14,10 @@ import type { Driver, ReadOptions } from "../calls/driver.ts";
 import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
 import type { WriteSequence } from "../calls/write-sequence.ts";
 import type { SequenceMark, Work } from "../engine/requests.ts";
-import { beginsLikeWrite, categoryOf } from "../sql/categories.ts";
 import { isOn, type Pragma } from "../sql/pragmas.ts";
 import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
 import { CallOrder, type Kind } from "./call-order.ts";
+import { type Classified, classify, kindOfBatch } from "./classify.ts";
 import {
   type Command,
   commandOf,
@@ -27,7 +27,7 @@ import {
 } from "./control.ts";
 import { runMigration } from "./migration.ts";
 import { splitScript } from "./script.ts";
-import { asksForPreviousWrite, type SavedSettings, Settings } from "./settings.ts";
+import { type SavedSettings, Settings } from "./settings.ts";
 import { type Mode, SessionTransaction } from "./transaction.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
@@ -37,12 +37,6 @@ type SessionOptions = Pick<ReadOptions, "signal" | "isKillable"> & {
   readonly client?: string;
   /** Continues another session, of which this is the result of `save`. */
   readonly saved?: SavedSettings | undefined;
-};
-
-type Classified = {
-  readonly statement: Statement;
-  readonly command: Command | undefined;
-  readonly kind: Kind;
 };
 
 export const SESSION_CLOSED = "the session was closed";
@@ -140,7 +134,8 @@ export class Session {
 
   /** Runs statements as a transaction of their own, in one round trip. */
   runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
-    const kind = kindOfBatch(statements, mode);
+    const kinds = { read: "read", migration: "alone" } as const;
+    const kind = mode === "write" ? kindOfBatch(statements) : kinds[mode];
     return this.#inOrder(kind, (position) => {
       this.#checkNoTransaction();
       if (mode !== "migration") checkNoRollback(statements);
@@ -333,6 +328,7 @@ export class Session {
   }
 
   #runMigration(statements: readonly Statement[], position: Position) {
+    // A migration that has already run has no results, so it would look like a skipped write.
     return runMigration((work) => this.#runAlone(work, "alone", position), statements);
   }
 
@@ -371,30 +367,6 @@ export class Session {
   #checkNoTransaction(): void {
     if (this.isInTransaction) throw misplaced("cannot start a transaction within a transaction");
   }
-}
-
-function classify(statement: Statement): Classified {
-  const command = commandOf(statement.sql);
-  return { statement, command, kind: command ? "command" : kindOfOrdinary([statement]) };
-}
-
-function kindOfBatch(statements: readonly Statement[], mode: AtomicMode): Kind {
-  if (mode === "read") return "read";
-  // A migration that has already run has no results, like a write that is out of its sequence.
-  if (mode === "migration") return "alone";
-  return statements.some(({ sql }) => commandOf(sql)) ? "alone" : kindOfOrdinary(statements);
-}
-
-function kindOfOrdinary(statements: readonly Statement[]): Kind {
-  if (statements.some(asksForPreviousWrite)) return "alone";
-  if (statements.some(beginsLikeWrite)) return "write";
-  return statements.every(isSurelyQuery) ? "read" : "alone";
-}
-
-function isSurelyQuery({ sql }: Statement): boolean {
-  const category = categoryOf(sql);
-  if (category === "queryOrChange") return !/\b(?:into|update|delete)\b/i.test(sql);
-  return category === "query";
 }
 
 /** As with libsql, the statement after a `ROLLBACK` fails, and the batch has no effect. */

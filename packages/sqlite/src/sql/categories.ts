@@ -1,6 +1,7 @@
 // What the first word of a statement tells about it. Only the authorizer checks access.
 
 import { keywordOf, type Statement } from "./statement.ts";
+import { tokensOf } from "./tokens.ts";
 
 const keywords = {
   query: ["select", "values"],
@@ -32,6 +33,13 @@ export function mayBeQuery(category: Category | undefined): boolean {
 
 export function mayBeChange(category: Category | undefined): boolean {
   return category === "change" || category === "queryOrChange";
+}
+
+export function isQuery(sql: string): boolean {
+  const category = categoryOf(sql);
+  if (category !== "queryOrChange") return category === "query";
+  // `replace` alone may be the function. These words are reserved.
+  return ![...tokensOf(sql)].some(({ text }) => /^(?:into|update|delete)$/.test(text));
 }
 
 /** True if the first word shows that an attempt on a read-only connection would be in vain. */
