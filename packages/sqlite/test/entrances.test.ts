@@ -90,13 +90,13 @@ function withCause(error: Error): string {
 /** A client in the process is one connection, so it has a state. The other entrances have none. */
 const rejectionsWithoutState = {
   "insert into t values (last_insert_rowid())": "all callers share",
+  "insert into t values (total_changes())": "of all callers",
   "pragma recursive_triggers = on": "only one connection",
 };
 
 const rejections = {
   "insert into t values (?)": /has no value|but 0 values/,
   "insert into t values (:a)": ":a has no value",
-  "insert into t values (total_changes())": "of all callers",
   "create temp table x (a)": "would outlive",
   "create trigger temp.x after insert on t begin select 1; end": "would outlive",
   "drop table quorate_reset": "all callers share",

@@ -9,6 +9,7 @@ import type { SavedSettings } from "../sessions/settings.ts";
 /** No other baton begins with it. */
 const PREFIX = ".";
 
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const savedSettings = v.object({
   pragmas: v.record(v.string(), v.string()),
   lastInsertRowid: v.pipe(
@@ -16,7 +17,8 @@ const savedSettings = v.object({
     v.regex(/^-?\d{1,19}$/),
     v.transform((digits) => BigInt.asIntN(64, BigInt(digits))),
   ),
-  changes: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+  changes: count,
+  totalChanges: v.nullable(count),
   knowsRowid: v.boolean(),
   knowsChanges: v.boolean(),
 });

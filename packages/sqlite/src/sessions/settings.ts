@@ -18,6 +18,7 @@ export type SavedSettings = {
   readonly pragmas: Readonly<Record<string, string>>;
   readonly lastInsertRowid: bigint;
   readonly changes: number;
+  readonly totalChanges: number | null;
   readonly knowsRowid: boolean;
   readonly knowsChanges: boolean;
 };
@@ -25,6 +26,10 @@ export type SavedSettings = {
 export class Settings {
   lastInsertRowid = 0n;
   #changes = 0;
+  /** Null once it is uncertain. `total_changes()` is then rejected. */
+  #totalChanges: number | null = 0;
+  /** The part of the total that `restore` has taken from another session. */
+  #restoredChanges = 0;
   /** The arguments of the pragmas that this session has set. */
   #arguments = new Map([["query_only", "0"]]);
   /** If false, `last_insert_rowid()` is rejected. A wrong id would give a row a wrong parent. */
@@ -56,6 +61,8 @@ export class Settings {
       settings.runPragma({ name, argument });
     }
     settings.#setPreviousWrite(saved);
+    settings.#totalChanges = saved.totalChanges;
+    settings.#restoredChanges = saved.totalChanges ?? 0;
     return settings;
   }
 
@@ -64,6 +71,7 @@ export class Settings {
       pragmas: Object.fromEntries(this.#arguments),
       lastInsertRowid: this.lastInsertRowid,
       changes: this.#changes,
+      totalChanges: this.#totalChanges,
       knowsRowid: this.#knowsRowid,
       knowsChanges: this.#knowsChanges,
     };
@@ -72,6 +80,8 @@ export class Settings {
   /** Takes over the last rowid and the changes of a fork whose transaction has ended. */
   onEndOfFork(fork: Settings): void {
     if (fork.#hasWritten) this.#setPreviousWrite(fork.save());
+    if (fork.#totalChanges === null) this.#totalChanges = null;
+    else this.#addToTotal(fork.#totalChanges - fork.#restoredChanges);
   }
 
   /** Sets or reads a pragma. Returns undefined if only SQLite knows its result. */
@@ -98,14 +108,16 @@ export class Settings {
     const { lastInsertRowid } = this;
     const asksForRowid = statements.some(({ sql }) => /\blast_insert_rowid\W*\(/i.test(sql));
     const isBlank = !this.#knowsChanges || (!this.#knowsRowid && asksForRowid);
-    const session = { flags: this.#flags(), lastInsertRowid, changes, isBlank };
+    const totalChanges = this.#totalChanges;
+    const session = { flags: this.#flags(), lastInsertRowid, changes, totalChanges, isBlank };
     return [{ ...first, session }, ...others];
   }
 
   /** `statements` is the result of `attachTo`. */
   record(statements: readonly Statement[], results: readonly Result[]): void {
     let previousRowid = statements[0]?.session?.lastInsertRowid;
-    for (const [at, { changes, lastInsertRowid }] of results.entries()) {
+    for (const [at, { changes, indirectChanges = 0, lastInsertRowid }] of results.entries()) {
+      this.#addToTotal(changes + indirectChanges);
       if (changes === 0 && categoryOf(statements[at]?.sql ?? "") !== "change") continue;
       this.#hasWritten = true;
       this.#changes = changes;
@@ -129,6 +141,11 @@ export class Settings {
     this.#hasWritten = true;
     this.#knowsRowid = false;
     this.#knowsChanges = false;
+    this.#totalChanges = null;
+  }
+
+  #addToTotal(changes: number): void {
+    if (this.#totalChanges !== null) this.#totalChanges += changes;
   }
 
   #flags(): Record<string, boolean> {
@@ -145,5 +162,5 @@ export class Settings {
 }
 
 export function asksForPreviousWrite({ sql }: Statement): boolean {
-  return /\b(?:changes|last_insert_rowid)\W*\(/i.test(sql);
+  return /\b(?:changes|total_changes|last_insert_rowid)\W*\(/i.test(sql);
 }

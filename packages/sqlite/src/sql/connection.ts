@@ -23,6 +23,7 @@ import {
   type Statement,
   type Value,
 } from "./statement.ts";
+import { TotalChanges } from "./total-changes.ts";
 import { withoutValues } from "./without-values.ts";
 
 /** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
@@ -66,6 +67,7 @@ export class Connection {
   #hasInserted = false;
   #stepCount = 0;
   readonly #flags = new Flags((sql) => this.runOwn(sql));
+  readonly #totalChanges: TotalChanges;
   /** The state of the present caller, if it has a session. */
   #session: SessionState | undefined;
   readonly #onStatement: Hooks["onStatement"];
@@ -84,6 +86,7 @@ export class Connection {
     });
     this.#database = database;
     this.#onStatement = onStatement;
+    this.#totalChanges = new TotalChanges(() => (readOnly ? 0 : this.#countAllChanges()));
     try {
       // The log of Raft is the only synced write, and the engine makes the checkpoints.
       database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
@@ -131,11 +134,16 @@ export class Connection {
     this.#budget.reset();
     return statements.map((statement, position) => {
       try {
-        if (position === 0 || statement.session !== undefined) this.#adopt(statement.session);
-        if (place === "transaction") this.#restoreChanges(statement.session);
-        return this.#inCall(() =>
+        const { session } = statement;
+        if (position === 0 || session !== undefined) {
+          this.#adopt(session);
+          if (place === "transaction") this.#restoreChanges(session);
+          this.#totalChanges.adopt(session);
+        }
+        const result = this.#inCall(() =>
           statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place),
         );
+        return this.#totalChanges.count(result);
       } catch (error) {
         throw inBatch(this.#authorizer.takeRejection() ?? sqlErrorOf(error), position);
       }
@@ -192,6 +200,21 @@ export class Connection {
     const [, changes, rowid = 0n] = this.runOwn(COUNTS)[0] ?? [];
     if (Number(changes) === session.changes) return;
     this.runOwn(REPLACE_REPEATEDLY, [session.changes, rowid]);
+  }
+
+  #countAllChanges(): number {
+    return Number(this.runOwn("select total_changes()")[0]?.[0]);
+  }
+
+  /** A call in a view or a trigger is not replaced, so `checkPlace` rejects it. */
+  #withTotalOfCaller(compiled: Compiled): Compiled {
+    const { statement, traits, category, name, empty } = compiled;
+    if (traits.reportsOnWrite?.includes("total_changes") !== true) return compiled;
+    const isKnown = this.#session?.isBlank === false && this.#totalChanges.ofCaller !== null;
+    // `create table … as` would store the replacement as the name of a column.
+    if (!isKnown || category === "schema") return compiled;
+    const sql = this.#totalChanges.replaceCallsIn(statement.sourceSQL);
+    return { ...this.#compile(sql), name, empty };
   }
 
   /** A reader has made no write, so SQLite's own functions would always return 0. */
@@ -315,11 +338,12 @@ export class Connection {
   }
 
   #execute(
-    compiled: Compiled,
+    original: Compiled,
     args: NonNullable<Statement["args"]>,
     place: Place,
     maxRows = Infinity,
   ): Result {
+    const compiled = this.#withTotalOfCaller(original);
     const { statement, traits, category, empty } = compiled;
     if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
     if (traits.ignoredPragma !== undefined) return resultOfIgnored(traits.ignoredPragma);
@@ -341,11 +365,11 @@ export class Connection {
       const { changes, lastInsertRowid } = statement.run(...parametersOf(args));
       return { ...noResult, ...changesOf(traits, [changes, lastInsertRowid]) };
     }
-    const [before] = this.runOwn("select total_changes()")[0] ?? [];
+    const before = this.#countAllChanges();
     const rows = this.#budget.collect(rowsOf(statement, args));
     const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
     // `with` may begin a query, after which SQLite still reports the previous write.
-    return { ...empty, rows, ...(after !== before && changesOf(traits, counts)) };
+    return { ...empty, rows, ...(Number(after) !== before && changesOf(traits, counts)) };
   }
 }
 

@@ -85,10 +85,11 @@ function checkUserVersion({ setsUserVersion }: Traits, { stepCount }: Situation)
  */
 function checkPreviousWrite(name: string, sql: string, situation: Situation): void {
   const { place, hasInserted, knowsPreviousWrite } = situation;
+  // Where it is possible, total-changes.ts has replaced this function.
   if (name === "total_changes") {
     throw rejected(
       "total_changes() would count the writes of all callers, because they share connections",
-      "use changes(), or the result of execute",
+      "use changes(), or call it outside of views and triggers on a new connection of libsql(db)",
     );
   }
   if (knowsPreviousWrite) return;

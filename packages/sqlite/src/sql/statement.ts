@@ -23,6 +23,8 @@ export type SessionState = {
   readonly flags: Readonly<Record<string, boolean>>;
   readonly lastInsertRowid: bigint;
   readonly changes: number;
+  /** Null if the count is uncertain. */
+  readonly totalChanges: number | null;
   /** True if the caller's previous write may have been on another session. */
   readonly isBlank: boolean;
 };
@@ -39,6 +41,8 @@ export type Result = {
   readonly rows: readonly (readonly Value[])[];
   /** The rows that the statement has inserted, updated or deleted. */
   readonly changes: number;
+  /** The further rows that `total_changes()` counts, as of triggers. Only for a session. */
+  readonly indirectChanges?: number;
   /** Null unless the statement has inserted rows. */
   readonly lastInsertRowid: bigint | null;
 };
