@@ -12,7 +12,7 @@ const keywords = {
   transaction: ["begin", "commit", "end", "rollback", "savepoint", "release"],
   pragma: ["pragma"],
   explain: ["explain"],
-};
+} as const;
 
 export type Category = keyof typeof keywords;
 
