@@ -7,36 +7,18 @@ import { MessageChannel } from "node:worker_threads";
 import { Connection } from "./connection.ts";
 import { booleanOption, checkType, errorOf, SqliteError, unsupported } from "./errors.ts";
 import type { Callable, Definition } from "./functions.ts";
+import type {
+  AggregateOptions,
+  BackupMetadata,
+  BackupOptions,
+  Options,
+  PragmaOptions,
+  RegistrationOptions,
+  SerializeOptions,
+} from "./options.ts";
 import type { Failure, FunctionKind } from "./protocol.ts";
 import { Statement } from "./statement.ts";
 import { type Body, type Transaction, transactionOf } from "./transaction.ts";
-
-export type Options = {
-  readonly readonly?: boolean | undefined;
-  /** Throws `SQLITE_CANTOPEN` instead of creating a database, unless the node has peers. */
-  readonly fileMustExist?: boolean | undefined;
-  /** The least milliseconds for which a call waits for other nodes. It waits 30 000 in any case. */
-  readonly timeout?: number | undefined;
-  /** Called with each statement before it runs. */
-  readonly verbose?: ((sql: string) => void) | undefined;
-  /** Rejected, because the node uses the SQLite of Node. */
-  readonly nativeBinding?: string | undefined;
-};
-
-type FunctionOptions = {
-  readonly varargs?: boolean;
-  readonly deterministic?: boolean;
-  readonly directOnly?: boolean;
-  readonly safeIntegers?: boolean;
-};
-type AggregateOptions<Total> = FunctionOptions & {
-  readonly start?: Total | (() => Total);
-  readonly step: (total: Total, ...args: never[]) => unknown;
-  readonly inverse?: (total: Total, ...args: never[]) => unknown;
-  readonly result?: (total: Total) => unknown;
-};
-type Progress = { totalPages: number; remainingPages: number };
-type BackupOptions = { readonly attached?: string; readonly progress?: (of: Progress) => unknown };
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
@@ -106,7 +88,7 @@ export class Database {
   }
 
   /** Returns the rows of a pragma, or with `simple` its first value. */
-  pragma(source: string, options?: { readonly simple?: boolean }): unknown {
+  pragma(source: string, options?: PragmaOptions): unknown {
     checkType(source, "string", "first");
     checkType(options ?? {}, "object", "second");
     const isSimple = booleanOption(options ?? {}, "simple");
@@ -125,8 +107,8 @@ export class Database {
 
   /** Adds a function for reads. A write runs on the leader, so it needs the option `setup`. */
   function(name: string, call: Callable): this;
-  function(name: string, options: FunctionOptions, call: Callable): this;
-  function(name: string, second: FunctionOptions | Callable, third?: Callable): this {
+  function(name: string, options: RegistrationOptions, call: Callable): this;
+  function(name: string, second: RegistrationOptions | Callable, third?: Callable): this {
     const options = typeof second === "function" ? {} : (second ?? {});
     const call = typeof second === "function" ? second : third;
     if (typeof call !== "function") throw new TypeError("Expected last argument to be a function");
@@ -165,7 +147,7 @@ export class Database {
   }
 
   /** Writes all committed data to an ordinary SQLite file. It does not block. */
-  async backup(destination: string, options?: BackupOptions): Promise<Progress> {
+  async backup(destination: string, options?: BackupOptions): Promise<BackupMetadata> {
     checkType(destination, "string", "first");
     const path = destination.trim();
     if (path === "") throw new TypeError("Backup filename cannot be an empty string");
@@ -185,7 +167,7 @@ export class Database {
   }
 
   /** Returns all committed data as the bytes of an ordinary SQLite file. */
-  serialize(options?: { readonly attached?: string }): Buffer {
+  serialize(options?: SerializeOptions): Buffer {
     checkIsMain(options);
     const bytes = this.#connection.call("serialize");
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -214,7 +196,7 @@ export class Database {
   #define(
     name: string,
     kind: FunctionKind,
-    options: FunctionOptions,
+    options: RegistrationOptions,
     parts: Omit<Definition, "hasSafeIntegers">,
   ): this {
     checkType(name, "string", "first");
@@ -270,7 +252,7 @@ function checkPath(path: string, action: string): void {
   throw new TypeError(`Cannot ${action} because the directory does not exist`);
 }
 
-function checkIsMain(options: { readonly attached?: string } | undefined): void {
+function checkIsMain(options: SerializeOptions | undefined): void {
   if ((options?.attached ?? "main") === "main") return;
   throw unsupported("only the database main is replicated", "remove the option attached");
 }

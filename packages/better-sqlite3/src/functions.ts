@@ -5,7 +5,11 @@ import { toValue } from "./parameters.ts";
 import type { Callback, Returned } from "./protocol.ts";
 import { fromValue } from "./rows.ts";
 
-export type Callable = (...args: never[]) => unknown;
+/** An argument from SQL. Programs use it without a check, as `@types/better-sqlite3` allows. */
+// oxlint-disable-next-line typescript/no-explicit-any
+export type Untyped = any;
+
+export type Callable = (...args: Untyped[]) => unknown;
 
 /** The arguments of `function` or `aggregate`. A scalar function has only `call`. */
 export type Definition = {

@@ -2,16 +2,18 @@
 // each call blocks until that thread responds.
 //
 //   database.ts, statement.ts, transaction.ts   the interface for applications
+//   options.ts                                  the types of its options
 //   parameters.ts, rows.ts, functions.ts        values, by the rules of better-sqlite3
 //   connection.ts, channel.ts, protocol.ts      the blocking calls
 //   thread/                                     the node's thread. See main.ts first.
 
-import { Database as Connection, type Options as OpenOptions } from "./database.ts";
+import { Database as Connection } from "./database.ts";
 import { SqliteError } from "./errors.ts";
+import type * as options from "./options.ts";
 import type * as statements from "./statement.ts";
 import type * as transactions from "./transaction.ts";
 
-type Opening = [filename?: string | Buffer, options?: OpenOptions];
+type Opening = [filename?: string | Buffer, options?: options.Options];
 
 type DatabaseConstructor = {
   new (...opening: Opening): Connection;
@@ -36,7 +38,13 @@ type Database = Connection;
 /** Programs name the types in this way, because `@types/better-sqlite3` does. */
 declare namespace Database {
   export type Database = Connection;
-  export type Options = OpenOptions;
+  export type Options = options.Options;
+  export type PragmaOptions = options.PragmaOptions;
+  export type RegistrationOptions = options.RegistrationOptions;
+  export type AggregateOptions<Total = unknown> = options.AggregateOptions<Total>;
+  export type SerializeOptions = options.SerializeOptions;
+  export type BackupOptions = options.BackupOptions;
+  export type BackupMetadata = options.BackupMetadata;
   export type RunResult = statements.RunResult;
   export type ColumnDefinition = statements.ColumnDefinition;
   export type SqliteError = InstanceType<DatabaseConstructor["SqliteError"]>;
@@ -47,6 +55,15 @@ declare namespace Database {
 
 // With the name "module.exports", `require` returns the constructor itself.
 export { Database as default, Database as "module.exports", SqliteError };
-export type { Connection as Database, OpenOptions as Options };
+export type { Connection as Database };
+export type {
+  AggregateOptions,
+  BackupMetadata,
+  BackupOptions,
+  Options,
+  PragmaOptions,
+  RegistrationOptions,
+  SerializeOptions,
+} from "./options.ts";
 export type { ColumnDefinition, RunResult, Statement } from "./statement.ts";
 export type { Transaction } from "./transaction.ts";
