@@ -355,6 +355,13 @@ describe("the meaning of a filename", () => {
     expect(() => new Database(file)).toThrow(/cannot be imported/);
   });
 
+  test("a remedy names a variable, because the program does not call openDatabase", () => {
+    expect(() => fresh().pragma("secure_delete = on")).toThrow("QUORATE_OPTIONS_FILE");
+    vi.stubEnv("QUORATE_PEERS", "127.0.0.1:1,127.0.0.1:2");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(() => new Database(join(folder, "portless.db"))).toThrow("set QUORATE_LISTEN");
+  });
+
   test("a function of the option setup works in a write, in a private database", () => {
     const module = join(folder, "options.mjs");
     writeFileSync(module, 'export default { setup: (db) => db.function("one", () => 1) }');

@@ -13,6 +13,13 @@ const extendedCodes = new Map<unknown, string>([
   [779, "SQLITE_CORRUPT_INDEX"],
 ]);
 
+/** Hints name what a caller of `openDatabase` can change. Here, those are variables. */
+const rewordings = [
+  [" of openDatabase", " in the module that QUORATE_OPTIONS_FILE names"],
+  [", or as a statement of its own on libsql(db)", ", or with db.pragma"],
+  ["set listen ", "set QUORATE_LISTEN "],
+] as const;
+
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
   if (error instanceof RangeError) return { code: undefined, message, hint: "", outcome: "none" };
@@ -20,7 +27,8 @@ export function failureOf(error: unknown): Failure {
     return { code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" };
   }
   const code = extendedCodes.get(error.details["errcode"]) ?? error.code;
-  return { code, message, hint: error.hint, outcome: error.outcome };
+  const hint = rewordings.reduce((text, [from, to]) => text.replace(from, to), error.hint);
+  return { code, message, hint, outcome: error.outcome };
 }
 
 /** Returns the error for a call that had no effect. */

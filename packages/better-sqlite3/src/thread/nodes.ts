@@ -178,7 +178,7 @@ async function loadOptions(): Promise<DatabaseOptions> {
     throw rejection(
       "QUORATE_OPTIONS_INVALID",
       `the module ${path} of QUORATE_OPTIONS_FILE cannot be used: ${messageOf(error)}`,
-      "name a module whose default export has options of openDatabase",
+      "name a module whose default export is an object with options for openDatabase",
     );
   }
 }
