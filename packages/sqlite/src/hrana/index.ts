@@ -4,7 +4,7 @@
 //   stream-routes.ts    rights, limits and errors of one HTTP request
 //   batons.ts           streams between their requests; see also portable-batons.ts
 //   stream.ts           runs requests in a session; see also batch.ts, cursor.ts and describe.ts
-//   reach.ts            pragmas that would end with their stream
+//   reach.ts            pragmas and transactions that would end with their stream
 //   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";

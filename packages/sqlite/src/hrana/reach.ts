@@ -1,6 +1,7 @@
-// Rejects `PRAGMA foreign_keys = OFF` if its stream closes before the statements that it is meant
-// for. `@libsql/client` closes its stream after each call, and the client in Rust after each write.
-// Their next call would drop a table with foreign keys on, and so delete the rows of its children.
+// Rejects `BEGIN` and `PRAGMA foreign_keys = OFF` if their stream closes before the statements that
+// they are meant for. `@libsql/client` closes its stream after each call, and the client in Rust
+// after each write. Their next call would commit by itself. Or it would drop a table with foreign
+// keys on, and so delete the rows of its children.
 
 import type { Driver } from "../calls/driver.ts";
 import { foreignKeysIn, pragmaOf } from "../sessions/control.ts";
@@ -10,6 +11,7 @@ import { keywordOf } from "../sql/statement.ts";
 import type { StreamRequest } from "./requests.ts";
 
 const typesWithSql = new Set(["execute", "batch", "sequence"]);
+const openingKeywords = new Set(["begin", "savepoint"]);
 
 /** Returns the last request that runs SQL before a `close`, if the pipeline has both. */
 export function lastBeforeClose(requests: readonly StreamRequest[]): StreamRequest | undefined {
@@ -26,6 +28,12 @@ export async function checkReach(
   statements: readonly string[],
   staysOff: boolean,
 ): Promise<void> {
+  if (openingKeywords.has(keywordOf(statements.at(-1) ?? ""))) {
+    throw rejected(
+      "the transaction would end with this call, so later statements would commit by themselves",
+      "use transaction() or batch() of the client, or keep the stream open",
+    );
+  }
   const lastValue = statements.map(foreignKeysIn).findLast((isOn) => isOn !== undefined);
   if (staysOff && lastValue !== true) {
     throw rejected(

@@ -27,6 +27,17 @@ async function start() {
 describe("the libsql client", () => {
   const closed = { code: "TRANSACTION_CLOSED" };
 
+  it.each(["begin", "BEGIN IMMEDIATE;", "savepoint a"])(
+    "cannot send %s as a call of its own, because the next calls would commit",
+    async (sql) => {
+      const { cluster, service } = await start();
+      const client = service.client("write");
+
+      await expect(cluster.settle(client.execute(sql))).rejects.toThrow("transaction()");
+      await expect(cluster.settle(client.executeMultiple(sql))).rejects.toThrow("transaction()");
+    },
+  );
+
   it("commits no statement of a batch that contains ROLLBACK", async () => {
     const { cluster, service, children } = await start();
 
