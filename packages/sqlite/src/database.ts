@@ -16,8 +16,15 @@ import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
 import { PendingStatements } from "./calls/pending-statements.ts";
 import { type MigrateOptions, runSteps } from "./calls/steps.ts";
-import { sql as sqlTag, type SqlPart, type SqlTag } from "./fragments.ts";
-import { type Executed, executedOf, fromString, type Queries, queriesOf } from "./queries.ts";
+import { sql as sqlTag, type SqlFragment, type SqlPart, type SqlTag } from "./fragments.ts";
+import {
+  type Executed,
+  executedOf,
+  fromArguments,
+  fromString,
+  type Queries,
+  queriesOf,
+} from "./queries.ts";
 import { retriesSchema, retryIfLost } from "./retry-if-lost.ts";
 import { inBatch, transactionLost } from "./sql/errors.ts";
 import type { Statement } from "./sql/statement.ts";
@@ -94,7 +101,7 @@ export class Database<S extends State = State>
    */
   readonly sql: Queries["sql"];
   /**
-   * Like `sql`, for a statement that is a string. It also resolves with the number of changes.
+   * Like `sql`, for a fragment or a string. It also resolves with the number of changes.
    *
    * With a finite `timeoutMs` or a `signal`, a read runs in another process, and is ended there. It
    * then rejects with `QUORATE_READ_TIMEOUT` or `QUORATE_ABORTED`, or with `QUORATE_BUSY` if other
@@ -220,21 +227,20 @@ export class Database<S extends State = State>
     strings: TemplateStringsArray,
     ...parts: readonly SqlPart[]
   ): AsyncIterableIterator<Row[]>;
+  /** Watches a query that is a fragment. The option `signal` ends the watch. */
+  watch<Row = SqlRow>(fragment: SqlFragment, options?: WatchOptions): AsyncIterableIterator<Row[]>;
   /** Watches a query that is a string. The option `signal` ends the watch. */
   watch<Row = SqlRow>(
     sql: string,
     values?: SqlArguments,
     options?: WatchOptions,
   ): AsyncIterableIterator<Row[]>;
-  watch(query: TemplateStringsArray | string, ...rest: readonly unknown[]): unknown {
-    // The functions that receive these arguments check them.
-    if (typeof query !== "string") {
-      const { sql, values } = sqlTag(query, ...(rest as SqlPart[]));
-      return this.driver.watches.watch(fromString(sql, values), {});
-    }
-    const [values, options = {}] = rest as [SqlArguments?, WatchOptions?];
+  watch(query: TemplateStringsArray | SqlFragment | string, ...rest: readonly unknown[]): unknown {
+    // The tag checks its parts.
+    if (isTemplate(query)) return this.watch(sqlTag(query, ...(rest as SqlPart[])));
+    const { statement, options = {} } = fromArguments<WatchOptions>(query, rest);
     checkArgument(bounds, "options", options);
-    return this.driver.watches.watch(fromString(query, values), options);
+    return this.driver.watches.watch(statement, options);
   }
 
   /**
@@ -306,6 +312,10 @@ export class Database<S extends State = State>
       this.#isBuildingBatch = false;
     }
   }
+}
+
+function isTemplate(query: unknown): query is TemplateStringsArray {
+  return Array.isArray(query);
 }
 
 function queriesIn(open: OpenTransaction, pending: PendingStatements): Transaction {

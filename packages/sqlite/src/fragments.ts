@@ -50,8 +50,7 @@ const comma = new SqlFragment(",", []);
 const textOfTemplates = new WeakMap<TemplateStringsArray, string>();
 
 /**
- * Creates fragments for `db.sql`, `db.stale.sql`, `tx.sql` and `batch`. A fragment never runs by
- * itself.
+ * Creates fragments for `db.sql`, `execute`, `watch` and `batch`. A fragment never runs by itself.
  *
  * @example
  * const filter = item === undefined ? sql`` : sql`where item = ${item}`;
@@ -89,7 +88,7 @@ function identifier(name: string): SqlFragment {
 }
 
 /** Data cannot be an instance of a class, so the body of a request never becomes SQL. */
-function isFragment(value: unknown): value is SqlFragment {
+export function isFragment(value: unknown): value is SqlFragment {
   return value instanceof SqlFragment;
 }
 

@@ -21,7 +21,10 @@ type OwnOptions<S extends State> = {
    * keep the connection.
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
-  /** The time after which a SQL call is rejected, in milliseconds. Default 30 000. */
+  /**
+   * The most milliseconds for which a SQL call waits for the cluster. A slow read is ended only if
+   * its call has a `timeoutMs` or a `signal` of its own. Default 30 000.
+   */
   readonly timeoutMs?: number | undefined;
   /**
    * The most milliseconds for which a write of this node may block the leader, unless its call

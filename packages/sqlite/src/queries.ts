@@ -1,10 +1,12 @@
-// The two ways to write a statement: the tag `sql`, and `execute` for a string. The database, its
-// stale reads and its transactions offer both.
+// The two ways to write a statement: the tag `sql`, and `execute` for a string or a fragment. The
+// database, its stale reads and its transactions offer both.
 
+import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { withdrawable } from "./calls/nested-calls.ts";
-import { fromTemplate, type SqlPart } from "./fragments.ts";
+import { fromTemplate, isFragment, type SqlFragment, type SqlPart } from "./fragments.ts";
+import { parametersOf } from "./parameter-check.ts";
 import { noResult, type Result, type Statement } from "./sql/statement.ts";
 import { fromValue, rowsOf, type SqlArguments, type SqlRow, statementOf } from "./values.ts";
 
@@ -30,13 +32,20 @@ export type Queries<Options = never> = {
     strings: TemplateStringsArray,
     ...parts: readonly SqlPart[]
   ) => Promise<Row[]>;
-  /** Runs a statement that is a string, and also resolves with the number of its changes. */
+  /** Runs a fragment or a string, and also resolves with the number of its changes. */
   readonly execute: <Row = SqlRow>(
-    sql: string,
-    values?: SqlArguments,
-    options?: Options,
+    // With overloads, `(isStale ? db.stale : db).execute(…)` would not compile.
+    ...args:
+      | [sql: string, values?: SqlArguments | undefined, options?: Options | undefined]
+      | [fragment: SqlFragment, options?: Options | undefined]
   ) => Promise<Executed<Row>>;
 };
+
+const optionNames = ["timeoutMs", "signal", "idempotencyKey"];
+const afterFragment = schema.is(
+  "absent, because a fragment has its values, and its options are the second argument",
+  (value) => value === undefined,
+);
 
 /** Receives the promise of each call, and returns the promise for its caller. */
 type Track = <Value>(call: Promise<Value>) => Promise<Value>;
@@ -51,8 +60,8 @@ export function queriesOf<Options>(
     return rowsOf(result);
   }
 
-  async function execute<Row>(sql: string, values?: SqlArguments, options?: Options) {
-    const statement = fromString(sql, values);
+  async function execute<Row>(query: SqlFragment | string, rest: readonly unknown[]) {
+    const { statement, options } = fromArguments<Options>(query, rest);
     const [result = noResult] = await run(statement, options).catch(rethrowAtCaller);
     return executedOf<Row>(result);
   }
@@ -67,8 +76,24 @@ export function queriesOf<Options>(
         return track(Promise.reject(error));
       }
     },
-    execute: (sql, values, options) => track(execute(sql, values, options)),
+    execute: <Row>(query: SqlFragment | string, ...rest: unknown[]) =>
+      track(execute<Row>(query, rest)),
   };
+}
+
+/** Reads `(fragment, options)` or `(sql, values, options)`. The caller checks the options. */
+export function fromArguments<Options>(
+  query: SqlFragment | string,
+  [second, third]: readonly unknown[],
+): { statement: Statement; options: Options | undefined } {
+  if (isFragment(query)) {
+    checkArgument(afterFragment, "the third argument", third);
+    return { statement: statementOf(query.sql, query.values), options: second as Options };
+  }
+  checkArgument(schema.string, "sql", query);
+  checkNoOptions(query, second);
+  // `statementOf` checks the values.
+  return { statement: fromString(query, second as SqlArguments), options: third as Options };
 }
 
 export function fromString(sql: string, values: SqlArguments = []): Statement {
@@ -79,4 +104,16 @@ export function fromString(sql: string, values: SqlArguments = []): Statement {
 export function executedOf<Row>(result: Result): Executed<Row> {
   const lastInsertRowid = fromValue(result.lastInsertRowid) ?? undefined;
   return { rows: rowsOf(result), changes: result.changes, lastInsertRowid };
+}
+
+function checkNoOptions(sql: string, values: unknown): void {
+  const isParameter = (key: string) =>
+    parametersOf(sql).names.some((name) => name.slice(1) === key);
+  const option = optionNames.find((key) => key in Object(values) && !isParameter(key));
+  if (option === undefined) return;
+  throw new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: `the option ${option} is in the place of the values`,
+    hint: `pass options as the third argument, as in (sql, [], { ${option} })`,
+  });
 }

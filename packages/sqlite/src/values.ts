@@ -1,6 +1,7 @@
 // Converts between the values of JavaScript programs and the exact values of SQLite.
 
 import { isUint8Array } from "node:util/types";
+import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { checkValueCount, checkValueNames } from "./parameter-check.ts";
 import type { Result, Statement, Value } from "./sql/statement.ts";
@@ -62,8 +63,19 @@ export function fromValue<Exact extends Value>(value: Exact): Exact | number {
 
 function checked(arg: unknown, key: number | string): Value {
   const value = toValue(arg);
-  if (value === undefined) checkArgument(input, `values[${JSON.stringify(key)}]`, arg);
-  return value ?? null;
+  if (value !== undefined) return value;
+  const name = `values[${JSON.stringify(key)}]`;
+  if (Array.isArray(arg)) throw listAsValue(name);
+  checkArgument(input, name, arg);
+  return null;
+}
+
+function listAsValue(name: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: `${name} must be one value, not an array`,
+    hint: "put sql.join(array) into the template for a list, or store JSON.stringify(array)",
+  });
 }
 
 /** Returns undefined for a value that SQLite cannot store. */

@@ -9,6 +9,7 @@ import {
   flagPragmas,
   headerPragmas,
   isIgnored,
+  isKnown,
   isOn,
   type Pragma,
   reservedPragmas,
@@ -232,6 +233,12 @@ function pointerRejected(): QuorateError {
 }
 
 function pragmaRejected(name: string): QuorateError {
+  if (!isKnown(name)) {
+    return rejected(
+      `PRAGMA ${name} is unknown`,
+      "correct the name; PRAGMA pragma_list has all names",
+    );
+  }
   if (reservedPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
     return rejected(message, "remove the statement; change the schema with ALTER TABLE or migrate");

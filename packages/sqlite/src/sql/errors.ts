@@ -17,6 +17,9 @@ const fullHint =
 const corruptionHint =
   "try again: the node that ran the statement checks its pages, and repairs corrupted ones. " +
   "If the error stays, run PRAGMA integrity_check";
+const misplacedParameterHint =
+  "a parameter can stand only for a value. The name of a table or a column must be a part of " +
+  "the SQL: in a template, use sql.identifier(name)";
 const hints: Readonly<Record<string, string>> = {
   SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
   SQLITE_FULL: fullHint,
@@ -60,11 +63,11 @@ export function sqlErrorOf(cause: unknown): QuorateError {
   const isOfSqlite = codeOf(cause) === "ERR_SQLITE_ERROR";
   if (isDiskFull(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
   const code = nameOfResultCode(isOfSqlite ? errcode : 1);
-  const hint = hints[primaryCodeOf(code)] ?? "correct the statement or its values";
+  const message = messageOf(cause);
   return new QuorateError({
     code,
-    message: messageOf(cause),
-    hint,
+    message,
+    hint: hintOf(code, message),
     details: { errcode },
     cause,
     outcome: "none",
@@ -91,6 +94,11 @@ export function isCorruptionReport(code: unknown): boolean {
 /** Returns true for the codes that SQLite may report for a full disk. */
 export function mayBeForLackOfSpace(code: string): boolean {
   return ["SQLITE_FULL", "SQLITE_IOERR", "SQLITE_CANTOPEN"].includes(primaryCodeOf(code));
+}
+
+function hintOf(code: string, message: string): string {
+  if (message === 'near "?": syntax error') return misplacedParameterHint;
+  return hints[primaryCodeOf(code)] ?? "correct the statement or its values";
 }
 
 /** Gives every full disk the error that SQLite reports for a full WAL. */

@@ -1,6 +1,7 @@
 // The facts about each pragma. Callers share their connections, so a pragma that sets the state of
 // a connection never reaches SQLite.
 
+import { nodeSqlite } from "./node-sqlite.ts";
 import { noResult, type Result, type Value } from "./statement.ts";
 
 /** `argument` is in lower case and without quotes. A pragma without it reads its value. */
@@ -52,6 +53,13 @@ const numbersOfWords: Readonly<Record<string, bigint>> = {
   memory: 2n,
   extra: 3n,
 };
+
+/** True if SQLite has this pragma. It asks a new connection, so an authorizer may call it. */
+export function isKnown(name: string): boolean {
+  const { DatabaseSync } = nodeSqlite();
+  using scratch = new DatabaseSync(":memory:");
+  return scratch.prepare("select 1 from pragma_pragma_list where name = ?").get(name) !== undefined;
+}
 
 /** True if SQLite may run this pragma with an argument, because its connection keeps no value. */
 export function runsWithArgument(name: string): boolean {

@@ -17,9 +17,18 @@ function runEverywhere(db: Database, statement: SqlFragment): Promise<unknown>[]
     db.sql`${statement}`,
     db.stale.sql`${statement}`,
     db.transaction((tx) => tx.sql`${statement}`),
+    db.execute(statement).then(({ rows }) => rows),
+    db.stale.execute(statement, {}).then(({ rows }) => rows),
+    db.transaction((tx) => tx.execute(statement)).then(({ rows }) => rows),
+    firstOf(db.watch(statement)),
     db.batch(() => [statement]).then(([result]) => result?.rows),
     db.batch((tag) => [tag`${statement}`]).then(([result]) => result?.rows),
   ];
+}
+
+async function firstOf(watch: AsyncIterable<unknown>): Promise<unknown> {
+  for await (const rows of watch) return rows;
+  return undefined;
 }
 
 describe("a fragment", () => {
@@ -42,6 +51,20 @@ describe("a fragment", () => {
       const rows = expected.map((a) => ({ a }));
       expect(await cluster.settle(Promise.all(calls))).toEqual(calls.map(() => rows));
     }
+  });
+
+  it("is followed by the options of its call, and by nothing else", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+    const insert = sql`insert into t (a) values (${4})`;
+    const options = { idempotencyKey: "once" };
+
+    await cluster.settle(db.execute(insert, options));
+    await cluster.settle(db.execute(insert, options));
+
+    await expect(db.execute(wrong(insert), undefined, options)).rejects.toMatchObject(invalid);
+    expect(() => db.watch(sql`select 1`, { timeoutMs: -1 })).toThrow("timeoutMs");
+    await expectEverywhere(cluster, "select a from t", [...allRows, { a: 4 }]);
   });
 
   it("inserts many rows, and does not run by itself", async () => {
@@ -67,6 +90,7 @@ describe("a fragment", () => {
       db.sql`delete from t where a in (${wrong([1, 2])})`,
       db.sql`delete from t where a = '${name}'`,
       db.batch((tag) => [tag`delete from t where a = ${parsed}`]),
+      db.execute(wrong({ sql: "delete from t", values: [] })),
     ];
     const unknownName = db.sql`delete from t where ${sql.identifier('a" or "a')}`;
 

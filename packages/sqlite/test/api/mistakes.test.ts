@@ -113,6 +113,25 @@ describe("a statement without await", () => {
 });
 
 describe("the error", () => {
+  it("of a usual slip names its remedy", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+    const slips = {
+      "sql.join": db.sql`select * from t where a in (${[1, 2] as never})`,
+      "sql.identifier": db.sql`select * from ${"t"}`,
+      "third argument": db.execute("select 1", { timeoutMs: 100 }),
+      pragma_list: db.execute("PRAGMA foriegn_keys=ON"),
+      "option setup": db.execute("PRAGMA Secure_Delete=ON"),
+    };
+
+    const ends = await cluster.settle(Promise.allSettled(Object.values(slips)));
+
+    const hints = Object.keys(slips).map((remedy) => expect.stringContaining(remedy));
+    expect(ends).toMatchObject(hints.map((hint) => ({ reason: { hint } })));
+    const named = db.stale.execute("select :timeoutMs as n", { timeoutMs: 100 });
+    expect(await cluster.settle(named)).toMatchObject({ rows: [{ n: 100 }] });
+  });
+
   it("of a promise in a batch has the outcome unknown, because its write runs", async () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
