@@ -25,6 +25,11 @@ export const allowList: readonly Allowance[] = [
   },
   {
     rule: "lintExceptions",
+    path: "packages/better-sqlite3/src/functions.ts",
+    reason: "Programs written for `@types/better-sqlite3` use the arguments of functions as `any`.",
+  },
+  {
+    rule: "lintExceptions",
     path: "packages/sqlite/src/calls/pending-statements.ts",
     reason: "Its class is a promise, and only its own `then` can notice a missing `await`.",
   },
