@@ -238,9 +238,9 @@ export class Database<S extends State = State>
   watch(query: TemplateStringsArray | SqlFragment | string, ...rest: readonly unknown[]): unknown {
     // The tag checks its parts.
     if (isTemplate(query)) return this.watch(sqlTag(query, ...(rest as SqlPart[])));
-    const { statement, options = {} } = fromArguments<WatchOptions>(query, rest);
+    const { statement, options = {} } = fromArguments(query, rest);
     checkArgument(bounds, "options", options);
-    return this.driver.watches.watch(statement, options);
+    return this.driver.watches.watch(statement, options as WatchOptions);
   }
 
   /**

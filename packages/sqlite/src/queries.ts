@@ -61,8 +61,10 @@ export function queriesOf<Options>(
   }
 
   async function execute<Row>(query: SqlFragment | string, rest: readonly unknown[]) {
-    const { statement, options } = fromArguments<Options>(query, rest);
-    const [result = noResult] = await run(statement, options).catch(rethrowAtCaller);
+    const { statement, options } = fromArguments(query, rest);
+    // `run` checks the options.
+    const running = run(statement, options as Options | undefined);
+    const [result = noResult] = await running.catch(rethrowAtCaller);
     return executedOf<Row>(result);
   }
 
@@ -82,18 +84,18 @@ export function queriesOf<Options>(
 }
 
 /** Reads `(fragment, options)` or `(sql, values, options)`. The caller checks the options. */
-export function fromArguments<Options>(
+export function fromArguments(
   query: SqlFragment | string,
   [second, third]: readonly unknown[],
-): { statement: Statement; options: Options | undefined } {
+): { statement: Statement; options: unknown } {
   if (isFragment(query)) {
     checkArgument(afterFragment, "the third argument", third);
-    return { statement: statementOf(query.sql, query.values), options: second as Options };
+    return { statement: statementOf(query.sql, query.values), options: second };
   }
   checkArgument(schema.string, "sql", query);
   checkNoOptions(query, second);
   // `statementOf` checks the values.
-  return { statement: fromString(query, second as SqlArguments), options: third as Options };
+  return { statement: fromString(query, second as SqlArguments), options: third };
 }
 
 export function fromString(sql: string, values: SqlArguments = []): Statement {
