@@ -4,14 +4,13 @@
 // keys on, and so delete the rows of its children.
 
 import type { Driver } from "../calls/driver.ts";
-import { foreignKeysIn, pragmaOf } from "../sessions/control.ts";
+import { controlOf, foreignKeysIn, pragmaOf } from "../sessions/control.ts";
 import { rejected } from "../sql/errors.ts";
 import { flagPragmas } from "../sql/pragmas.ts";
 import { keywordOf } from "../sql/statement.ts";
 import type { StreamRequest } from "./requests.ts";
 
 const typesWithSql = new Set(["execute", "batch", "sequence"]);
-const openingKeywords = new Set(["begin", "savepoint"]);
 
 /** Returns the last request that runs SQL before a `close`, if the pipeline has both. */
 export function lastBeforeClose(requests: readonly StreamRequest[]): StreamRequest | undefined {
@@ -28,7 +27,7 @@ export async function checkReach(
   statements: readonly string[],
   staysOff: boolean,
 ): Promise<void> {
-  if (openingKeywords.has(keywordOf(statements.at(-1) ?? ""))) {
+  if (endsWithOpening(statements)) {
     throw rejected(
       "the transaction would end with this call, so later statements would commit by themselves",
       "use transaction() or batch() of the client, or keep the stream open",
@@ -45,4 +44,12 @@ export async function checkReach(
   const flags = statements.filter((sql) => flagPragmas.has(pragmaOf(sql)?.name ?? ""));
   // Without a session, SQLite's connection rejects each flag that would change.
   if (flags.length > 0) await driver.read(flags.map((sql) => ({ sql })));
+}
+
+function endsWithOpening(statements: readonly string[]): boolean {
+  const keyword = keywordOf(statements.at(-1) ?? "");
+  if (keyword !== "begin") return keyword === "savepoint";
+  // Within a transaction, `BEGIN` fails by itself, with the error that clients expect.
+  const previous = statements.slice(0, -1).findLast((sql) => controlOf(sql) !== undefined);
+  return keywordOf(previous ?? "") !== "begin";
 }
