@@ -48,6 +48,10 @@ export const conditionCatalogue: Readonly<Record<string, ErrorDescription>> = {
     title: "The log grows without limit",
     hint: "Configure a snapshot store.",
   },
+  QUORATE_ARCHIVE_BEHIND: {
+    title: "The archive lacks more than 30 s of writes",
+    hint: "Check the conditions of the leader, and its bandwidth to the archive.",
+  },
   QUORATE_STATE_DIVERGED: {
     title: "The checksum of the state differs from that of the leader",
     hint: "Start all voters. The node that differs from a majority then stops, and names the remedy.",
@@ -85,6 +89,10 @@ export const incidentCatalogue: Readonly<Record<string, ErrorDescription>> = {
   QUORATE_PAGE_REPAIRED: {
     title: "Corrupted pages of the database were repaired",
     hint: "Check the disk of this node, and replace it if the corruption returns.",
+  },
+  QUORATE_ARCHIVE_GAP: {
+    title: "The archive has begun a new period after a gap",
+    hint: "Later moments can be restored. To bridge longer outages, raise snapshots.pinnedBytes.",
   },
   QUORATE_CLOSE_HOOK_FAILED: {
     title: "A hook of beforeClose failed",

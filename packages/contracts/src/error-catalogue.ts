@@ -291,6 +291,60 @@ const descriptions = {
     "A snapshot was not taken or restored",
     "Correct the cause in the message. The log grows until a snapshot succeeds.",
   ),
+  QUORATE_ARCHIVE_FAILED: {
+    ...retryable("The archive cannot be used", "Correct the cause in the message."),
+    reasons: {
+      unreachable: retryable(
+        "The archive does not respond",
+        "Check its address and the network. A running cluster continues, and retries.",
+      ),
+      denied: permanent(
+        "The archive rejects the access",
+        "Check its name, the credentials, and their permissions to put, get, list and delete.",
+      ),
+      missing: permanent(
+        "An object of the archive is missing",
+        "Let no other program or lifecycle rule delete objects. Run quorate archive verify.",
+      ),
+      corrupt: permanent(
+        "An object of the archive is corrupted",
+        "Run quorate archive verify, which lists the periods that are intact.",
+      ),
+      diverged: permanent(
+        "The archive has another history of this cluster",
+        "If these nodes have lost writes, restore the archive. Otherwise give them a new prefix.",
+      ),
+    },
+  },
+  QUORATE_NOT_RESTORABLE: {
+    ...rejection("The archive cannot restore this point", "Use one of the listed choices."),
+    reasons: {
+      empty: rejection(
+        "The archive has no such cluster",
+        "Use the archive of the nodes, with its whole prefix.",
+      ),
+      severalClusters: rejection(
+        "The archive has several clusters",
+        "Choose one by its id. Each restore creates a cluster with a new id.",
+      ),
+      outside: rejection(
+        "The point is in no period of the archive",
+        "Choose a point in a listed period, or name no point to restore the end.",
+      ),
+      ambiguousTime: rejection(
+        "The time does not identify one point",
+        "Restore one of the listed indexes instead.",
+      ),
+      damaged: rejection(
+        "An object that the restore needs is missing or corrupted",
+        "Put an intact copy back. Otherwise move any corrupted object away, and use a choice.",
+      ),
+      diverged: rejection(
+        "The archive has two histories of one cluster",
+        "Use a listed choice, or move the objects of the wrong history away.",
+      ),
+    },
+  },
 
   // The cluster
   QUORATE_NOT_LEADER: rejectionForNow(

@@ -13,6 +13,7 @@ export type {
   NodeId,
   TermRun,
 } from "@quorate/core";
+export type * from "./archive.ts";
 export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
 export { conditionCatalogue, incidentCatalogue } from "./condition-catalogue.ts";

@@ -1,5 +1,6 @@
 // The public interface of @quorate/memory.
 
+export { memoryArchive } from "./archive.ts";
 export type { MemoryDnsRecord } from "./discovery.ts";
 export * from "./stores.ts";
 export {

@@ -50,6 +50,9 @@ export * from "./log-content.ts";
 export { checkStorageKind, markerFileName, type StorageDirectory } from "./storage-kind.ts";
 export { crc32 } from "./crc32.ts";
 
+// Archives
+export { archiveFailed, type ArchiveFailure, archiveFolder, archiveKey } from "./archive-errors.ts";
+
 // Transports
 export {
   formatHostPort,
