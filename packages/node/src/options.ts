@@ -22,6 +22,8 @@ type SharedOption =
   | "voters"
   | "storage"
   | "snapshots"
+  | "archive"
+  | "archiveRetentionMs"
   | "limits"
   | "raft"
   | "onEvent"

@@ -21,6 +21,7 @@ import {
 } from "@quorate/raft/internal";
 import type { CommandFailure, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
+import { isIdleEntry } from "./calls/format/idle-entry.ts";
 import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephemeral.ts";
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
@@ -209,6 +210,8 @@ async function startHere<S extends State>(
     // `withSeparateStores` has moved any snapshot store.
     storage: storage as LogStorage,
     transport: transportFor(placement, options),
+    archive: options.archive,
+    isIdleEntry,
     ...(snapshots !== undefined && { snapshots }),
   });
   return { raft, store: snapshots?.store };
@@ -219,12 +222,12 @@ async function startInWorker<S extends State>(
   options: WorkerNodeOptions<S>,
   placement: Placement,
 ) {
-  const { worker, storage, snapshots = {}, transport, host } = options;
+  const { worker, storage, snapshots = {}, transport, archive, host } = options;
   const address = placement.type === "alone" ? undefined : listenAddress(placement, options);
   if (address !== undefined && transport === undefined) throw transportMissing();
   const { hangMs = DEFAULT_HANG_MS, maxHeapBytes } = worker === true ? {} : worker;
   const { store, ...tuning } = snapshots;
-  const thread = startThread({ storage, store, transport, address }, maxHeapBytes);
+  const thread = startThread({ storage, store, transport, archive, address }, maxHeapBytes);
   const remoteSetup = { ...setup, snapshots: tuning, hangMs };
   const raft = await RemoteRaft.start(remoteSetup, thread, host?.startSignal);
   return { raft, store: raft.store };
@@ -250,6 +253,7 @@ function raftOptionsOf<S extends State>(options: AnyOptions<S>) {
     advertise: id === undefined ? { ...options.advertise, ...labelOf(options) } : undefined,
     bootstrapUntil,
     voters,
+    archiveRetentionMs: options.archiveRetentionMs,
     limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),

@@ -150,6 +150,22 @@ export type NodeStatus = RaftStatus & {
    * that this node needs.
    */
   readonly incomingSnapshot: IncomingSnapshot | undefined;
+  /** Undefined without the option `archive`. */
+  readonly archive?: ArchiveStatus | undefined;
+};
+
+/** The progress of the archive. A follower has it about a second after its leader. */
+export type ArchiveStatus = {
+  /** The place, such as `s3://shop/production`. */
+  readonly name: string;
+  /** A restore to the end has every entry up to this index. Undefined while it is unknown. */
+  readonly archivedIndex: number | undefined;
+  /** The age of the oldest write that the archive lacks, or 0. It restarts with the process. */
+  readonly lagMs: number;
+  /** The number of gaps that this process has left in the archive as a leader. */
+  readonly gaps: number;
+  /** `healthOf` lists them too. None of them affects reads or writes. */
+  readonly conditions: readonly Condition[];
 };
 
 /** A snapshot from the leader that is not installed yet. */
@@ -191,6 +207,9 @@ export type SnapshotTuning = {
    * The most bytes of entries that stay in the log for a peer that is receiving an older snapshot.
    * Beyond this size the log is compacted, and the peer needs a newer snapshot too. Default: 256
    * MiB, or the size of the snapshot if that is larger.
+   *
+   * The same limit applies to the entries that the archive lacks. They take at most a quarter of
+   * the free disk space, and at most `retainBytes` of a log in memory.
    */
   readonly pinnedBytes?: number | undefined;
 };

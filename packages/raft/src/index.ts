@@ -35,6 +35,14 @@ export type {
   Stores,
 } from "./restore/new-cluster.ts";
 
+// Tools for archives
+export type { Archive } from "@quorate/contracts";
+export type { ArchivePeriod, ArchivePoint } from "./archive/restore/choices.ts";
+export type { ArchiveOptions } from "./archive/restore/contents.ts";
+export type { ArchivedData } from "./archive/restore/data.ts";
+export { type ArchivedCluster, listArchive, verifyArchive } from "./archive/restore/inspect.ts";
+export { readArchive, type ReadArchiveOptions } from "./archive/restore/read-archive.ts";
+
 // Events, health and metrics
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";

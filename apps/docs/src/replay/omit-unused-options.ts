@@ -1,8 +1,10 @@
 // Keeps the code of unused options out of the worker of the replay. Its nodes have fixed names,
-// disks and no logger, which a bundler cannot know.
+// disks, no logger and no archive, which a bundler cannot know.
 
 const replacements: Readonly<Record<string, string>> = {
   "/raft/src/monitor/logging.ts": "export const withLogging = (options) => options;",
+  "/raft/src/archive/archive-work.ts":
+    'export function ArchiveWork() { throw new Error("the replay lacks the option archive"); }',
   "/raft/src/members/peers/peer-discovery.ts":
     'export function PeerDiscovery() { throw new Error("the replay lacks the option peers"); }',
   "/raft/src/members/changes/policy.ts": `

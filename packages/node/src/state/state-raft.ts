@@ -21,5 +21,5 @@ export type RaftSetup = Omit<RaftNodeOptions<Call, unknown, undefined>, "stateMa
 };
 
 /** The part of a `RaftSetup` that does not depend on the thread in which Raft runs. */
-export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport"> &
+export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport" | "archive"> &
   Required<Pick<RaftSetup, "monitor" | "clock" | "wallClock" | "onCall" | "onEvent">>;

@@ -2,6 +2,7 @@
 // worker.
 
 import {
+  type Archive,
   isQuorateError,
   type LogStorage,
   messageOf,
@@ -23,6 +24,7 @@ export type AdapterModules = {
   readonly storage: AdapterModule;
   readonly store: AdapterModule | undefined;
   readonly transport: AdapterModule | undefined;
+  readonly archive: AdapterModule | undefined;
   /** Where the transport listens; undefined for a node that runs alone. */
   readonly address: string | undefined;
 };
@@ -37,14 +39,16 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   const includedStore = isPlainObject(snapshots) ? snapshots["store"] : undefined;
   const store = modules.store ? await make(modules.store, "snapshots.store") : includedStore;
   const transport = await makeTransport(modules);
+  const archive = modules.archive && (await make(modules.archive, "archive"));
   checkAdapter(storageSchema, "storage", storage);
   checkAdapter(schema.optional(snapshotStoreSchema), "snapshots.store", store);
   checkAdapter(transportSchema, "transport", transport);
-  // They were validated.
+  // They were validated, and `RaftNode.start` checks the archive.
   return {
     storage: storage as LogStorage,
     store: store as SnapshotStore | undefined,
     transport: transport as Transport,
+    archive: archive as Archive | undefined,
   };
 }
 

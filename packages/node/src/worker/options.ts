@@ -41,7 +41,7 @@ export type WorkerOptions = {
 /** The options of `startNode` with Raft in a worker thread. */
 export type WorkerNodeOptions<S extends State> = Omit<
   StartNodeOptions<S>,
-  "worker" | "storage" | "snapshots" | "transport" | "clock" | "random"
+  "worker" | "storage" | "snapshots" | "transport" | "archive" | "clock" | "random"
 > & {
   /**
    * Runs Raft, the stores and the transport in a worker thread, so that an application that blocks
@@ -50,6 +50,7 @@ export type WorkerNodeOptions<S extends State> = Omit<
   readonly worker: true | WorkerOptions;
   readonly storage: StartNodeOptions<S>["storage"] | AdapterModule;
   readonly transport?: StartNodeOptions<S>["transport"] | AdapterModule;
+  readonly archive?: StartNodeOptions<S>["archive"] | AdapterModule;
   readonly snapshots?: SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule };
   readonly clock?: undefined;
   readonly random?: undefined;
@@ -84,6 +85,7 @@ const workerNodeOptions: OptionTable = {
   ...nodeOptions,
   storage: { check: adapter, isRequired: true },
   transport: { check: adapter },
+  archive: { check: adapter },
   snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: adapter } }),
   clock: { check: absent },
   random: { check: absent },

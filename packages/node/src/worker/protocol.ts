@@ -37,6 +37,7 @@ export type HostSettings = Pick<
   | "members"
   | "bootstrapUntil"
   | "voters"
+  | "archiveRetentionMs"
   | "raft"
   | "limits"
   | keyof PeersOptions

@@ -1,6 +1,7 @@
 // The worker's side: runs a Raft node whose state machine is in the application's thread.
 
 import {
+  type Archive,
   type Clock,
   type LogStorage,
   QuorateError,
@@ -17,6 +18,7 @@ import {
 } from "@quorate/contracts/internal";
 import { type QueryOptions, RaftNode } from "@quorate/raft";
 import { failureOf } from "@quorate/raft/internal";
+import { isIdleEntry } from "../calls/format/idle-entry.ts";
 import type * as protocol from "./protocol.ts";
 import { withOwnBuffer } from "./port-values.ts";
 import { RemoteMachine } from "./remote-machine.ts";
@@ -28,6 +30,7 @@ export type Adapters = {
   readonly storage: LogStorage;
   readonly store: SnapshotStore | undefined;
   readonly transport: Transport;
+  readonly archive?: Archive | undefined;
 };
 
 type HostParts = {
@@ -106,7 +109,7 @@ export class RaftHost {
   async #start(settings: protocol.HostSettings): Promise<protocol.Started> {
     const { hangMs, longWork, wallClockAheadMs, ...options } = settings;
     const { clock, random } = this.#parts;
-    const { storage, store, transport } = await this.#parts.loadAdapters();
+    const { storage, store, transport, archive } = await this.#parts.loadAdapters();
     const channel = this.#channel;
     const wallClock = () => clock.wallTime() + wallClockAheadMs;
     const reporter = new Reporter(channel, clock, wallClock);
@@ -115,6 +118,8 @@ export class RaftHost {
       ...options,
       ...(random !== undefined && { random }),
       storage,
+      archive,
+      isIdleEntry,
       transport: rejectingTransfers(transport, () => this.#running?.watchdog.isHanging === true),
       stateMachine: this.#machine,
       monitor: reporter,

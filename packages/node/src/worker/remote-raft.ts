@@ -253,6 +253,7 @@ export class RemoteRaft implements StateRaft {
       members: setup.members,
       bootstrapUntil: setup.bootstrapUntil,
       voters: setup.voters,
+      archiveRetentionMs: setup.archiveRetentionMs,
       peers: setup.peers,
       address: setup.address,
       advertise: setup.advertise,

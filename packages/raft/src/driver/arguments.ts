@@ -35,6 +35,11 @@ export const transportSchema: schema.Schema = port(
   "close",
 );
 
+const archiveMethods = port("an archive", "put", "get", "list", "delete");
+
+export const archiveSchema: schema.Schema = (value, path) =>
+  archiveMethods(value, path) ?? object({ name: text })(value, path);
+
 export const clockSchema: schema.Schema = port("a clock", "now", "wallTime", "schedule", "defer");
 
 const machineMethods = port("a state machine", "apply", "query", "snapshot", "restore");

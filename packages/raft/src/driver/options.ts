@@ -1,8 +1,10 @@
 // The options of `RaftNode.start`, and their check. `raft` and `limits` are in core-options.ts.
 
 import {
+  type Archive,
   type Clock,
   type DurableStateMachine,
+  type Entry,
   type Logger,
   type LogStorage,
   type Random,
@@ -28,6 +30,7 @@ import { DEFAULT_CLUSTER, placementOf, transportFor } from "../members/peers/pla
 import { withLogging } from "../monitor/logging.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
+  archiveSchema,
   clockSchema,
   isDurable,
   snapshotStoreSchema,
@@ -113,6 +116,23 @@ export type RaftNodeOptions<Query, QueryResult, Result> = PeersOptions &
      */
     readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
     /**
+     * The leader uploads the committed entries to this archive about once a second, so that any
+     * moment can be restored. Give all nodes the same archive. Its failures are conditions, and
+     * never stop a node. `close` waits up to 2 s for the last upload. Default: none.
+     */
+    readonly archive?: Archive | undefined;
+    /**
+     * For how long at least a moment stays restorable, in milliseconds: 1000 or more. The latest
+     * state never expires. The leader's value applies. Default: 7 days.
+     */
+    readonly archiveRetentionMs?: number | undefined;
+    /**
+     * Returns true for an entry whose upload may wait for the next other entry.
+     *
+     * @internal
+     */
+    readonly isIdleEntry?: (entry: Entry) => boolean;
+    /**
      * Receives every event, including the events of the start, for which `events()` comes too late.
      * It must not throw, and the node waits while it runs. Default: prints failures and conditions.
      */
@@ -175,7 +195,7 @@ const snapshotOptions: OptionTable<keyof SnapshotOptions> = {
   },
 };
 
-type OwnName = "stateMachine" | "onCall" | "measuresProposals" | "forwardsChanges";
+type OwnName = "stateMachine" | "onCall" | "measuresProposals" | "forwardsChanges" | "isIdleEntry";
 
 /** The options that every way to start a node has. */
 export const sharedOptions: OptionTable<
@@ -209,6 +229,12 @@ export const sharedOptions: OptionTable<
   storage: { check: storageSchema, isRequired: true },
   raft: row.group(tuningOptions),
   snapshots: row.group(snapshotOptions),
+  archive: { check: archiveSchema },
+  archiveRetentionMs: {
+    ...row.wholeNumber({ from: 1000 }),
+    argument: "ms",
+    description: "for how long the archive can restore a moment; 7 days unless it is set",
+  },
   limits: row.group(limitOptions),
   onEvent: { check: callback },
   logger: { check: port("a logger", "debug", "info", "warn", "error") },
@@ -222,6 +248,7 @@ const raftNodeOptions: OptionTable<keyof RaftStartOptions<never, unknown, unknow
   ...sharedOptions,
   stateMachine: { check: stateMachineSchema, isRequired: true },
   onCall: { check: callback },
+  isIdleEntry: { check: callback },
   measuresProposals: row.flag,
   forwardsChanges: row.flag,
 };

@@ -38,6 +38,7 @@ import type {
   QueryOptions,
   Transferred,
 } from "../api.ts";
+import { ArchiveWork } from "../archive/archive-work.ts";
 import { closeAfter, closeAll, failedEvent, failureOf, stopped, storageFull } from "../errors.ts";
 import { parseBootstrapUntil } from "../members/bootstrap/bootstrap-until.ts";
 import type { Leaving } from "../members/announcements/announcement.ts";
@@ -87,6 +88,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #members: Members;
   readonly #replica: Replica<Query, QueryResult, Result>;
   readonly #snapshots: SnapshotWork | undefined;
+  readonly #archive: ArchiveWork | undefined;
   readonly #proposals: Proposals<Result>;
   readonly #reads: PendingReads<Query, QueryResult>;
   readonly #changes: PendingChanges;
@@ -177,6 +179,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     // messages that must wait for the disk, such as votes and acknowledgements.
     this.#log.perform(ready);
     for (const message of ready.messages) this.#members.send(message);
+    this.#archive?.perform(ready);
 
     for (const event of ready.events) {
       // With `voters`, a removal needs no operator: the node leaves, or is added again.
@@ -213,7 +216,10 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   /** Passes a message to the core. Some messages reveal that a disk has lost acknowledged data. */
   #step(message: Message, now: number): void {
     const result = this.#raft.step(message, now);
-    if (result.handled) return;
+    if (result.handled) {
+      this.#archive?.onMessage(message);
+      return;
+    }
     if (result.reason === "contradictsCommitted") this.#members.onContradiction(message.from);
     if (result.reason === "lostEntries") this.#members.onLostEntries(message.from, now);
   }
@@ -450,6 +456,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       state: this.#state,
       isDiskLow: this.#log.isDiskLow,
       incomingSnapshot: this.#snapshots?.incoming,
+      archive: this.#archive?.status,
     };
   }
 
@@ -525,6 +532,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (this.#state !== "running") return;
     this.#failure = failure;
     this.#stop("failed");
+    this.#archive?.abort();
     this.#loop.publish(failedEvent(failure));
     // `close` closes the transport again, and reports its error.
     void closeAll([this.#options.transport]);
@@ -591,6 +599,10 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (store !== undefined) {
       const parts = { ...loop, store, options: snapshots, replica };
       this.#snapshots = new SnapshotWork(parts, snapshotBytes);
+    }
+    if (options.archive !== undefined) {
+      const parts = { loop, options, peerCalls: this.peerCalls, snapshots: this.#snapshots };
+      this.#archive = new ArchiveWork(options.archive, parts);
     }
     if (monitor !== undefined) {
       monitor.setNodeId(identity.nodeId);
@@ -661,6 +673,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (storage.supports.durable && this.#snapshots === undefined) {
       this.#loop.publish(endlessLog(nodeId));
     }
+    this.#archive?.start();
     this.#turns.scheduleTurn();
   }
 
@@ -671,10 +684,14 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     }
     const { transport, storage } = this.#options;
     this.#snapshots?.close();
-    const firstErrors = await closeAll([transport, this.#replica]);
+    // The last upload reads the stores. It must not delay the signal to the peers to elect.
+    const closingTransport = closeAll([transport]);
+    if (this.#archive !== undefined) await this.#archive.close();
+    const replicaErrors = await closeAll([this.#replica]);
+    const transportErrors = await closingTransport;
     const storageErrors = await closeAll([storage]);
     this.#events.close();
-    const errors = [...firstErrors, ...storageErrors];
+    const errors = [...transportErrors, ...replicaErrors, ...storageErrors];
     if (errors.length > 0) throw errors[0];
   }
 

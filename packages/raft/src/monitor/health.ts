@@ -164,6 +164,7 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   }
   yield* status.conditions;
+  yield* status.archive?.conditions ?? [];
   if (status.isDiskLow) yield rejecting("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
     const detail = `no entry was committed for ${monitor.commitWaitMs} ms`;

@@ -59,6 +59,7 @@ const MARK_BYTES = 64 * 1024;
  */
 export class LogVolume {
   #totalBytes = 0;
+  #count = 0;
   /** Oldest first. */
   #marks: Mark[] = [];
   readonly #uncounted: Uncounted;
@@ -80,6 +81,16 @@ export class LogVolume {
       }
       this.#totalBytes += data.byteLength;
     }
+    this.#count += entries.length;
+  }
+
+  /** Estimates the bytes after `index`. An uncounted entry has the mean size of the others. */
+  bytesAfter(index: number): number {
+    const { afterIndex, count } = this.#uncounted;
+    const uncounted = Math.max(0, afterIndex + count - index);
+    const meanBytes = this.#totalBytes / Math.max(1, this.#count);
+    const before = this.#marks.findLast((mark) => mark.index <= index)?.totalBytes ?? 0;
+    return this.#totalBytes - before + uncounted * meanBytes;
   }
 
   /**

@@ -4,7 +4,13 @@
 // growth.ts decides when a snapshot is due. sender.ts and receiver.ts transfer snapshots between
 // nodes.
 
-import { codeOf, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
+import {
+  codeOf,
+  QuorateError,
+  type SnapshotReader,
+  type SnapshotStore,
+  type StoredSnapshot,
+} from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { Entry, Ready } from "@quorate/core";
 import type { IncomingSnapshot, SnapshotTuning } from "../api.ts";
@@ -41,6 +47,10 @@ export class SnapshotWork {
   /** After a full disk, no snapshot is taken or received before this time. Otherwise Infinity. */
   #retryAtMs = Number.POSITIVE_INFINITY;
   #isInstalling = false;
+  /** Returns the first entry that the archive needs. */
+  #pinnedIndex = (): number => Infinity;
+  /** Defined while the log is longer only because of the archive. */
+  #held: { readonly snapshotIndex: number; readonly wantedIndex: number } | undefined;
 
   /**
    * `sizeBytes` is the size of the snapshot from which the node started, or 0 if there was none.
@@ -115,6 +125,34 @@ export class SnapshotWork {
     }
   }
 
+  /** Opens the latest snapshot. If it ends before `minIndex`, a snapshot is taken first. */
+  async open(minIndex: number): Promise<SnapshotReader> {
+    if (this.#latest.index < minIndex) await this.take();
+    const reader = await this.#parts.store.openLatest();
+    if (reader !== undefined) return reader;
+    throw new QuorateError({
+      code: "QUORATE_SNAPSHOT_FAILED",
+      message: "there is no snapshot yet",
+    });
+  }
+
+  /** Keeps the log from `index()` on, within the limit `pinnedBytes`. */
+  pinFrom(index: () => number): void {
+    this.#pinnedIndex = index;
+  }
+
+  /**
+   * Repeats a compaction that the pin has limited. A node with a full disk applies no more writes,
+   * so no further snapshot would free that space.
+   */
+  releasePin(): void {
+    const { storage, input } = this.#parts;
+    if (this.#held === undefined) return;
+    const { snapshotIndex: index, wantedIndex } = this.#held;
+    const isReleased = storage.isDiskLow === true || this.#pinnedIndex() > wantedIndex;
+    if (isReleased) input({ type: "snapshotStored", index });
+  }
+
   /**
    * Compacts the log up to a durable snapshot, except for the entries that peers may still need.
    */
@@ -143,7 +181,10 @@ export class SnapshotWork {
       Math.min(sendingIndex, catchUpIndex),
       this.#volume.reach(replica.last.index, pinnedBytes),
     );
-    const { index } = raft.compact(Math.min(indexBeforeTail, indexBeforePinned));
+    const wantedIndex = Math.min(indexBeforeTail, indexBeforePinned);
+    const archiveIndex = this.#indexBeforePin(storage.supports.durable ? pinnedBytes : retainBytes);
+    this.#held = archiveIndex < wantedIndex ? { snapshotIndex, wantedIndex } : undefined;
+    const { index } = raft.compact(Math.min(wantedIndex, archiveIndex));
     this.#volume.forget(index);
     if (sendingIndex < index) {
       publish({ type: "snapshotOutrun", sendingIndex, firstIndex: index + 1, pinnedBytes });
@@ -177,6 +218,16 @@ export class SnapshotWork {
 
   get #isPostponed(): boolean {
     return this.#retryAtMs !== Number.POSITIVE_INFINITY;
+  }
+
+  /** Returns Infinity if the pinned entries are too large. A part of them would close no gap. */
+  #indexBeforePin(maxBytes: number): number {
+    const { raft, storage } = this.#parts;
+    const { isDiskLow, freeBytes = Infinity } = storage;
+    const pinnedIndex = this.#pinnedIndex();
+    if (pinnedIndex === Infinity || isDiskLow === true) return Infinity;
+    const index = Math.max(pinnedIndex, raft.status().firstIndex) - 1;
+    return this.#volume.bytesAfter(index) <= Math.min(maxBytes, freeBytes / 4) ? index : Infinity;
   }
 
   #takeIfDue(): void {

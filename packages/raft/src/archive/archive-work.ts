@@ -1,0 +1,173 @@
+// Copies the history of a cluster to an archive, from which any moment can be restored. The loop
+// never waits for the archive, and no failure of the archive stops the node.
+//
+//   upload/    the leader's uploads, beginning with uploader.ts
+//   restore/   the tools that read an archive, beginning with read-archive.ts
+//   format/    keys, bytes and periods, which both sides share
+
+import type { Archive, Random } from "@quorate/contracts";
+import type { Message, Ready } from "@quorate/core";
+import type { ArchiveStatus } from "../api.ts";
+import type { Loop } from "../driver/loop.ts";
+import type { AnyNodeOptions } from "../driver/options.ts";
+import type { PeerCalls } from "../driver/peer-calls.ts";
+import { randomId, secureRandom } from "../members/identity/random-id.ts";
+import type { SnapshotWork } from "../snapshots/snapshots.ts";
+import { BoundedArchive } from "./bounded-archive.ts";
+import type { Writer } from "./format/keys.ts";
+import { pause, ROUND_MS } from "./upload/pause.ts";
+import { Progress } from "./upload/progress.ts";
+import { Reports } from "./upload/reports.ts";
+import { DEFAULT_RETENTION_MS } from "./upload/retention.ts";
+import { Timeline } from "./upload/timeline.ts";
+import { Uploader, type UploaderParts } from "./upload/uploader.ts";
+
+type NodeParts = {
+  readonly loop: Loop;
+  readonly options: AnyNodeOptions;
+  readonly peerCalls: PeerCalls;
+  readonly snapshots: SnapshotWork | undefined;
+};
+
+const ACCESS_RETRY_MS = 5000;
+
+/** The archive work of one node. */
+export class ArchiveWork {
+  readonly #parts: UploaderParts;
+  readonly #snapshots: SnapshotWork | undefined;
+  readonly #random: Random;
+  readonly #running = new AbortController();
+  /** Defined while this node leads. */
+  #writer: Writer | undefined;
+  /** Defined once this leader has committed an entry, and so has the cluster's commit index. */
+  #uploader: Uploader | undefined;
+  /** The last uploads of earlier terms. */
+  #finishing: Promise<unknown> = Promise.resolve();
+
+  constructor(archive: Archive, { loop, options, peerCalls, snapshots }: NodeParts) {
+    const { wallClock = () => loop.clock.wallTime() } = options;
+    this.#random = options.random ?? secureRandom;
+    this.#snapshots = snapshots;
+    this.#parts = {
+      loop,
+      archive,
+      cluster: options.cluster,
+      retentionMs: options.archiveRetentionMs ?? DEFAULT_RETENTION_MS,
+      isIdleEntry: options.isIdleEntry,
+      openSnapshot: snapshots && ((minIndex) => snapshots.open(minIndex)),
+      timeline: new Timeline(loop.clock, wallClock),
+      progress: new Progress(archive.name, peerCalls),
+      reports: new Reports(loop, archive.name),
+    };
+    snapshots?.pinFrom(() => this.#parts.progress.reached.neededIndex);
+  }
+
+  get status(): ArchiveStatus {
+    const { progress, reports, timeline } = this.#parts;
+    const { name, archivedIndex, settledIndex } = progress.reached;
+    return {
+      name,
+      archivedIndex: archivedIndex > 0 ? archivedIndex : undefined,
+      lagMs: timeline.ageAfter(settledIndex),
+      gaps: reports.gaps,
+      conditions: reports.conditions,
+    };
+  }
+
+  start(): void {
+    void this.#checkAccess();
+    void this.#followProgress();
+  }
+
+  /** Called for each message that the core has accepted. */
+  onMessage(message: Message): void {
+    if (message.type !== "appendRequest") return;
+    this.#parts.timeline.onCommitted(message.leaderCommit);
+    this.#parts.timeline.onCurrent();
+  }
+
+  /** Notes the commits of a turn, before any caller gets their results. */
+  perform({ events }: Ready): void {
+    const { loop, timeline } = this.#parts;
+    if (events.some(({ type }) => type === "roleChanged")) this.#onRoleChanged();
+    const { index, term } = loop.raft.lastCommitted;
+    const writer = this.#writer;
+    if (writer?.term !== term) {
+      timeline.onCommitted(index);
+      return;
+    }
+    // An earlier leader may have committed the inherited entries long ago.
+    timeline.onCommitted(Math.min(index, writer.inheritedIndex));
+    timeline.onCurrent();
+    timeline.onCommitted(index);
+    const isFirstCommit = this.#uploader === undefined;
+    this.#uploader ??= new Uploader(this.#parts, writer);
+    this.#uploader.source.commitIndex = index;
+    if (isFirstCommit) this.#uploader.start();
+  }
+
+  /** Ends all work of a node that has failed. */
+  abort(): void {
+    this.#running.abort();
+    this.#uploader?.abort();
+    this.#uploader = undefined;
+  }
+
+  /** Uploads the last entries. The stores must still be open. */
+  async close(): Promise<void> {
+    const { progress, reports } = this.#parts;
+    const uploader = this.#uploader;
+    if (uploader !== undefined) {
+      const { commitIndex } = uploader.source;
+      if (await uploader.finish()) progress.onArchived(commitIndex);
+      else reports.onClosedEarly(commitIndex);
+    }
+    this.#running.abort();
+    await this.#finishing;
+  }
+
+  #onRoleChanged(): void {
+    const { loop, progress } = this.#parts;
+    const finished = this.#uploader?.finish();
+    this.#finishing = this.#finishing.then(() => finished);
+    this.#uploader = undefined;
+    this.#writer = undefined;
+    if (!loop.raft.isLeader) return;
+    // The last entry is the first entry of this term.
+    const { term, lastIndex } = loop.raft.status();
+    this.#writer = { term, inheritedIndex: lastIndex - 1, id: randomId(this.#random) };
+    progress.leaderWithoutArchive = undefined;
+  }
+
+  /** Reports wrong credentials now. A follower would otherwise notice them only as the leader. */
+  async #checkAccess(): Promise<void> {
+    const { loop, reports } = this.#parts;
+    const { signal } = this.#running;
+    const archive = new BoundedArchive(this.#parts.archive, { clock: loop.clock, signal });
+    while (!signal.aborted) {
+      try {
+        for await (const _ of archive.list("access-check/")) break;
+        reports.end("access");
+        return;
+      } catch (error) {
+        if (!signal.aborted) reports.onFailure("access", error);
+      }
+      await pause(loop.clock, ACCESS_RETRY_MS, signal);
+    }
+  }
+
+  async #followProgress(): Promise<void> {
+    const { loop, progress, reports, timeline } = this.#parts;
+    const { signal } = this.#running;
+    while (!signal.aborted) {
+      const { role, leaderId, commitIndex } = loop.raft.status();
+      const isBehind = progress.reached.settledIndex < commitIndex;
+      if (isBehind && role !== "leader" && leaderId !== undefined)
+        void progress.askLeader(leaderId);
+      timeline.forget(progress.reached.archivedIndex);
+      reports.onLag(this.status.lagMs, progress.leaderWithoutArchive);
+      this.#snapshots?.releasePin();
+      await pause(loop.clock, ROUND_MS, signal);
+    }
+  }
+}

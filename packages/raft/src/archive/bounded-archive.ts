@@ -1,0 +1,136 @@
+// Ends the calls of an archive that make no progress. A connection that hangs would otherwise stop
+// all uploads, or a restore, without any error.
+
+import {
+  type Archive,
+  type ArchiveListOptions,
+  type ArchiveObject,
+  type ArchivePutOptions,
+  type Clock,
+  isQuorateError,
+} from "@quorate/contracts";
+import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
+import { aborted } from "@quorate/contracts/internal";
+
+type Bounds = {
+  readonly clock: Clock;
+  /** Ends all calls. */
+  readonly signal?: AbortSignal | undefined;
+  /** The longest wait for one chunk or result. Default 10 000. */
+  readonly stallMs?: number;
+};
+
+type Call = Pick<ArchiveFailure, "action" | "key"> & {
+  readonly ending: AbortController;
+  progressAtMs: number;
+};
+
+const MAX_STALL_MS = 320_000;
+
+/** Every call settles and has a coded error, even if the adapter ignores its signal. */
+export class BoundedArchive implements Archive {
+  readonly name: string;
+  readonly #archive: Archive;
+  readonly #bounds: Bounds;
+  /** Doubles with each stall. On a slow link, every attempt would otherwise end too early. */
+  #stallMs: number;
+
+  constructor(archive: Archive, bounds: Bounds) {
+    this.name = archive.name;
+    this.#archive = archive;
+    this.#bounds = bounds;
+    this.#stallMs = bounds.stallMs ?? 10_000;
+  }
+
+  put(key: string, chunks: AsyncIterable<Uint8Array>, options: ArchivePutOptions): Promise<void> {
+    const call = newCall("put", key);
+    const { signal } = call.ending;
+    const { clock } = this.#bounds;
+    async function* watched(): AsyncIterable<Uint8Array> {
+      for await (const chunk of chunks) {
+        call.progressAtMs = clock.now();
+        yield chunk;
+        signal.throwIfAborted();
+      }
+    }
+    return this.#wait(call, () => this.#archive.put(key, watched(), { ...options, signal }));
+  }
+
+  get(key: string): AsyncIterable<Uint8Array> {
+    return this.#iterate(newCall("get", key), (signal) => this.#archive.get(key, { signal }));
+  }
+
+  list(folder: string, { after }: ArchiveListOptions = {}): AsyncIterable<ArchiveObject> {
+    const call = newCall("list", folder);
+    return this.#iterate(call, (signal) => this.#archive.list(folder, { after, signal }));
+  }
+
+  delete(key: string): Promise<void> {
+    const call = newCall("delete", key);
+    return this.#wait(call, () => this.#archive.delete(key, { signal: call.ending.signal }));
+  }
+
+  async *#iterate<Item>(call: Call, open: (signal: AbortSignal) => AsyncIterable<Item>) {
+    const items = (async function* () {
+      yield* open(call.ending.signal);
+    })();
+    try {
+      for (;;) {
+        const step = await this.#wait(call, () => items.next());
+        if (step.done === true) return;
+        yield step.value;
+      }
+    } finally {
+      // It is not awaited, because it would wait behind a `next` that hangs.
+      items.return().catch(() => {});
+    }
+  }
+
+  async #wait<Value>(call: Call, work: () => Promise<Value>): Promise<Value> {
+    const { signal } = this.#bounds;
+    if (signal?.aborted === true) throw aborted(signal.reason, "none");
+    const ended = Promise.withResolvers<never>();
+    const end = (error: Error): void => {
+      ended.reject(error);
+      call.ending.abort(error);
+    };
+    const onAbort = (): void => end(aborted(signal?.reason, "none"));
+    const cancelTimer = this.#onStall(call, end);
+    signal?.addEventListener("abort", onAbort);
+    try {
+      return await Promise.race([ended.promise, work()]);
+    } catch (error) {
+      throw isQuorateError(error) ? error : this.#unreachable(call, error);
+    } finally {
+      cancelTimer();
+      signal?.removeEventListener("abort", onAbort);
+    }
+  }
+
+  /** Calls `end` if the call makes no progress. Returns a function that cancels the timer. */
+  #onStall(call: Call, end: (error: Error) => void): () => void {
+    const { clock } = this.#bounds;
+    const stallMs = this.#stallMs;
+    let cancelTimer = (): void => {};
+    const check = (): void => {
+      const dueMs = call.progressAtMs + stallMs;
+      if (clock.now() < dueMs) {
+        cancelTimer = clock.schedule(dueMs, check);
+        return;
+      }
+      this.#stallMs = Math.min(2 * stallMs, MAX_STALL_MS);
+      end(this.#unreachable(call, `no progress for ${stallMs} ms`));
+    };
+    call.progressAtMs = clock.now();
+    check();
+    return () => cancelTimer();
+  }
+
+  #unreachable({ action, key }: Call, cause: unknown): Error {
+    return archiveFailed({ archive: this.name, action, key, reason: "unreachable", cause });
+  }
+}
+
+function newCall(action: Call["action"], key: string): Call {
+  return { action, key, ending: new AbortController(), progressAtMs: 0 };
+}

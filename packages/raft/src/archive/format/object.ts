@@ -1,0 +1,185 @@
+// The bytes of an object in an archive. Numbers have 32 bits, big-endian.
+//
+//   length of the header · CRC-32 of the header · header as JSON · body · CRC-32 of the body
+//
+// The checksum of the body comes last, because a snapshot is uploaded while it is read.
+
+import { type Archive, type Configuration, QuorateError } from "@quorate/contracts";
+import { crc32, schema } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
+import { configurationSchema } from "../../driver/arguments.ts";
+import { decodeJson, encodeJson } from "../../driver/json.ts";
+
+/**
+ * The entries after the previous time's index, up to `index`, were committed by `atMs` (since
+ * 1970), and at most `slackMs` earlier.
+ */
+export type CommitTime = readonly [index: number, atMs: number, slackMs: number];
+
+export type Header = {
+  /** Reveals an object that was renamed. */
+  readonly key: string;
+  /** The name of the cluster, and the id of the leader that has uploaded the object. */
+  readonly cluster: string;
+  readonly node: string;
+  /** The term and the configuration at the key's `firstIndex`. */
+  readonly term: number;
+  readonly configuration: Configuration;
+  /** Empty for a snapshot. */
+  readonly times: readonly CommitTime[];
+  readonly bodyBytes: number;
+};
+
+const VERSION = 1;
+const MAX_HEADER_BYTES = 16 * 2 ** 20;
+
+const { count, listOf, object, text } = schema;
+const headerSchema = object<Header>({
+  key: text,
+  cluster: text,
+  node: text,
+  term: count,
+  configuration: configurationSchema,
+  times: listOf(listOf(count)),
+  bodyBytes: count,
+});
+
+export async function putObject(
+  archive: Archive,
+  header: Header,
+  body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): Promise<void> {
+  const json = encodeJson({ version: VERSION, ...header });
+  const start = concatBytes([encodeNumber(json.length), encodeNumber(crc32(json)), json]);
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    yield start;
+    let checksum = 0;
+    for await (const chunk of body) {
+      checksum = crc32(chunk, checksum);
+      yield chunk;
+    }
+    yield encodeNumber(checksum);
+  }
+  await archive.put(header.key, chunks(), { sizeBytes: start.length + header.bodyBytes + 4 });
+}
+
+/** Downloads only the beginning of an object. */
+export async function readHeader(archive: Archive, key: string): Promise<Header> {
+  const download = new Download(archive, key);
+  try {
+    return await download.header();
+  } finally {
+    await download.close();
+  }
+}
+
+/** Yields the body. Only the end of the iteration shows that the chunks are intact. */
+export async function* readBody(archive: Archive, key: string): AsyncIterable<Uint8Array> {
+  const download = new Download(archive, key);
+  try {
+    const { bodyBytes } = await download.header();
+    yield* download.body(bodyBytes);
+  } finally {
+    await download.close();
+  }
+}
+
+export function corruptObject(archive: Archive, key: string, problem: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ARCHIVE_FAILED",
+    reason: "corrupt",
+    message: `the object ${key} in the archive ${archive.name} is corrupted: ${problem}`,
+    details: { archive: archive.name, key },
+  });
+}
+
+/** Reads the parts of one object in order. */
+class Download {
+  readonly #archive: Archive;
+  readonly #key: string;
+  readonly #chunks: AsyncIterator<Uint8Array>;
+  #unread: Uint8Array = new Uint8Array(0);
+
+  constructor(archive: Archive, key: string) {
+    this.#archive = archive;
+    this.#key = key;
+    this.#chunks = archive.get(key)[Symbol.asyncIterator]();
+  }
+
+  async header(): Promise<Header> {
+    const headerBytes = await this.#number();
+    if (headerBytes > MAX_HEADER_BYTES) throw this.#corrupt("it has no header");
+    const checksum = await this.#number();
+    const json = await this.#bytes(headerBytes);
+    if (crc32(json) !== checksum) throw this.#corrupt("its header has a wrong checksum");
+    const fields = Object(decodeJson(json, object({ version: count })));
+    if (fields.version > VERSION) throw laterVersion(this.#key, fields.version);
+    if (headerSchema(fields, "") !== undefined) throw this.#corrupt("its header is incomplete");
+    if (fields.key !== this.#key) throw this.#corrupt(`it was written as ${fields.key}`);
+    return fields;
+  }
+
+  async *body(bodyBytes: number): AsyncIterable<Uint8Array> {
+    let checksum = 0;
+    for await (const chunk of this.#take(bodyBytes)) {
+      checksum = crc32(chunk, checksum);
+      yield chunk;
+    }
+    if ((await this.#number()) !== checksum) throw this.#corrupt("it has a wrong checksum");
+    if (await this.#hasMore()) throw this.#corrupt("it has bytes after its end");
+  }
+
+  async close(): Promise<void> {
+    await this.#chunks.return?.();
+  }
+
+  async #number(): Promise<number> {
+    const { buffer } = await this.#bytes(4);
+    return new DataView(buffer).getUint32(0);
+  }
+
+  async #bytes(lengthBytes: number): Promise<Uint8Array> {
+    return joinChunks(this.#take(lengthBytes));
+  }
+
+  async *#take(lengthBytes: number): AsyncIterable<Uint8Array> {
+    for (let missingBytes = lengthBytes; missingBytes > 0; ) {
+      if (!(await this.#hasMore())) throw this.#corrupt("it is cut short");
+      const chunk = this.#unread.subarray(0, missingBytes);
+      this.#unread = this.#unread.subarray(chunk.length);
+      missingBytes -= chunk.length;
+      yield chunk;
+    }
+  }
+
+  async #hasMore(): Promise<boolean> {
+    while (this.#unread.length === 0) {
+      const step = await this.#chunks.next();
+      if (step.done === true) return false;
+      this.#unread = step.value;
+    }
+    return true;
+  }
+
+  #corrupt(problem: string): QuorateError {
+    return corruptObject(this.#archive, this.#key, problem);
+  }
+}
+
+export async function joinChunks(chunks: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  const parts: Uint8Array[] = [];
+  for await (const chunk of chunks) parts.push(chunk);
+  return concatBytes(parts);
+}
+
+function encodeNumber(value: number): Uint8Array {
+  const bytes = new Uint8Array(4);
+  new DataView(bytes.buffer).setUint32(0, value);
+  return bytes;
+}
+
+function laterVersion(key: string, version: number): QuorateError {
+  const message = `the object ${key} has format version ${version}, but this program reads ${VERSION}`;
+  const hint = "Use the version of Quorate that wrote the archive, or a later one.";
+  return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message, hint });
+}

@@ -1,0 +1,141 @@
+// Reads the state at one index: the latest snapshot up to that index, and the entries after it.
+
+import { decodeConfiguration, type Entry, type EntryId } from "@quorate/core";
+import type { ClusterData, SnapshotSource } from "../../restore/new-cluster.ts";
+import type { Listed } from "../format/keys.ts";
+import { readBody, readHeader } from "../format/object.ts";
+import { type Period, periodsOf } from "../format/periods.ts";
+import { isSameEntry, readSegment } from "../format/segment.ts";
+import { describePeriod, notRestorable, withChoices } from "./choices.ts";
+import { type ArchiveOptions, type History, sizeOf } from "./contents.ts";
+import { prefetch } from "./prefetch.ts";
+
+/** The data of a cluster up to the entry `last`. */
+export type ArchivedData = ClusterData & {
+  /** The name of the cluster. */
+  readonly cluster: string;
+  /** The id of the leader that has uploaded the last entry. */
+  readonly node: string;
+  /** The time by which the last entry was committed, in ms since 1970. */
+  readonly timeMs: number;
+};
+
+type Target = { readonly history: History; readonly period: Period; readonly index: number };
+type OnBytes = (doneBytes: number) => void;
+
+export async function dataAt(
+  { history, period, index }: Target,
+  onProgress: ArchiveOptions["onProgress"],
+): Promise<ArchivedData> {
+  const snapshot = period.snapshots.findLast((each) => each.index <= index);
+  const baseIndex = snapshot?.index ?? 0;
+  const later = period.segments.filter((segment) => segment.index > baseIndex);
+  const count = index === baseIndex ? 0 : later.findIndex((segment) => segment.index >= index) + 1;
+  const segments = later.slice(0, count);
+
+  const snapshotBytes = snapshot?.sizeBytes ?? 0;
+  const totalBytes = snapshotBytes + sizeOf(segments);
+  const report: OnBytes = (doneBytes) => onProgress?.({ doneBytes, totalBytes });
+  const source = snapshot && (await sourceOf(history, snapshot, report));
+  const base = { index: baseIndex, term: source?.snapshot.term ?? 0 };
+  const end = await describeEnd(history, segments.at(-1) ?? snapshot ?? period.first, index);
+  const range = { history, segments, base, lastIndex: index };
+  return {
+    ...end,
+    clusterId: history.clusterId,
+    identity: undefined,
+    base,
+    last: { index, term: end.term },
+    source,
+    entries: () => entriesOf(range, (doneBytes) => report(snapshotBytes + doneBytes)),
+  };
+}
+
+async function sourceOf(
+  history: History,
+  listed: Listed,
+  report: OnBytes,
+): Promise<SnapshotSource> {
+  const { archive, clusterId } = history;
+  const { term, configuration, bodyBytes } = await readHeader(archive, listed.key);
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    let doneBytes = listed.sizeBytes - bodyBytes;
+    try {
+      for await (const chunk of readBody(archive, listed.key)) {
+        yield chunk;
+        doneBytes += chunk.length;
+        report(doneBytes);
+      }
+    } catch (error) {
+      throw withChoices(error, history);
+    }
+  }
+  const snapshot = { clusterId, index: listed.index, term, configuration, sizeBytes: bodyBytes };
+  return { snapshot, chunks };
+}
+
+/** Describes the entry at `index`, which `object` includes. */
+async function describeEnd({ archive }: History, object: Listed, index: number) {
+  const header = await readHeader(archive, object.key);
+  const all = object.folder === "log" ? await readSegment(archive, object) : [];
+  const entries = all.filter((entry) => entry.index <= index);
+  const change = entries.findLast(({ kind }) => kind === "configuration");
+  const [, timeMs = object.lastMs] = header.times.find(([upTo]) => upTo >= index) ?? [];
+  return {
+    cluster: header.cluster,
+    node: header.node,
+    timeMs,
+    term: entries.at(-1)?.term ?? header.term,
+    configuration: (change && decodeConfiguration(change)) ?? header.configuration,
+  };
+}
+
+type Range = {
+  readonly history: History;
+  readonly segments: readonly Listed[];
+  readonly base: EntryId;
+  readonly lastIndex: number;
+};
+
+/** Small segments are joined up to this size, because a restore syncs each batch to its disk. */
+const BATCH_BYTES = 2 ** 20;
+
+async function* entriesOf(range: Range, report: OnBytes): AsyncIterable<readonly Entry[]> {
+  const { history, segments, lastIndex } = range;
+  let previous: EntryId | Entry = range.base;
+  let batch: Entry[] = [];
+  let batchBytes = 0;
+  let doneBytes = 0;
+  try {
+    const downloads = prefetch(segments, (segment) => readSegment(history.archive, segment));
+    for await (const [segment, entries] of downloads) {
+      for (const entry of entries) {
+        if (contradicts(entry, previous)) throw diverged(history, segment);
+        if (entry.index <= previous.index || entry.index > lastIndex) continue;
+        previous = entry;
+        batch.push(entry);
+        batchBytes += entry.data.length;
+        if (batchBytes < BATCH_BYTES && entry.index < lastIndex) continue;
+        yield batch;
+        batch = [];
+        batchBytes = 0;
+      }
+      doneBytes += segment.sizeBytes;
+      report(doneBytes);
+    }
+  } catch (error) {
+    throw withChoices(error, history);
+  }
+}
+
+/** Returns true if two objects that overlap belong to different histories. */
+function contradicts(entry: Entry, previous: EntryId | Entry): boolean {
+  if (entry.index !== previous.index) return false;
+  return "data" in previous ? !isSameEntry(entry, previous) : entry.term !== previous.term;
+}
+
+function diverged(history: History, { key, firstIndex }: Listed): Error {
+  const objects = history.objects.filter(({ index }) => index < firstIndex);
+  const problem = `the object ${key} contradicts the object before it`;
+  return notRestorable("diverged", problem, periodsOf(objects).map(describePeriod));
+}

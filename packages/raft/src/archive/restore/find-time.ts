@@ -1,0 +1,69 @@
+// Finds the last entry that was committed by a given time.
+
+import type { Listed } from "../format/keys.ts";
+import { readHeader } from "../format/object.ts";
+import type { Period } from "../format/periods.ts";
+import { type ArchivePoint, choicesOf, formatTime, notRestorable } from "./choices.ts";
+import type { History } from "./contents.ts";
+
+/** A restore may omit the writes of this long before its time, if their times are not exact. */
+const TOLERATED_SLACK_MS = 2000;
+
+/** Rejects with `QUORATE_NOT_RESTORABLE` unless exactly one index belongs to the time. */
+export async function findTime(history: History, atMs: number): Promise<number> {
+  const { clusterId, periods } = history;
+  const time = formatTime(atMs);
+  const ambiguous = (problem: string, choices: readonly ArchivePoint[]) => {
+    const ranges = choices.map((point) => ({ clusterId, from: point, to: point }));
+    return notRestorable("ambiguousTime", problem, ranges);
+  };
+  const outside = (place: string) =>
+    notRestorable("outside", `${time} is ${place} the archive`, choicesOf(history));
+
+  const points: ArchivePoint[] = [];
+  for (const period of periods) {
+    for await (const point of pointsOf(history, period, atMs)) points.push(point);
+  }
+  const isReached = (point?: ArchivePoint) => point !== undefined && point.timeMs <= atMs;
+  const candidates = points.filter((point, at) => isReached(point) && !isReached(points[at + 1]));
+  const [found] = candidates;
+  if (found === undefined) throw outside("before the beginning of");
+  if (candidates.length > 1 || !isReached(points[0])) {
+    throw ambiguous(`a leader's clock went back past ${time}`, candidates);
+  }
+  if (found.timeMs === atMs) return found.index;
+
+  const period = periods.find(({ last }) => last.index >= found.index);
+  const segment = period?.segments.find(({ index }) => index > found.index);
+  if (segment === undefined) {
+    throw outside(period === periods.at(-1) ? "after the last write in" : "inside a gap of");
+  }
+  const { times } = await readHeader(history.archive, segment.key);
+  const [index = 0, timeMs = 0, slackMs = 0] = times.find(([upTo]) => upTo > found.index) ?? [];
+  if (atMs - (timeMs - slackMs) <= TOLERATED_SLACK_MS) return found.index;
+  const problem =
+    `the entries ${found.index + 1} to ${index} may be from before or after ${time}: ` +
+    "the node that uploaded them did not have their exact times";
+  throw ambiguous(problem, [found, { index, timeMs }]);
+}
+
+/** Yields the points of a period in order. Only a segment that includes `atMs` yields all. */
+async function* pointsOf({ archive }: History, period: Period, atMs: number) {
+  const endOf = ({ index, lastMs }: Listed): ArchivePoint => ({ index, timeMs: lastMs });
+  let previousIndex = 0;
+  if (period.first.folder === "snapshots") {
+    yield endOf(period.first);
+    previousIndex = period.first.index;
+  }
+  for (const segment of period.segments) {
+    if (segment.firstMs <= atMs && atMs < segment.lastMs) {
+      const { times } = await readHeader(archive, segment.key);
+      for (const [index, timeMs] of times) {
+        if (index > previousIndex) yield { index, timeMs };
+      }
+    } else {
+      yield endOf(segment);
+    }
+    previousIndex = segment.index;
+  }
+}

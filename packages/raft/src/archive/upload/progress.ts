@@ -1,0 +1,70 @@
+// How far the archive has come. Followers ask their leader, so that they keep the entries that the
+// archive lacks. Otherwise a failover while the archive is away would leave a gap.
+
+import { schema } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import { decodeJson, encodeJson } from "../../driver/json.ts";
+import type { PeerCalls } from "../../driver/peer-calls.ts";
+
+type Reached = {
+  /** The archive of the leader. During a change of the option, it differs from this node's. */
+  readonly name: string;
+  /** The last index that can be restored, or 0. */
+  readonly archivedIndex: number;
+  /** The lag begins after this index. It includes the idle entries after `archivedIndex`. */
+  readonly settledIndex: number;
+  /** The log is needed from this index on: the next leader compares this entry with the archive. */
+  readonly neededIndex: number;
+};
+
+/** See `peer-calls.ts`. */
+const CALL_TYPE = 0x81;
+
+const { count, object, text } = schema;
+const reachedSchema = object<Reached>({
+  name: text,
+  archivedIndex: count,
+  settledIndex: count,
+  neededIndex: count,
+});
+
+export class Progress {
+  reached: Reached;
+  leaderWithoutArchive: NodeId | undefined;
+  readonly #name: string;
+  readonly #peers: PeerCalls;
+
+  constructor(name: string, peers: PeerCalls) {
+    this.#name = name;
+    this.#peers = peers;
+    this.reached = { name, archivedIndex: 0, settledIndex: 0, neededIndex: 0 };
+    peers.handle(CALL_TYPE, () => encodeJson(this.reached));
+  }
+
+  onArchived(index: number): void {
+    const name = this.#name;
+    this.reached = { name, archivedIndex: index, settledIndex: index, neededIndex: index };
+  }
+
+  onIdleUpTo(settledIndex: number): void {
+    this.reached = { ...this.reached, settledIndex };
+  }
+
+  /** Called before the upload of the snapshot with which a period begins. */
+  onPeriodBegins(neededIndex: number): void {
+    this.reached = { ...this.reached, neededIndex };
+  }
+
+  async askLeader(leaderId: NodeId): Promise<void> {
+    const before = this.reached;
+    const call = this.#peers.call(leaderId, Uint8Array.of(CALL_TYPE), {});
+    const response = await call.catch(() => undefined);
+    // This node may have become the leader meanwhile.
+    if (response === undefined || this.reached !== before) return;
+    // `decodeJson` has checked the value against the schema.
+    const reached = decodeJson(response, reachedSchema) as Reached | undefined;
+    this.leaderWithoutArchive = reached === undefined ? leaderId : undefined;
+    // A leader that has just started has not surveyed the archive yet.
+    if (reached !== undefined && reached.neededIndex > 0) this.reached = reached;
+  }
+}

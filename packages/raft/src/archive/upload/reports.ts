@@ -1,0 +1,95 @@
+// The conditions and incidents of an archive.
+
+import { type Condition, isQuorateError, messageOf } from "@quorate/contracts";
+import { conditionOf } from "@quorate/contracts/internal";
+import type { Loop } from "../../driver/loop.ts";
+
+/** The checks and tasks that fail independently of each other. */
+type Subject = "access" | "log" | "snapshot" | "upkeep" | "lag";
+
+/** Object stores fail now and then, so a shorter failure of an upload needs no attention. */
+const TOLERATED_FAILURE_MS = 5000;
+const TOLERATED_LAG_MS = 30_000;
+
+export class Reports {
+  /** The gaps that this process has left in the archive. */
+  gaps = 0;
+  readonly #loop: Loop;
+  readonly #name: string;
+  readonly #conditions = new Map<Subject, Condition>();
+  readonly #failingSinceMs = new Map<Subject, number>();
+
+  constructor(loop: Loop, name: string) {
+    this.#loop = loop;
+    this.#name = name;
+  }
+
+  /** One cause, such as wrong credentials, appears once even if several tasks fail. */
+  get conditions(): readonly Condition[] {
+    const all = [...this.#conditions.values()];
+    return all.filter((one) => one === all.find((other) => isSameKind(one, other)));
+  }
+
+  onFailure(subject: Subject, error: unknown): void {
+    const nowMs = this.#loop.clock.now();
+    const sinceMs = this.#failingSinceMs.get(subject) ?? nowMs;
+    this.#failingSinceMs.set(subject, sinceMs);
+    const condition = this.#conditionOf(error);
+    const isUrgent = subject === "access" || condition.reason === "denied";
+    if (isUrgent || nowMs - sinceMs >= TOLERATED_FAILURE_MS) this.#begin(subject, condition);
+  }
+
+  end(...subjects: readonly Subject[]): void {
+    for (const subject of subjects) {
+      this.#failingSinceMs.delete(subject);
+      this.#conditions.delete(subject);
+    }
+  }
+
+  onLag(lagMs: number, leaderWithoutArchive: string | undefined): void {
+    if (lagMs <= TOLERATED_LAG_MS) {
+      this.end("lag");
+      return;
+    }
+    const code = "QUORATE_ARCHIVE_BEHIND";
+    const detail = `the archive ${this.#name} lacks the last ${Math.floor(lagMs / 1000)} s of writes`;
+    const hint =
+      leaderWithoutArchive &&
+      `set the option archive on all nodes: the leader ${leaderWithoutArchive} lacks it`;
+    this.#begin("lag", { code, detail, hint });
+  }
+
+  onGap({ endIndex, nextIndex }: Record<"endIndex" | "nextIndex", number>): void {
+    this.gaps += 1;
+    const detail =
+      `the archive ${this.#name} has a gap: ` +
+      `no moment after index ${endIndex} and before index ${nextIndex} can be restored`;
+    this.#loop.publish({ type: "incident", code: "QUORATE_ARCHIVE_GAP", detail });
+  }
+
+  onClosedEarly(commitIndex: number): void {
+    this.#loop.publish({
+      type: "incident",
+      code: "QUORATE_ARCHIVE_BEHIND",
+      detail: `the leader has stopped before the archive ${this.#name} reached index ${commitIndex}`,
+      hint: "keep the data directories: the next leader uploads the rest",
+    });
+  }
+
+  #begin(subject: Subject, condition: Condition): void {
+    const isNew = !this.conditions.some((other) => isSameKind(condition, other));
+    this.#conditions.set(subject, condition);
+    if (isNew) this.#loop.publish({ type: "condition", ...condition });
+  }
+
+  #conditionOf(error: unknown): Condition {
+    const code = "QUORATE_ARCHIVE_FAILED";
+    if (isQuorateError(error) && error.code === code) return conditionOf(error);
+    const detail = `cannot upload to the archive ${this.#name}: ${messageOf(error)}`;
+    return { code, detail, hint: isQuorateError(error) ? error.hint : undefined };
+  }
+}
+
+function isSameKind(one: Condition, other: Condition): boolean {
+  return one.code === other.code && one.reason === other.reason;
+}

@@ -1,0 +1,115 @@
+// A leader as the source of objects: turns its log and its snapshots into uploads.
+
+import type { Archive, Entry, SnapshotReader } from "@quorate/contracts";
+import type { Loop } from "../../driver/loop.ts";
+import { ChecksumReader } from "../../snapshots/checksum.ts";
+import { type KeyFields, keyOf, type Writer } from "../format/keys.ts";
+import { putObject } from "../format/object.ts";
+import { encodeSegment } from "../format/segment.ts";
+import type { Timeline } from "./timeline.ts";
+
+export type SourceParts = {
+  readonly loop: Loop;
+  readonly cluster: string;
+  readonly timeline: Timeline;
+};
+
+/** These limits bound the memory of an upload, and the time for which it blocks the loop. */
+const SEGMENT_BYTES = 4 * 2 ** 20;
+const SEGMENT_ENTRIES = 20_000;
+const READ_BYTES = 256 * 1024;
+
+export class Source {
+  readonly writer: Writer;
+  readonly clusterId: string;
+  /** The commit index of this leader. It stays when the leadership ends. */
+  commitIndex = 0;
+  readonly #parts: SourceParts;
+  /** The monotonic time at which `elapsedMs` was 0. */
+  #originMs: number;
+
+  constructor(parts: SourceParts, writer: Writer) {
+    this.writer = writer;
+    this.clusterId = parts.loop.clusterId();
+    this.#parts = parts;
+    this.#originMs = parts.loop.clock.now();
+  }
+
+  /** See `KeyFields.elapsedMs`. */
+  get elapsedMs(): number {
+    return Math.floor(this.#parts.loop.clock.now() - this.#originMs);
+  }
+
+  /** The first entry that the log still has. */
+  get firstIndex(): number {
+    return this.#parts.loop.raft.status().firstIndex;
+  }
+
+  /** Raises `elapsedMs` to the value of an earlier leader. */
+  continueFrom(elapsedMs: number): void {
+    this.#originMs -= Math.max(0, elapsedMs - this.elapsedMs);
+  }
+
+  async entryAt(index: number): Promise<Entry> {
+    const range = { firstIndex: index, lastIndex: index, maxBytes: SEGMENT_BYTES };
+    const [entry] = await this.#parts.loop.storage.read(range);
+    return required(entry);
+  }
+
+  /** Uploads one segment, and returns its last index and its size. */
+  async putSegment(
+    archive: Archive,
+    firstIndex: number,
+  ): Promise<{ readonly index: number; readonly sizeBytes: number }> {
+    const { loop, timeline } = this.#parts;
+    const configuration = loop.raft.configurationAt(firstIndex);
+    const lastIndex = Math.min(this.commitIndex, firstIndex + SEGMENT_ENTRIES - 1);
+    const entries = await loop.storage.read({ firstIndex, lastIndex, maxBytes: SEGMENT_BYTES });
+    const times = timeline.between({ firstIndex, lastIndex: firstIndex + entries.length - 1 });
+    const [, firstMs] = required(times[0]);
+    const [index, lastMs] = required(times.at(-1));
+    const { term } = required(entries[0]);
+    const body = encodeSegment(entries.slice(0, index - firstIndex + 1));
+    const names = this.#namesOf({ folder: "log", index, firstIndex, firstMs, lastMs });
+    const header = { ...names, term, configuration, times, bodyBytes: body.length };
+    await putObject(archive, header, [body]);
+    return { index, sizeBytes: body.length };
+  }
+
+  async putSnapshot(archive: Archive, reader: SnapshotReader): Promise<void> {
+    const { index, term, configuration, sizeBytes } = reader.snapshot;
+    // A snapshot with entries of a later leader would look like a second history: see forks.ts.
+    if (index > this.commitIndex) throw new Error("the leadership has ended");
+    const times = this.#parts.timeline.between({ firstIndex: index, lastIndex: index });
+    const [, atMs] = required(times[0]);
+    const position = { index, firstIndex: index, firstMs: atMs, lastMs: atMs };
+    const names = this.#namesOf({ folder: "snapshots", ...position });
+    const header = { ...names, term, configuration, times: [], bodyBytes: sizeBytes };
+    await putObject(archive, header, this.#chunksOf(reader));
+  }
+
+  async *#chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Array> {
+    const { clock } = this.#parts.loop;
+    const { sizeBytes } = reader.snapshot;
+    const checked = new ChecksumReader(reader, clock);
+    for (let offsetBytes = 0; offsetBytes < sizeBytes; offsetBytes += READ_BYTES) {
+      const endBytes = Math.min(offsetBytes + READ_BYTES, sizeBytes);
+      const { data } = await checked.read({ offsetBytes, endBytes });
+      yield data;
+      // Reads from memory never yield to the event loop, and would delay heartbeats.
+      await new Promise<void>((resolve) => clock.defer(resolve));
+    }
+  }
+
+  #namesOf(fields: Omit<KeyFields, "clusterId" | "elapsedMs" | "writer">) {
+    const { clusterId, elapsedMs, writer } = this;
+    const { cluster, loop } = this.#parts;
+    const key = keyOf({ ...fields, clusterId, elapsedMs, writer });
+    return { key, cluster, node: loop.raft.options.id };
+  }
+}
+
+function required<Value>(value: Value | undefined): Value {
+  if (value === undefined) throw new Error("a committed entry or its time is missing");
+  return value;
+}

@@ -1,0 +1,249 @@
+// The uploads of one leader in one term. Three tasks run beside each other, so that neither a large
+// snapshot nor many deletions delay the entries:
+//
+//   log        uploads the entries that were committed since its last round
+//   snapshot   uploads a snapshot when that pays
+//   upkeep     checks that the archive is still complete, and deletes expired objects
+//
+// Only committed entries are uploaded, and each leader has keys of its own. So an old leader that
+// still uploads adds duplicates, and does no harm.
+
+import {
+  type Archive,
+  type Entry,
+  QuorateError,
+  reasonOf,
+  type SnapshotReader,
+} from "@quorate/contracts";
+import { BoundedArchive } from "../bounded-archive.ts";
+import type { Writer } from "../format/keys.ts";
+import { pause, ROUND_MS } from "./pause.ts";
+import type { Progress } from "./progress.ts";
+import type { Reports } from "./reports.ts";
+import { deleteExpired } from "./retention.ts";
+import { SnapshotPlan } from "./snapshot-plan.ts";
+import { Source, type SourceParts } from "./source.ts";
+import { surveyArchive } from "./survey.ts";
+
+export type UploaderParts = SourceParts & {
+  readonly archive: Archive;
+  readonly retentionMs: number;
+  readonly progress: Progress;
+  readonly reports: Reports;
+  /** See `SnapshotWork.open`. Undefined for a node without a snapshot store. */
+  readonly openSnapshot: ((minIndex: number) => Promise<SnapshotReader>) | undefined;
+  readonly isIdleEntry: ((entry: Entry) => boolean) | undefined;
+};
+
+/** The longest pause of each task after repeated failures. */
+const MAX_RETRY_MS = { log: 4000, snapshot: 300_000, upkeep: 3_600_000 };
+const MAX_UPKEEP_INTERVAL_MS = 3_600_000;
+/** The time for the last uploads of a leader that steps down or closes. */
+const FINISH_MS = 2000;
+
+export class Uploader {
+  readonly source: Source;
+  readonly #parts: UploaderParts;
+  readonly #plan: SnapshotPlan;
+  readonly #leading = new AbortController();
+  readonly #finishing = new AbortController();
+  /** The log has its own calls, because only its uploads outlast the leadership. */
+  readonly #logArchive: Archive;
+  #logTask: Promise<void> = Promise.resolve();
+  /** The last index that is in the archive. Undefined while the archive needs a survey. */
+  #endIndex: number | undefined;
+  /** Set by the upkeep. Only the log's task changes `#endIndex`. */
+  #isEndInDoubt = false;
+  /** The entries after `#endIndex` up to this index are idle entries, which wait for a write. */
+  #idleIndex = 0;
+  /** A snapshot waits for the entries up to this index, even if they are idle entries. */
+  #snapshotIndex = 0;
+  #nextUpkeepMs = -Infinity;
+
+  constructor(parts: UploaderParts, writer: Writer) {
+    this.source = new Source(parts, writer);
+    this.#parts = parts;
+    this.#plan = new SnapshotPlan(parts.retentionMs);
+    this.#logArchive = this.#bounded(this.#finishing);
+  }
+
+  start(): void {
+    const archive = this.#bounded(this.#leading);
+    this.#logTask = this.#repeat("log", () => this.#uploadLog());
+    void this.#repeat("snapshot", () => this.#uploadSnapshotIfDue(archive));
+    void this.#repeat("upkeep", () => this.#keepUp(archive));
+  }
+
+  /** Tries once to upload the remaining entries. Resolves with true if none remains. */
+  async finish(): Promise<boolean> {
+    const { clock } = this.#parts.loop;
+    this.#leading.abort();
+    this.#parts.reports.end("log", "snapshot", "upkeep");
+    const cancelTimer = clock.schedule(clock.now() + FINISH_MS, () => this.#finishing.abort());
+    await this.#logTask;
+    await this.#uploadLog().catch(() => {});
+    cancelTimer();
+    return this.#endIndex === this.source.commitIndex;
+  }
+
+  /** Ends all uploads at once. */
+  abort(): void {
+    this.#leading.abort();
+    this.#finishing.abort();
+  }
+
+  async #uploadLog(): Promise<void> {
+    const { source } = this;
+    // Later commits wait for the next round. Otherwise a steady load would cause tiny segments.
+    const { commitIndex } = source;
+    let endIndex = this.#endIndex;
+    if (endIndex === undefined || this.#isEndInDoubt) endIndex = await this.#findEnd();
+    if (await this.#isIdleAfter(endIndex)) return;
+    while (endIndex < commitIndex) {
+      if (endIndex + 1 < source.firstIndex) {
+        endIndex = await this.#findEnd();
+        continue;
+      }
+      const segment = await source.putSegment(this.#logArchive, endIndex + 1);
+      this.#plan.onSegment(segment.sizeBytes, source.elapsedMs);
+      endIndex = this.#reach(segment.index);
+    }
+  }
+
+  /** Returns the index after which the log continues the archive. It may begin a new period. */
+  async #findEnd(): Promise<number> {
+    const { source } = this;
+    this.#endIndex = undefined;
+    this.#isEndInDoubt = false;
+    this.#idleIndex = 0;
+    const survey = await surveyArchive(this.#logArchive, source);
+    this.#plan.onSurvey(survey);
+    if (!survey.isBroken && survey.endIndex + 1 >= source.firstIndex) {
+      return this.#reach(survey.endIndex);
+    }
+    const intactIndex = (survey.segments.at(-1)?.firstIndex ?? 1) - 1;
+    const endIndex = survey.isBroken ? intactIndex : survey.endIndex;
+    this.#progress?.onArchived(endIndex);
+    const nextIndex = await this.#uploadSnapshot(this.#logArchive, survey.endIndex, (index) =>
+      this.#progress?.onPeriodBegins(index),
+    );
+    if (survey.endIndex > 0) this.#parts.reports.onGap({ endIndex, nextIndex });
+    return this.#reach(nextIndex);
+  }
+
+  /** Returns true if the log has no entry after `endIndex` that is worth an upload of its own. */
+  async #isIdleAfter(endIndex: number): Promise<boolean> {
+    const { isIdleEntry } = this.#parts;
+    const { source } = this;
+    if (isIdleEntry === undefined || this.#leading.signal.aborted) return false;
+    if (endIndex + 1 < source.firstIndex || endIndex < this.#snapshotIndex) return false;
+    // Single entries are read, because under load the first of them already decides.
+    for (let index = Math.max(endIndex, this.#idleIndex); index < source.commitIndex; ) {
+      index += 1;
+      if (!isIdleEntry(await source.entryAt(index))) return false;
+      this.#idleIndex = index;
+      this.#progress?.onIdleUpTo(index);
+    }
+    return true;
+  }
+
+  async #uploadSnapshotIfDue(archive: Archive): Promise<void> {
+    const { loop, openSnapshot } = this.#parts;
+    const { signal } = this.#leading;
+    const endIndex = this.#endIndex;
+    if (endIndex === undefined || openSnapshot === undefined || !this.#plan.isDue) return;
+    // Later surveys begin at this snapshot, and would miss a second history before it.
+    await this.#checkEnd(archive, endIndex);
+    await this.#uploadSnapshot(archive, endIndex, async (index) => {
+      // If the snapshot arrived before its entries, the next leader would leave a gap before it.
+      this.#snapshotIndex = index;
+      while ((this.#endIndex ?? 0) < index && !signal.aborted) {
+        await pause(loop.clock, ROUND_MS, signal);
+      }
+    });
+  }
+
+  /** Returns the index of the snapshot. `prepare` runs before its upload. */
+  async #uploadSnapshot(
+    archive: Archive,
+    minIndex: number,
+    prepare: (index: number) => void | Promise<void>,
+  ): Promise<number> {
+    const reader = await this.#parts.openSnapshot?.(minIndex);
+    if (reader === undefined) throw noSnapshotStore();
+    try {
+      const { index, sizeBytes } = reader.snapshot;
+      await prepare(index);
+      await this.source.putSnapshot(archive, reader);
+      this.#plan.onSnapshot(sizeBytes, this.source.elapsedMs);
+      return index;
+    } finally {
+      await reader.close();
+    }
+  }
+
+  async #keepUp(archive: Archive): Promise<void> {
+    const { loop, retentionMs } = this.#parts;
+    if (this.#endIndex === undefined || loop.clock.now() < this.#nextUpkeepMs) return;
+    const { snapshots } = await this.#checkEnd(archive, this.#endIndex);
+    await deleteExpired(archive, snapshots, this.source.elapsedMs - retentionMs);
+    this.#nextUpkeepMs = loop.clock.now() + Math.min(this.#plan.intervalMs, MAX_UPKEEP_INTERVAL_MS);
+  }
+
+  /** Notices objects that another program has deleted. Later segments would be useless. */
+  async #checkEnd(archive: Archive, endIndex: number) {
+    try {
+      const survey = await surveyArchive(archive, this.source);
+      if (survey.isBroken || survey.endIndex < endIndex) throw objectsLost(archive, endIndex);
+      return survey;
+    } catch (error) {
+      this.#isEndInDoubt ||= ["missing", "diverged"].includes(reasonOf(error) ?? "");
+      throw error;
+    }
+  }
+
+  async #repeat(task: keyof typeof MAX_RETRY_MS, round: () => Promise<void>): Promise<void> {
+    const { loop, reports } = this.#parts;
+    const { signal } = this.#leading;
+    let retryMs = ROUND_MS;
+    while (!signal.aborted) {
+      let nextMs = loop.clock.now() + ROUND_MS;
+      try {
+        await round();
+        if (!signal.aborted) reports.end(task);
+        retryMs = ROUND_MS;
+      } catch (error) {
+        if (!signal.aborted) reports.onFailure(task, error);
+        nextMs = loop.clock.now() + retryMs;
+        retryMs = Math.min(2 * retryMs, MAX_RETRY_MS[task]);
+      }
+      await pause(loop.clock, Math.max(0, nextMs - loop.clock.now()), signal);
+    }
+  }
+
+  #reach(index: number): number {
+    this.#endIndex = index;
+    this.#progress?.onArchived(index);
+    return index;
+  }
+
+  /** Undefined after the leadership, because the next leader's progress then counts. */
+  get #progress(): Progress | undefined {
+    return this.#leading.signal.aborted ? undefined : this.#parts.progress;
+  }
+
+  #bounded({ signal }: AbortController): Archive {
+    return new BoundedArchive(this.#parts.archive, { clock: this.#parts.loop.clock, signal });
+  }
+}
+
+function noSnapshotStore(): QuorateError {
+  const message = "its last object is corrupted, and this node has no snapshots for a new period";
+  const hint = "set the option snapshots, or choose a new prefix for the archive";
+  return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint });
+}
+
+function objectsLost({ name }: Archive, index: number): QuorateError {
+  const message = `the archive ${name} has lost objects that a restore to index ${index} needs`;
+  return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
+}
