@@ -5,6 +5,7 @@ import type { StatusReport } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
 import type { DatabaseStatus } from "@quorate/node";
 import {
+  type ArchiveStatus,
   type BrokerStatus,
   type ElectionCompleted,
   type Health,
@@ -35,6 +36,8 @@ export type MemberStatus = MemberHealth & {
 export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   /** Only from a node of `openDatabase`. */
   readonly database?: DatabaseStatus;
+  /** Only from a node with the option `archive`. Its conditions are in `conditions`. */
+  readonly archive?: Omit<ArchiveStatus, "conditions"> | undefined;
   /** The display name of this node. */
   readonly name: string;
   readonly votedFor: string | null;
@@ -111,6 +114,13 @@ const database = v.object({
   transaction: v.optional(v.object({ nodeId: text, openMs: whole })),
 });
 
+const archive = v.object({
+  name: text,
+  archivedIndex: v.optional(whole),
+  lagMs: whole,
+  gaps: whole,
+});
+
 /** The schema for the OpenAPI document. The compiler requires an entry for each field. */
 const statusSchema = v.object({
   ...v.entriesFromList(["cluster", "id", "name", "role", "stateHash"], text),
@@ -141,6 +151,7 @@ const statusSchema = v.object({
   certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),
   database: v.optional(database),
+  archive: v.optional(archive),
 } satisfies Record<keyof NodeStatus, v.GenericSchema>);
 
 export function statusRoutes(service: Service): Hono {
@@ -178,6 +189,7 @@ function statusOf(service: Service): NodeStatus {
       http: service.node.addresses.of(member.id)?.http ?? null,
     })),
     ...health,
+    archive: status.archive && progressOf(status.archive),
     broker: monitor.links.broker,
     certificates:
       monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
@@ -192,6 +204,10 @@ function statusOf(service: Service): NodeStatus {
     timeMs: monitor.wallClock(),
     version: service.version ?? monitor.names.own.version,
   };
+}
+
+function progressOf({ name, archivedIndex, lagMs, gaps }: ArchiveStatus): NodeStatus["archive"] {
+  return { name, archivedIndex, lagMs, gaps };
 }
 
 function membershipOf({ isRemoved, isWaitingToBeAdded }: RaftNodeStatus): NodeStatus["membership"] {
