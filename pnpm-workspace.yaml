@@ -7,6 +7,7 @@ packages:
 catalog:
   "@arethetypeswrong/cli": 0.18.5
   "@astrojs/starlight": 0.43.1
+  "@aws-sdk/client-s3": ^3.1194.0
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 3.0.3
   "@hono/node-server": 2.1.8

@@ -155,7 +155,7 @@ export function arrowsOf(folder: string, packageNames: readonly string[]): Arrow
     };
   }
   if (folder === "packages/codec-msgpack") return { ...adapter, bundles: ["msgpackr", "rolldown"] };
-  if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;
+  if (/^packages\/(archive|storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
   if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity };
   return table[folder];

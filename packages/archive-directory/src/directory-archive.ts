@@ -1,0 +1,74 @@
+// An archive in a directory. Each object is a file, and its key is the path of that file.
+
+import { createReadStream } from "node:fs";
+import { unlink } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import type { Archive } from "@quorate/contracts";
+import {
+  archiveFolder,
+  archiveKey,
+  check,
+  checkArgument,
+  portable,
+  schema,
+} from "@quorate/contracts/adapter-kit";
+import { failedTo, ignoreAbsence } from "./failure.ts";
+import { listFiles } from "./list-files.ts";
+import { putFile } from "./put-file.ts";
+
+const CHUNK_BYTES = 256 * 1024;
+
+/** A URL such as `s3://shop` would silently become a local folder with the name `s3:`. */
+const pathSchema = schema.is(
+  "the path of a directory",
+  (value) => typeof value === "string" && value !== "" && !/^\w{2,}:\/\//.test(value),
+);
+
+/**
+ * Returns an archive in the directory `path`, which the first upload creates. All nodes must see
+ * the same directory, because each leader continues the uploads of the previous leader.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, a URL, or not a string.
+ * @example
+ * await start({ state, archive: directoryArchive("/mnt/backups/shop") });
+ */
+export function directoryArchive(path: string): Archive {
+  check(pathSchema, { name: "path", value: path, hint: 'pass a path such as "/mnt/backups/shop"' });
+  const root = resolve(path);
+  const archive: Archive = {
+    name: root,
+    async put(key, chunks, { signal }) {
+      checkArgument(archiveKey, "key", key);
+      signal?.throwIfAborted();
+      await putFile({ root, key, chunks, signal });
+    },
+    async *get(key, { signal } = {}) {
+      checkArgument(archiveKey, "key", key);
+      signal?.throwIfAborted();
+      try {
+        yield* createReadStream(join(root, key), { highWaterMark: CHUNK_BYTES, signal });
+      } catch (error) {
+        signal?.throwIfAborted();
+        failedTo({ archive: root, action: "get", key })(error);
+      }
+    },
+    async *list(folder, { after = "", signal } = {}) {
+      checkArgument(archiveFolder, "folder", folder);
+      signal?.throwIfAborted();
+      try {
+        yield* listFiles({ root, after, signal }, folder);
+      } catch (error) {
+        signal?.throwIfAborted();
+        failedTo({ archive: root, action: "list", key: folder })(error);
+      }
+    },
+    async delete(key, { signal } = {}) {
+      checkArgument(archiveKey, "key", key);
+      signal?.throwIfAborted();
+      const fail = failedTo({ archive: root, action: "delete", key });
+      await unlink(join(root, key)).catch(ignoreAbsence).catch(fail);
+    },
+  };
+  const origin = { meta: import.meta, file: "directory-archive", export: "directoryArchive" };
+  return portable(archive, { ...origin, options: root });
+}

@@ -1,0 +1,42 @@
+// Translates the errors of the file system into the errors of an archive.
+
+import { codeOf } from "@quorate/contracts";
+import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
+
+const grantAccess = "give the user of this process access to the directory and all its files";
+const freeSpace = "free space on the disk of the archive, or shorten the retention";
+const moveFile = "a file is in the place of a directory: move it, or correct the archive's path";
+
+/** The remedies of the failures that only an operator can end. */
+const remedies: Readonly<Record<string, string>> = {
+  EACCES: grantAccess,
+  EPERM: grantAccess,
+  ERR_ACCESS_DENIED: "add the directory to --allow-fs-read and --allow-fs-write",
+  EROFS: "mount the directory for writing",
+  ENOSPC: freeSpace,
+  EDQUOT: freeSpace,
+  ENOTDIR: moveFile,
+  EEXIST: moveFile,
+};
+
+/** Returns a handler for a rejection, which throws `QUORATE_ARCHIVE_FAILED`. */
+export function failedTo(
+  call: Pick<ArchiveFailure, "archive" | "action" | "key">,
+): (cause: unknown) => never {
+  return (cause) => {
+    const code = codeOf(cause) ?? "";
+    if (call.action === "get" && (code === "ENOENT" || code === "EISDIR")) {
+      throw archiveFailed({ ...call, reason: "missing" });
+    }
+    const remedy = remedies[code];
+    const reason = remedy === undefined ? "unreachable" : "denied";
+    const hint = remedy ?? "check the disk or the network share that contains the directory";
+    throw archiveFailed({ ...call, reason, cause, hint });
+  };
+}
+
+/** A handler for a rejection, which throws the error unless a file or folder does not exist. */
+export function ignoreAbsence(error: unknown): undefined {
+  if (codeOf(error) === "ENOENT") return undefined;
+  throw error;
+}

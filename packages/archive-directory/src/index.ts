@@ -1,0 +1,3 @@
+// The public API of @quorate/archive-directory.
+
+export { directoryArchive } from "./directory-archive.ts";

@@ -1,0 +1,88 @@
+// Translates the errors of the SDK into the errors of an archive, each with its remedy.
+
+import type { S3ServiceException } from "@aws-sdk/client-s3";
+import { codeOf, messageOf } from "@quorate/contracts";
+import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
+
+type Call = Pick<ArchiveFailure, "archive" | "action" | "key"> & {
+  readonly signal: AbortSignal | undefined;
+};
+
+/** `Region` is a field of some responses. Errors of the network have only a name and a message. */
+type SdkError = Partial<S3ServiceException> & { readonly Region?: string };
+
+const correctKeys =
+  "correct AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the option credentials";
+const renewToken = "renew AWS_SESSION_TOKEN, or use a role, whose credentials the SDK renews";
+
+/** The remedies of failures that only an operator can end, by the name of the error. */
+const remedies: Readonly<Record<string, string>> = {
+  CredentialsProviderError:
+    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or give the machine a role",
+  InvalidAccessKeyId: correctKeys,
+  SignatureDoesNotMatch: correctKeys,
+  ExpiredToken: renewToken,
+  InvalidToken: renewToken,
+  NoSuchBucket: "create the bucket, or correct its name or the endpoint",
+  RequestTimeTooSkewed: "correct the clock of this machine: S3 allows a difference of 15 minutes",
+};
+
+const WRONG_REGION = /Redirect$|^AuthorizationHeaderMalformed$|Region|LocationConstraint/;
+
+/** These errors have a status from 400 to 499, but another attempt can succeed. */
+const TRANSIENT_NAMES = new Set(["RequestTimeout", "BadDigest", "IncompleteBody", "NoSuchUpload"]);
+const TRANSIENT_STATUSES = new Set([408, 409, 429, 499]);
+
+/** Returns a handler for a rejection, which throws `QUORATE_ARCHIVE_FAILED` or the abort. */
+export function failedTo({ signal, ...call }: Call): (error: unknown) => never {
+  return (error) => {
+    signal?.throwIfAborted();
+    if (call.action === "get" && isMissing(error)) {
+      throw archiveFailed({ ...call, reason: "missing" });
+    }
+    const remedy = remedyOf(Object(error));
+    throw archiveFailed({
+      ...call,
+      reason: remedy === undefined ? "unreachable" : "denied",
+      // The error itself may contain the signed request with its session token, and logs print it.
+      cause: describeError(Object(error)),
+      hint: remedy ?? "check the endpoint, the network and the status of the S3 service",
+    });
+  };
+}
+
+export function isMissing(error: unknown): boolean {
+  return Object(error).name === "NoSuchKey";
+}
+
+/** Returns undefined for a failure that may end by itself. */
+function remedyOf(error: SdkError): string | undefined {
+  const { name = "" } = error;
+  const status = error.$metadata?.httpStatusCode ?? 0;
+  if (Object.hasOwn(remedies, name)) return remedies[name];
+  if (WRONG_REGION.test(name)) {
+    const region = error.$response?.headers["x-amz-bucket-region"] ?? error.Region;
+    return `set the option region, or AWS_REGION, to ${region ?? "the region of the bucket"}`;
+  }
+  if (/CERT|UNABLE_TO_VERIFY/.test(codeOf(error) ?? "")) {
+    return "correct the server's certificate, or name its authority in NODE_EXTRA_CA_CERTS";
+  }
+  if (status === 401 || status === 403) {
+    return (
+      "check the credentials, and allow them s3:ListBucket, s3:GetObject, s3:PutObject, " +
+      "s3:DeleteObject, s3:AbortMultipartUpload and the use of any KMS key"
+    );
+  }
+  if (TRANSIENT_NAMES.has(name) || TRANSIENT_STATUSES.has(status)) return undefined;
+  const isRejected = (status >= 300 && status < 500) || status === 501;
+  return isRejected
+    ? "check that the endpoint is an S3 server, and that it supports the options of the archive"
+    : undefined;
+}
+
+function describeError(error: SdkError): string {
+  const status = error.$metadata?.httpStatusCode;
+  // A connection that fails at several addresses has a code, but no message.
+  const message = messageOf(error).split("\n")[0] || (codeOf(error) ?? "no response");
+  return status === undefined ? message : `${message} (${error.name}, HTTP ${status})`;
+}
