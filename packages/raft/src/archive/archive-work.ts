@@ -162,8 +162,9 @@ export class ArchiveWork {
     while (!signal.aborted) {
       const { role, leaderId, commitIndex } = loop.raft.status();
       const isBehind = progress.reached.settledIndex < commitIndex;
-      if (isBehind && role !== "leader" && leaderId !== undefined)
+      if (isBehind && role !== "leader" && leaderId !== undefined) {
         void progress.askLeader(leaderId);
+      }
       timeline.forget(progress.reached.archivedIndex);
       reports.onLag(this.status.lagMs, progress.leaderWithoutArchive);
       this.#snapshots?.releasePin();

@@ -50,7 +50,7 @@ export class SnapshotWork {
   /** Returns the first entry that the archive needs. */
   #pinnedIndex = (): number => Infinity;
   /** Defined while the log is longer only because of the archive. */
-  #held: { readonly snapshotIndex: number; readonly wantedIndex: number } | undefined;
+  #held: { readonly snapshotIndex: number; readonly pinnedIndex: number } | undefined;
 
   /**
    * `sizeBytes` is the size of the snapshot from which the node started, or 0 if there was none.
@@ -148,8 +148,8 @@ export class SnapshotWork {
   releasePin(): void {
     const { storage, input } = this.#parts;
     if (this.#held === undefined) return;
-    const { snapshotIndex: index, wantedIndex } = this.#held;
-    const isReleased = storage.isDiskLow === true || this.#pinnedIndex() > wantedIndex;
+    const { snapshotIndex: index, pinnedIndex } = this.#held;
+    const isReleased = storage.isDiskLow === true || this.#pinnedIndex() > pinnedIndex;
     if (isReleased) input({ type: "snapshotStored", index });
   }
 
@@ -183,7 +183,8 @@ export class SnapshotWork {
     );
     const wantedIndex = Math.min(indexBeforeTail, indexBeforePinned);
     const archiveIndex = this.#indexBeforePin(storage.supports.durable ? pinnedBytes : retainBytes);
-    this.#held = archiveIndex < wantedIndex ? { snapshotIndex, wantedIndex } : undefined;
+    const pinnedIndex = archiveIndex + 1;
+    this.#held = archiveIndex < wantedIndex ? { snapshotIndex, pinnedIndex } : undefined;
     const { index } = raft.compact(Math.min(wantedIndex, archiveIndex));
     this.#volume.forget(index);
     if (sendingIndex < index) {

@@ -9,6 +9,8 @@ type Subject = "access" | "log" | "snapshot" | "upkeep" | "lag";
 
 /** Object stores fail now and then, so a shorter failure of an upload needs no attention. */
 const TOLERATED_FAILURE_MS = 5000;
+/** `diverged` is not among them: a leader that was just deposed finds later entries too. */
+const URGENT_REASONS = new Set<string | undefined>(["denied", "missing", "corrupt"]);
 const TOLERATED_LAG_MS = 30_000;
 
 export class Reports {
@@ -35,7 +37,7 @@ export class Reports {
     const sinceMs = this.#failingSinceMs.get(subject) ?? nowMs;
     this.#failingSinceMs.set(subject, sinceMs);
     const condition = this.#conditionOf(error);
-    const isUrgent = subject === "access" || condition.reason === "denied";
+    const isUrgent = subject === "access" || URGENT_REASONS.has(condition.reason);
     if (isUrgent || nowMs - sinceMs >= TOLERATED_FAILURE_MS) this.#begin(subject, condition);
   }
 

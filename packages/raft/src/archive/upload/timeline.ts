@@ -41,7 +41,8 @@ export class Timeline {
     if (index <= (last?.index ?? 0)) return;
     const atMs = Math.min(Math.max(0, Math.floor(this.#wallClock())), MAX_TIME_MS);
     const mark = { index, atMs, seenMs: this.#clock.now(), notBeforeMs: this.#currentAtMs };
-    if (last?.atMs === atMs && mark.seenMs - last.seenMs < 1) {
+    // The commits of one millisecond share a mark, unless that would make their time inexact.
+    if (last?.atMs === atMs && mark.seenMs - last.notBeforeMs < 2) {
       this.#marks[this.#marks.length - 1] = { ...last, index };
     } else {
       this.#marks.push(mark);

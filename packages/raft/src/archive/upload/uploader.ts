@@ -38,6 +38,7 @@ export type UploaderParts = SourceParts & {
 /** The longest pause of each task after repeated failures. */
 const MAX_RETRY_MS = { log: 4000, snapshot: 300_000, upkeep: 3_600_000 };
 const MAX_UPKEEP_INTERVAL_MS = 3_600_000;
+const MAX_WAITING_ROUNDS = 300;
 /** The time for the last uploads of a leader that steps down or closes. */
 const FINISH_MS = 2000;
 
@@ -148,19 +149,24 @@ export class Uploader {
   }
 
   async #uploadSnapshotIfDue(archive: Archive): Promise<void> {
-    const { loop, openSnapshot } = this.#parts;
-    const { signal } = this.#leading;
+    const { openSnapshot } = this.#parts;
     const endIndex = this.#endIndex;
     if (endIndex === undefined || openSnapshot === undefined || !this.#plan.isDue) return;
     // Later surveys begin at this snapshot, and would miss a second history before it.
     await this.#checkEnd(archive, endIndex);
-    await this.#uploadSnapshot(archive, endIndex, async (index) => {
-      // If the snapshot arrived before its entries, the next leader would leave a gap before it.
-      this.#snapshotIndex = index;
-      while ((this.#endIndex ?? 0) < index && !signal.aborted) {
-        await pause(loop.clock, ROUND_MS, signal);
-      }
-    });
+    await this.#uploadSnapshot(archive, endIndex, (index) => this.#untilUploaded(index));
+  }
+
+  /**
+   * If a snapshot arrived before its entries, the next leader would leave a gap before it. The wait
+   * is bounded, because an open snapshot occupies disk space.
+   */
+  async #untilUploaded(index: number): Promise<void> {
+    this.#snapshotIndex = index;
+    for (let round = 0; (this.#endIndex ?? 0) < index; round += 1) {
+      if (round === MAX_WAITING_ROUNDS) throw new Error("a snapshot still waits for its entries");
+      await pause(this.#parts.loop.clock, ROUND_MS, this.#leading.signal);
+    }
   }
 
   /** Returns the index of the snapshot. `prepare` runs before its upload. */

@@ -1,0 +1,191 @@
+// A restore reaches exactly the requested point, or lists the choices.
+import { memoryDisk } from "@quorate/memory";
+import { expect, test } from "vitest";
+import { Timeline } from "../../src/archive/upload/timeline.ts";
+import { listArchive, readArchive, verifyArchive } from "../../src/index.ts";
+import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";
+import { rejectionOf } from "../support/cluster.ts";
+
+/** The error for `reason`, whose choices end at these indexes. */
+function rejection(reason: string, ...indexes: readonly number[]) {
+  const choices = indexes.map((index) => ({ to: { index } }));
+  return { code: "QUORATE_NOT_RESTORABLE", details: { reason, choices } };
+}
+
+/** The letters have the indexes from 2 on, and one segment each. */
+async function archived(letters: string, archiveRetentionMs?: number) {
+  const cluster = await new ArchivedCluster(1, { archiveRetentionMs }).startAll();
+  await cluster.write(letters);
+  return cluster;
+}
+
+test("every index restores its state, with and without a snapshot before it", async () => {
+  const cluster = await archived("abcdefgh", 21_000);
+
+  const states = await Promise.all([1, 2, 4, 5, 6, 7, 9].map((at) => cluster.restore({ at })));
+
+  expect(cluster.keys("snapshots")).not.toEqual([]);
+  expect(states).toEqual(["", "a", "abc", "abcd", "abcde", "abcdef", "abcdefgh"]);
+});
+
+test("a time separates two writes that are one millisecond apart", async () => {
+  const cluster = await archived("a");
+  const index = await cluster.write("b", 0);
+  const at = cluster.now;
+  await cluster.clock.run(1);
+  await cluster.write("c");
+
+  const data = await readArchive(cluster.archive, { at });
+
+  expect(data).toMatchObject({ last: { index }, timeMs: at.getTime(), cluster: "words" });
+  expect(await cluster.restore({ at })).toBe("ab");
+});
+
+test("a time at which the cluster was stopped restores the state of that stop", async () => {
+  const cluster = await archived("ab");
+  await cluster.stop("n1");
+  await cluster.clock.run(60_000);
+  const at = cluster.now;
+  await cluster.clock.run(60_000);
+  await cluster.start("n1");
+  await cluster.write("c");
+
+  expect(await cluster.restore({ at })).toBe("ab");
+});
+
+test.each([0, 4, new Date(0), new Date("2028-01-01")])("%s is outside the archive", async (at) => {
+  const cluster = await archived("ab");
+
+  await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("outside", 3));
+});
+
+test.each([
+  { jumpMs: YEAR_MS, choices: [2, 4] },
+  { jumpMs: -YEAR_MS, choices: [4, 6] },
+])("a clock that was wrong by $jumpMs ms makes a time ambiguous", async ({ jumpMs, choices }) => {
+  const cluster = await archived("a");
+  const writeWithClock = async (letter: string, offsetMs: number) => {
+    cluster.clock.moveWallTime(offsetMs);
+    await cluster.write(letter, 10);
+    cluster.clock.moveWallTime(-offsetMs);
+  };
+  await writeWithClock("b", Math.max(0, jumpMs));
+  const at = cluster.now;
+  await cluster.write("cd", 10);
+  await writeWithClock("e", Math.min(0, jumpMs));
+  await cluster.write("f");
+
+  await expect(cluster.restore({ at })).rejects.toMatchObject(
+    rejection("ambiguousTime", ...choices),
+  );
+  expect(await cluster.restore()).toBe("abcdef");
+});
+
+test("a time among entries whose times a restart has lost is ambiguous", async () => {
+  const cluster = await archived("a");
+  cluster.isAway = true;
+  await cluster.write("bc");
+  const at = cluster.now;
+  await cluster.write("de");
+  await cluster.stop("n1");
+  cluster.isAway = false;
+  await cluster.start("n1");
+  await cluster.clock.run(2000);
+
+  await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 2, 6));
+});
+
+test("a long outage makes times coarser, but never earlier than their commits", () => {
+  const { clock } = new ArchivedCluster(0);
+  const timeline = new Timeline(clock, () => clock.now());
+  for (let index = 1; index <= 60_000; index += 1) {
+    clock.skip(1);
+    timeline.onCurrent();
+    timeline.onCommitted(index);
+  }
+
+  const times = timeline.between({ firstIndex: 1, lastIndex: 60_000 });
+
+  expect(times.length).toBeLessThan(50_000);
+  expect(times.filter(([index, atMs]) => atMs !== index)).toEqual([]);
+  expect(times[1]).toEqual([15, 15, 7]);
+});
+
+test("a missing segment is an error, not an earlier end", async () => {
+  const cluster = await archived("abcd");
+
+  cluster.objects.delete(cluster.keys("log")[2] ?? "");
+
+  await expect(cluster.restore()).rejects.toMatchObject(rejection("damaged", 2));
+  expect(await listArchive(cluster.archive)).toMatchObject([
+    { problems: [expect.stringContaining("entries 3 to 3")] },
+  ]);
+  expect(await cluster.restore({ at: 2 })).toBe("a");
+});
+
+test("every changed byte, cut and addition in a segment is detected", async () => {
+  const cluster = await archived("a");
+  const [, key = ""] = cluster.keys("log");
+  const [other = new Uint8Array(0), intact = other] = cluster.objects.values();
+  const variants = [
+    ...Array.from(intact, (byte, at) => intact.with(at, byte ^ 4)),
+    ...Array.from(intact, (_, at) => intact.subarray(0, at)),
+    Uint8Array.of(...intact, 0),
+    other,
+  ];
+
+  for (const variant of variants) {
+    cluster.objects.set(key, variant);
+    expect(await rejectionOf(cluster.restore())).toMatchObject(rejection("damaged", 1));
+  }
+});
+
+test("without a corrupted snapshot, a restore uses the objects before it", async () => {
+  const cluster = await archived("abcdefgh", 21_000);
+  const key = cluster.keys("snapshots").at(-1) ?? "";
+  cluster.corrupt(key);
+  await expect(cluster.restore()).rejects.toMatchObject(rejection("damaged", 9));
+  expect(await verifyArchive(cluster.archive)).toMatchObject([
+    { problems: [expect.stringContaining(key)] },
+  ]);
+
+  cluster.objects.delete(key);
+
+  expect(await cluster.restore()).toBe("abcdefgh");
+});
+
+test("of several clusters, one must be chosen", async () => {
+  const cluster = await archived("ab");
+  const { clusterId } = cluster.node("n1");
+  await cluster.stop("n1");
+  cluster.disks.set("n1", memoryDisk());
+  await cluster.start("n1");
+  await cluster.write("x");
+
+  await expect(cluster.restore()).rejects.toMatchObject(rejection("severalClusters", 3, 2));
+  await expect(cluster.restore({ clusterId: "../x" })).rejects.toMatchObject(
+    rejection("empty", 3, 2),
+  );
+  expect(await cluster.restore({ clusterId })).toBe("ab");
+});
+
+test("the histories of a cluster and of a copy of its disk are never joined", async () => {
+  const cluster = await archived("ab");
+  const copy = new ArchivedCluster(1, { archive: cluster.archive });
+  copy.disks.set("n1", structuredClone(cluster.disks.get("n1")) ?? memoryDisk());
+  await copy.startAll();
+  await copy.write("xyz");
+  await cluster.write("c");
+
+  await expect(cluster.restore()).rejects.toMatchObject(rejection("diverged", 3));
+  expect(await cluster.restore({ at: 3 })).toBe("ab");
+});
+
+test("the progress of a restore ends at its total", async () => {
+  const cluster = await archived("abcdefgh", 21_000);
+  const shares: number[] = [];
+
+  await cluster.restore({ onProgress: (now) => shares.push(now.doneBytes / now.totalBytes) });
+
+  expect(shares.at(-1)).toBe(1);
+});

@@ -1,0 +1,93 @@
+// The retention deletes only objects that no moment within its time needs.
+import { memoryDisk } from "@quorate/memory";
+import { expect, test } from "vitest";
+import { verifyArchive } from "../../src/index.ts";
+import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";
+
+const alphabet = "abcdefghijklmnopqrstuvwxyz";
+const started = () => new ArchivedCluster(1, { archiveRetentionMs: 14_000 }).startAll();
+
+test("old moments expire, and every moment within the retention stays", async () => {
+  const cluster = await started();
+
+  await cluster.write(alphabet);
+
+  const at = new Date(cluster.now.getTime() - 14_000);
+  expect(await cluster.restore({ at })).toBe("abcdefghijklm");
+  await expect(cluster.restore({ at: 5 })).rejects.toThrow("in no period");
+});
+
+test("the latest state of an idle cluster never expires", async () => {
+  const cluster = await started();
+  await cluster.write("abcdefgh");
+
+  await cluster.clock.run(100_000);
+
+  expect(cluster.keys("snapshots")).toHaveLength(1);
+  expect(await cluster.restore()).toBe("abcdefgh");
+});
+
+test.each([YEAR_MS, -YEAR_MS])("a clock that jumps by %i ms expires nothing", async (jumpMs) => {
+  const cluster = await started();
+  await cluster.write("abcde");
+
+  cluster.clock.moveWallTime(jumpMs);
+  await cluster.write("fghi");
+  cluster.clock.moveWallTime(-jumpMs);
+  const index = await cluster.write("jklm");
+
+  expect(await cluster.periods()).toEqual([[1, index]]);
+});
+
+test("objects expire even if no leader lives as long as the retention", async () => {
+  const cluster = await started();
+
+  for (let run = 0; run < 5; run += 1) {
+    await cluster.write("abcdef");
+    await cluster.stop("n1");
+    await cluster.start("n1");
+  }
+
+  await expect(cluster.restore({ at: 2 })).rejects.toThrow("in no period");
+});
+
+test("the archive is intact before each deletion, so a crash does no harm", async () => {
+  const cluster = await started();
+  const problems: (readonly string[] | undefined)[] = [];
+  cluster.before = async (action) => {
+    if (action === "delete") problems.push((await verifyArchive(cluster.archive))[0]?.problems);
+  };
+
+  await cluster.write(alphabet);
+
+  expect(problems.length).toBeGreaterThan(5);
+  expect(problems.flat()).toEqual([]);
+});
+
+test("nothing is deleted in favour of a corrupted snapshot", async () => {
+  const cluster = await started();
+  await cluster.write("abcdefgh");
+  await cluster.clock.run(4000);
+  for (const key of cluster.keys("snapshots")) cluster.corrupt(key);
+  const keys = [...cluster.objects.keys()];
+
+  await cluster.clock.run(60_000);
+
+  expect([...cluster.objects.keys()]).toEqual(keys);
+  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_FAILED/corrupt"]);
+});
+
+test("the objects of another cluster and of other programs stay", async () => {
+  const cluster = await started();
+  await cluster.write("abcdefgh");
+  await cluster.stop("n1");
+  const keys = [...cluster.objects.keys()];
+  cluster.disks.set("n1", memoryDisk());
+  await cluster.startAll();
+  const foreign = `${cluster.node("n1").clusterId}/log/0000000000000001.txt`;
+  cluster.objects.set(foreign, Uint8Array.of(1));
+
+  await cluster.write(alphabet);
+
+  expect([...cluster.objects.keys()]).toEqual(expect.arrayContaining([...keys, foreign]));
+});

@@ -1,0 +1,232 @@
+// The leader's uploads while leaders change and the archive fails.
+import { archiveFailed } from "@quorate/contracts/adapter-kit";
+import { memoryDisk } from "@quorate/memory";
+import { expect, test } from "vitest";
+import { ArchivedCluster } from "../support/archived-cluster.ts";
+
+const shortLog = { everyEntries: 2, retainEntries: 0 };
+const forever = () => new Promise<void>(() => {});
+
+test("the writes of a second share an object, and every node reports them as archived", async () => {
+  const cluster = await new ArchivedCluster(3).startAll();
+
+  const archivedIndex = await cluster.write("abcde", 10);
+  await cluster.clock.run(2000);
+
+  expect(cluster.keys("log")).toHaveLength(2);
+  expect(await cluster.restore()).toBe("abcde");
+  const statuses = cluster.ids.map((id) => cluster.node(id).currentStatus().archive);
+  expect(statuses).toMatchObject(cluster.ids.map(() => ({ archivedIndex, lagMs: 0 })));
+});
+
+test("an idle cluster makes no request", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  await cluster.write("ab");
+  const calls: string[] = [];
+  cluster.before = (action) => void calls.push(action);
+
+  await cluster.clock.run(120_000);
+
+  expect(calls).toEqual([]);
+});
+
+test("close uploads the last writes", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  await cluster.write("ab", 0);
+
+  await cluster.stop("n1");
+
+  expect(await cluster.restore()).toBe("ab");
+  expect(cluster.clock.dueTimesMs).toEqual([]);
+});
+
+test("close waits 2 s for an archive that hangs, and reports the missing writes", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  cluster.before = forever;
+  await cluster.write("ab");
+  const beforeMs = cluster.clock.now();
+
+  await cluster.stop("n1");
+
+  expect(cluster.clock.now() - beforeMs).toBe(2000);
+  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_BEHIND"]);
+  expect(cluster.clock.dueTimesMs).toEqual([]);
+});
+
+test("a failover while the archive is away leaves no gap, and keeps the times", async () => {
+  const cluster = await new ArchivedCluster(3, { snapshots: shortLog }).startAll();
+  await cluster.write("ab");
+  cluster.isAway = true;
+  await cluster.write("cde");
+  const at = new Date(cluster.now.getTime() - 1);
+  await cluster.write("fgh");
+  await cluster.stop(await cluster.elect());
+  const index = await cluster.write("ij");
+
+  cluster.isAway = false;
+  await cluster.clock.run(6000);
+
+  expect(await cluster.periods()).toEqual([[1, index]]);
+  expect(await cluster.restore({ at })).toBe("abcde");
+  expect((await cluster.leader()).currentStatus().firstIndex).toBeGreaterThanOrEqual(index);
+});
+
+test("a restart while the archive is away leaves no gap", async () => {
+  const cluster = await new ArchivedCluster(1, { snapshots: shortLog }).startAll();
+  await cluster.write("ab");
+  cluster.isAway = true;
+  await cluster.write("cdef");
+  await cluster.stop("n1");
+  await cluster.start("n1");
+  const index = await cluster.write("ghij");
+
+  cluster.isAway = false;
+  await cluster.clock.run(6000);
+
+  expect(await cluster.periods()).toEqual([[1, index]]);
+});
+
+test("beyond its limit the log is compacted, and a snapshot begins a new period", async () => {
+  const snapshots = { ...shortLog, retainBytes: 4, pinnedBytes: 4 };
+  const cluster = await new ArchivedCluster(1, { snapshots }).startAll();
+  await cluster.clock.run(1000);
+  cluster.isAway = true;
+  await cluster.write("abcd");
+  const at = cluster.now;
+  await cluster.write("efgh");
+
+  cluster.isAway = false;
+  await cluster.clock.run(5000);
+
+  expect(await cluster.periods()).toEqual([
+    [1, 1],
+    [8, 9],
+  ]);
+  expect(cluster.reports).toEqual([
+    "n1 QUORATE_ARCHIVE_FAILED/unreachable",
+    "n1 QUORATE_ARCHIVE_GAP",
+  ]);
+  expect(cluster.node("n1").currentStatus().archive).toMatchObject({ gaps: 1, conditions: [] });
+  expect(await cluster.restore()).toBe("abcdefgh");
+  await expect(cluster.restore({ at })).rejects.toThrow(/inside a gap.*\n.*index 1 .*\n.*index 8 /);
+});
+
+test("a full disk frees the entries that were kept for the archive", async () => {
+  const cluster = new ArchivedCluster(1, { snapshots: shortLog });
+  const storage = { ...cluster.storage("n1"), isDiskLow: false };
+  cluster.isAway = true;
+  const node = await cluster.start("n1", { storage });
+  await cluster.write("abcde");
+  expect(node.currentStatus().firstIndex).toBe(1);
+
+  storage.isDiskLow = true;
+  await cluster.clock.run(1000);
+
+  expect(node.currentStatus().firstIndex).toBe(7);
+});
+
+test("an upload that hangs is repeated", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  cluster.before = forever;
+  await cluster.write("ab");
+
+  cluster.isAway = false;
+  await cluster.clock.run(12_000);
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("an archive that always needs 25 s for a call still gets the writes", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  const { clock } = cluster;
+  cluster.before = () => new Promise((resolve) => clock.schedule(clock.now() + 25_000, resolve));
+
+  await cluster.write("a", 60_000);
+
+  expect(await cluster.restore()).toBe("a");
+});
+
+test("a snapshot that hangs delays no entry", async () => {
+  const cluster = await new ArchivedCluster(1, { archiveRetentionMs: 7000 }).startAll();
+  cluster.before = (action, key) =>
+    action === "put" && /snapshots/.test(key) ? forever() : undefined;
+
+  await cluster.write("abcdefgh");
+
+  expect(await cluster.restore()).toBe("abcdefgh");
+});
+
+test("every node reports wrong credentials at its start, and the cluster works", async () => {
+  const cluster = new ArchivedCluster(3);
+  cluster.before = (_, key) => {
+    throw archiveFailed({ archive: "memory:", action: "list", key, reason: "denied" });
+  };
+
+  await cluster.startAll();
+
+  expect(cluster.reports).toEqual(cluster.ids.map((id) => `${id} QUORATE_ARCHIVE_FAILED/denied`));
+  await expect(cluster.write("a")).resolves.toBeGreaterThan(1);
+});
+
+test("a follower reports a leader that lacks the option", async () => {
+  const cluster = await new ArchivedCluster(3, { archive: undefined }).startAll();
+  const leaderId = await cluster.elect();
+  const id = leaderId === "n1" ? "n2" : "n1";
+  await cluster.stop(id);
+  const follower = await cluster.start(id, { archive: cluster.archive });
+
+  await cluster.write("a", 33_000);
+
+  expect(follower.currentStatus().archive?.conditions).toMatchObject([
+    { code: "QUORATE_ARCHIVE_BEHIND", hint: expect.stringContaining(`${leaderId} lacks it`) },
+  ]);
+});
+
+test("an archive that another program has emptied is filled again", async () => {
+  const settings = { snapshots: shortLog, archiveRetentionMs: 70_000 };
+  const cluster = await new ArchivedCluster(1, settings).startAll();
+  await cluster.write("abcd");
+
+  cluster.objects.clear();
+  await cluster.clock.run(15_000);
+
+  expect(await cluster.restore()).toBe("abcd");
+  expect(cluster.reports).toContain("n1 QUORATE_ARCHIVE_FAILED/missing");
+});
+
+test("a leader begins a new period after a corrupted last segment", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  await cluster.write("ab");
+  await cluster.stop("n1");
+  cluster.corrupt(cluster.keys("log").at(-1));
+
+  await cluster.start("n1");
+  await cluster.write("cd");
+
+  expect(await cluster.restore()).toBe("abcd");
+});
+
+test.each([
+  { situation: "behind the archive", letters: "", restarts: 0 },
+  { situation: "that has passed the archive", letters: "uvwxyz", restarts: 0 },
+  { situation: "that has other entries of the same term", letters: "uvwxyz", restarts: 1 },
+])("a node on an older disk $situation uploads nothing", async ({ letters, restarts }) => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  await cluster.write("ab");
+  await cluster.stop("n1");
+  const older = structuredClone(cluster.disks.get("n1")) ?? memoryDisk();
+  await cluster.start("n1");
+  await cluster.write("cd");
+  await cluster.stop("n1");
+  cluster.disks.set("n1", older);
+  cluster.isAway = true;
+  await cluster.start("n1");
+  await cluster.write(letters);
+  if (restarts > 0) await cluster.stop("n1").then(() => cluster.start("n1"));
+
+  cluster.isAway = false;
+  await cluster.clock.run(10_000);
+
+  expect(cluster.reports).toContain("n1 QUORATE_ARCHIVE_FAILED/diverged");
+  expect(await cluster.restore()).toBe("abcd");
+});

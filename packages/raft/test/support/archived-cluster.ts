@@ -1,0 +1,132 @@
+// A test cluster with an archive, whose objects and failures a test controls.
+
+import { type Archive, fullCodeOf } from "@quorate/contracts";
+import { memoryArchive, memorySnapshotStore } from "@quorate/memory";
+import { onTestFinished } from "vitest";
+import {
+  listArchive,
+  readArchive,
+  type ReadArchiveOptions,
+  type SnapshotTuning,
+  writeNewCluster,
+} from "../../src/index.ts";
+import { TestCluster, type TestNode, type TestOptions, word } from "./cluster.ts";
+
+export const YEAR_MS = 365 * 86_400_000;
+
+type Settings = Omit<TestOptions, "snapshots"> & { readonly snapshots?: SnapshotTuning };
+
+export class ArchivedCluster extends TestCluster {
+  readonly objects = new Map<string, Uint8Array>();
+  /** The objects without the failures of `before`. */
+  readonly archive = memoryArchive(this.objects);
+  /** The conditions and incidents of the archive, as "node code". */
+  readonly reports: string[] = [];
+  /** Runs before each call of a node. It may throw or wait. */
+  before: (action: string, key: string) => void | Promise<void> = () => {};
+  readonly #settings: Settings;
+
+  constructor(size: number, settings: Settings = {}) {
+    super(size);
+    this.#settings = settings;
+    this.clock.moveWallTime(Date.UTC(2027, 0, 15));
+    onTestFinished(() => this.clock.settle(this.close()));
+  }
+
+  async startAll(): Promise<this> {
+    for (const id of this.ids) await this.start(id);
+    await this.elect();
+    return this;
+  }
+
+  override start(id: string, options: TestOptions = {}): Promise<TestNode> {
+    return super.start(id, {
+      archive: this.#failingArchive(),
+      onEvent: (event) => {
+        if (fullCodeOf(event).includes("ARCHIVE")) this.reports.push(`${id} ${fullCodeOf(event)}`);
+      },
+      ...this.#settings,
+      snapshots: { ...this.#settings.snapshots, store: memorySnapshotStore(this.disks.get(id)) },
+      ...options,
+    });
+  }
+
+  set isAway(isAway: boolean) {
+    this.before = () => (isAway ? Promise.reject(new Error("connection refused")) : undefined);
+  }
+
+  get now(): Date {
+    return new Date(this.clock.wallTime());
+  }
+
+  async leader(): Promise<TestNode> {
+    return this.node(await this.elect());
+  }
+
+  /** Writes each letter, and then lets `pauseMs` pass. Returns the last index. */
+  async write(letters: string, pauseMs = 1000): Promise<number> {
+    let index = 0;
+    for (const letter of letters) {
+      const leader = await this.leader();
+      ({ index } = await this.clock.settle(leader.propose(word(letter))));
+      await this.clock.run(pauseMs);
+    }
+    return index;
+  }
+
+  async stop(id: string): Promise<void> {
+    await this.clock.settle(this.node(id).close());
+  }
+
+  keys(folder: "log" | "snapshots"): string[] {
+    return [...this.objects.keys()].filter((key) => key.includes(`/${folder}/`)).toSorted();
+  }
+
+  /** Flips a bit in the body of an object. */
+  corrupt(key = ""): void {
+    const content = this.objects.get(key) ?? new Uint8Array(0);
+    this.objects.set(key, content.with(content.length - 5, (content.at(-5) ?? 0) ^ 1));
+  }
+
+  async periods(): Promise<readonly (readonly number[])[]> {
+    const clusters = await listArchive(this.archive);
+    return clusters.flatMap(({ periods }) => periods.map(({ from, to }) => [from.index, to.index]));
+  }
+
+  /** Starts a new cluster from the archive, and returns its letters. */
+  async restore(options: ReadArchiveOptions = {}): Promise<string> {
+    const data = await readArchive(this.archive, options);
+    const restored = new TestCluster(1);
+    const store = () => memorySnapshotStore(restored.disks.get("n1"));
+    const stores = { storage: restored.storage("n1"), snapshots: store() };
+    await writeNewCluster(data, { cluster: data.cluster, id: "n1", commands: [] }, stores);
+    await using node = await restored.start("n1", { snapshots: { store: store() } });
+    await restored.elect();
+    const { result } = await restored.clock.settle(node.query("all"));
+    return result.join("");
+  }
+
+  #failingArchive(): Archive {
+    const { archive } = this;
+    const before = (action: string, key: string) => this.before(action, key);
+    return {
+      name: archive.name,
+      async put(key, chunks, options) {
+        await before("put", key);
+        await archive.put(key, chunks, options);
+      },
+      async *get(key) {
+        await before("get", key);
+        yield* archive.get(key);
+      },
+      async *list(folder, options) {
+        await before("list", folder);
+        yield* archive.list(folder, options);
+      },
+      async delete(key) {
+        await before("delete", key);
+        await archive.delete(key);
+      },
+    };
+  }
+}

@@ -1,0 +1,18 @@
+// Many seeds of clusters whose archive fails too.
+import { byDepth } from "@quorate/repo/depth";
+import { expect, test } from "vitest";
+import { simulateArchive } from "./archive/simulate-archive.ts";
+import { sumOf } from "./support/sums.ts";
+
+const seeds = byDepth({ normal: 30, deep: 300 });
+
+test("a restore to a random index equals the state at that index, whatever the uploads do", async () => {
+  const runs: Readonly<Record<string, number>>[] = [];
+
+  for (let seed = 1; seed <= seeds; seed += 1) runs.push(await simulateArchive(seed));
+
+  const countOf = (name: string) => sumOf(runs, (run) => run[name] ?? 0);
+  const rare = ["failed", "hung", "slow", "unanswered", "repeated", "deleted", "snapshots", "gaps"];
+  expect(rare.filter((name) => countOf(name) === 0)).toEqual([]);
+  expect(countOf("restores")).toBeGreaterThan(7 * seeds);
+});
