@@ -7,6 +7,8 @@ export class SqliteError extends Error {
   code: string;
   /** After `unknown`, the write may have taken effect, or may still do so. */
   declare readonly outcome?: "none" | "unknown";
+  /** True if the same call may succeed later. Check `outcome` before you retry a write. */
+  declare readonly retryable?: boolean;
   /** The remedy, for people. */
   declare readonly hint?: string;
 
@@ -21,12 +23,12 @@ export class SqliteError extends Error {
   }
 }
 
-export function errorOf({ code, message, hint, outcome }: Failure): Error {
+export function errorOf({ code, message, hint, outcome, retryable = false }: Failure): Error {
   if (code === undefined) return new RangeError(message);
   // Tools print only the message. That of SQLite stays as it is, because tools also parse it.
   const remedy = hint === "" ? "" : `. To do: ${hint}`;
   const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;
-  return Object.assign(new SqliteError(text, code), { outcome, hint });
+  return Object.assign(new SqliteError(text, code), { outcome, retryable, hint });
 }
 
 /** Returns the error for a part of the interface that cannot work in a cluster. */

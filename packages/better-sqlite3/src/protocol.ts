@@ -72,6 +72,8 @@ export type Failure = {
   readonly message: string;
   readonly hint: string;
   readonly outcome: "none" | "unknown";
+  /** Default false. */
+  readonly retryable?: boolean;
 };
 
 /** A running statement calls a function of the application. The response is a `Returned`. */

@@ -79,6 +79,10 @@ const noOptions = schema.is(
   "absent, because the options of transaction apply to its statements",
   (value) => value === undefined,
 );
+const batchBuilder = schema.is(
+  "a function such as (sql) => [sql`…`, sql`…`]",
+  (value) => typeof value === "function",
+);
 const batchStatements = schema.listOf(
   schema.exactObject<BatchStatement>({ sql: schema.string, values: () => undefined }),
 );
@@ -175,7 +179,7 @@ export class Database<S extends State = State>
     build: (sql: SqlTag) => readonly BatchStatement[],
     options?: StateCallOptions,
   ): Promise<Executed<Row>[]> {
-    checkArgument(schema.callback, "build", build);
+    checkArgument(batchBuilder, "build", build);
     checkArgument(writeOptions, "options", options);
     const built = this.#build(build);
     rejectPromises(built);

@@ -43,7 +43,7 @@ export type Queries<Options = never> = {
 
 const optionNames = ["timeoutMs", "signal", "idempotencyKey"];
 const afterFragment = schema.is(
-  "absent, because a fragment has its values, and its options are the second argument",
+  "absent (the options of a fragment are the second argument)",
   (value) => value === undefined,
 );
 

@@ -28,7 +28,7 @@ export function failureOf(error: unknown): Failure {
   }
   const code = extendedCodes.get(error.details["errcode"]) ?? error.code;
   const hint = rewordings.reduce((text, [from, to]) => text.replace(from, to), error.hint);
-  return { code, message, hint, outcome: error.outcome };
+  return { code, message, hint, outcome: error.outcome, retryable: error.retryable };
 }
 
 /** Returns the error for a call that had no effect. */

@@ -7,5 +7,6 @@ import { QuorateError } from "../errors.ts";
 export function aborted(reason: unknown, outcome: Outcome): QuorateError {
   const message =
     outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";
-  return new QuorateError({ code: "QUORATE_ABORTED", message, outcome, cause: reason });
+  const hint = outcome === "none" ? "The call had no effect, and can be repeated." : undefined;
+  return new QuorateError({ code: "QUORATE_ABORTED", message, hint, outcome, cause: reason });
 }

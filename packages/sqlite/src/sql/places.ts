@@ -60,7 +60,8 @@ function flagRejected({ name, isOn }: NonNullable<Traits["setsFlag"]>): QuorateE
   if (name === "foreign_keys" && !isOn) {
     return rejected(
       "PRAGMA foreign_keys = OFF has no effect here, so dropping a table would delete its children",
-      "use migrate, or run it before the transaction on a connection that stays open",
+      "run it before the transaction, on a connection that stays open or in one script with " +
+        "its statements. For Knex, set disableTransactions. db.migrate needs neither",
     );
   }
   return rejected(
