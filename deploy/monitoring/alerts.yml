@@ -173,3 +173,29 @@ groups:
         annotations:
           summary: "The job {{ $labels.name }} of {{ $labels.raft_cluster }} is failing"
           description: quorate jobs show names the run and its node.
+
+      - alert: QuorateArchiveFailing
+        expr: quorate_archive_failing == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node_id }} cannot use the archive"
+          description: The cluster continues. quorate doctor names the cause.
+
+      # Followers count too, because a leader without the option archive reports no lag.
+      - alert: QuorateArchiveBehind
+        expr: max by (raft_cluster) (quorate_archive_lag_seconds) > 30
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: >-
+            The archive of {{ $labels.raft_cluster }} lacks the writes of the last
+            {{ $value | humanizeDuration }}
+          description: These writes would be lost with all machines. Run quorate doctor.
+
+      - alert: QuorateArchiveGap
+        expr: sum by (raft_cluster) (increase(quorate_archive_gaps_total[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The archive of {{ $labels.raft_cluster }} has a new gap"
+          description: quorate archive list shows the periods that can be restored.

@@ -14,9 +14,11 @@ const { output } = await build({
   output: { minify: true },
 });
 
+const CSS_COMMENT = /\/\*[^]*?\*\/\s*/g;
 const license = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */`;
 
 export const script: string = license + output[0].code;
 export const style: string = ["views/views", "page/page", "page/data/data"]
   .map((name) => read(`src/${name}.css`))
-  .join("");
+  .join("")
+  .replaceAll(CSS_COMMENT, "");

@@ -67,6 +67,7 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
     lanes: history.lanes,
     bars: history.bars,
     total: commitIndex,
+    archive: status.archive,
   };
   return withNames(picture, history.names);
 }

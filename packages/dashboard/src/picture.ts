@@ -35,6 +35,7 @@ export type Picture = {
   readonly lanes: readonly Lane[];
   /** Acknowledged writes in the demo, committed entries on a node. */
   readonly total: number;
+  readonly archive?: ArchiveProgress | undefined;
   /** The growth of `total` in each completed second. */
   readonly bars: readonly { readonly atMs: number; readonly count: number }[];
   readonly demo?: {
@@ -84,6 +85,12 @@ export type Condition = {
   readonly hint?: string | undefined;
   readonly rejectsWrites?: boolean;
   readonly lacksInitialVoters?: boolean | undefined;
+};
+
+export type ArchiveProgress = {
+  readonly name: string;
+  readonly archivedIndex?: number | undefined;
+  readonly lagMs: number;
 };
 
 export type Period = { readonly fromMs: number; readonly untilMs: number };
@@ -185,6 +192,7 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly diagnosis?: string | undefined;
   readonly conditions: readonly Condition[];
   readonly lastElection?: Election | undefined;
+  readonly archive?: ArchiveProgress | undefined;
   readonly database?: { readonly sizeBytes: number };
   readonly members: readonly (MemberReport & {
     readonly name?: string;

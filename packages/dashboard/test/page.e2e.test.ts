@@ -234,3 +234,19 @@ browserTest("a Chinese browser gets Chinese, and the switch to English is kept",
   await expectHeading("n3 leads");
   expect(await page.locator("html").getAttribute("lang")).toBe("en");
 });
+
+browserTest("the page shows the lag of the archive, and its failure", async () => {
+  const { page, node } = await open();
+  const archive = { name: "s3://shop/production", archivedIndex: 7, lagMs: 0 };
+  node.status = { ...calm, archive };
+  await page.getByText("all archived").waitFor();
+
+  node.status = { ...calm, archive: { ...archive, archivedIndex: undefined } };
+  await page.getByText("archive not confirmed").waitFor();
+
+  const detail = "the archive s3://shop/production lacks the last 42 s of writes";
+  const conditions = [{ code: "QUORATE_ARCHIVE_BEHIND", detail }];
+  node.status = { ...calm, archive: { ...archive, lagMs: 42_000 }, conditions };
+  await page.getByText("archive 42.0 s behind").waitFor();
+  await page.getByText(detail).waitFor();
+});

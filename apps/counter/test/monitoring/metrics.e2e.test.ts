@@ -11,7 +11,10 @@ import { metricsOf } from "@quorate/raft";
 import { provideProgram } from "@quorate/testkit/debian-package";
 import { programs } from "@quorate/testkit/programs";
 import { expect, onTestFinished, test, type TestContext } from "vitest";
+import { type FaultyArchive, faultyArchive, leaveGap, outage } from "./faulty-archive.ts";
 import { brokerDown, dropped, epochMs, ids, VirtualCluster } from "./virtual-cluster.ts";
+
+type Action = (cluster: VirtualCluster, archive: FaultyArchive) => unknown;
 
 const folder = join(import.meta.dirname, "../../../../deploy/monitoring");
 const read = (name: string) => readFileSync(join(folder, name), "utf8");
@@ -42,8 +45,9 @@ function certificate(cluster: VirtualCluster, days: number): void {
   });
 }
 
-async function start(): Promise<VirtualCluster> {
+async function start(archive = faultyArchive()): Promise<VirtualCluster> {
   const cluster = await VirtualCluster.start({
+    archive,
     metrics: log.metrics,
     stateLimits: { maxStateBytes: 10_000, maxSessions: 3 },
   });
@@ -69,10 +73,11 @@ async function scrape(cluster: VirtualCluster): Promise<Map<string, number>> {
 /**
  * Returns 20 minutes of series in which `action` happens every minute, in the notation of promtool.
  */
-async function record(action: (cluster: VirtualCluster) => unknown): Promise<object[]> {
-  await using cluster = await start();
+async function record(action: Action): Promise<object[]> {
+  const archive = faultyArchive();
+  await using cluster = await start(archive);
   const before = await scrape(cluster);
-  await action(cluster);
+  await action(cluster, archive);
   await cluster.clock.run(1500);
   return Array.from(await scrape(cluster), ([series, value]) => {
     const step = /_(total|bucket|sum|count)\{/.test(series) ? value - (before.get(series) ?? 0) : 0;
@@ -171,90 +176,93 @@ test("every query of the Grafana board has data", async (context) => {
   ).toContain("SUCCESS");
 });
 
-const scenarios: [when: string, alerts: string[], action: (cluster: VirtualCluster) => unknown][] =
+const scenarios: [when: string, alerts: string[], action: Action][] = [
+  ["all is well", [], (cluster) => cluster.write()],
   [
-    ["all is well", [], (cluster) => cluster.write()],
-    [
-      "a follower is down",
-      ["NodeDown", "NoFailureTolerated", "MemberUnhealthy"],
-      (cluster) => cluster.kill("n3"),
-    ],
-    [
-      "the broker is down",
-      ["NoLeader", "BrokerUnreachable"],
-      (cluster) => {
-        cluster.loses = () => true;
-        cluster.report("n1", brokerDown);
-      },
-    ],
-    [
-      "all volumes are missing",
-      ["NoLeader", "NotBootstrapped"],
-      async (cluster) => {
-        for (const id of ids) await cluster.kill(id);
-        for (const id of ids) await cluster.startEmpty(id, { bootstrapUntil: "2000-01-01T00:00Z" });
-        await cluster.clock.run(3000);
-      },
-    ],
-    [
-      "a node lists only itself",
-      ["MembershipCondition"],
-      (cluster) => cluster.startEmpty("n3", { members: { n3: { http: "http://n3.test" } } }),
-    ],
-    [
-      "a job throws",
-      ["JobFailing"],
-      (cluster) => {
-        const jobs = locks(cluster.service("n1").node, { clock: cluster.clock });
-        const run = jobs.runOnce("backup", { dueAt: 1 }, () => Promise.reject(new Error("full")));
-        return cluster.settle(run.catch(() => {}));
-      },
-    ],
-    [
-      "a state differs, and no majority can decide",
-      ["StateDiverged"],
-      (cluster) => {
-        cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
-        return cluster.corrupt("n3", "other");
-      },
-    ],
-    ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
-    [
-      "the leader's disk is full",
-      ["DiskFull", "WritesRejected"],
-      (cluster) => {
-        cluster.loses = ({ type }) => type === "timeoutNow";
-        cluster.fullDisks.add("n1");
-      },
-    ],
-    [
-      "disks are slow",
-      ["SlowDisk", "SlowWrites"],
-      (cluster) => {
-        cluster.syncMs = 600;
-        return cluster.write();
-      },
-    ],
-    [
-      "limits come close",
-      ["StateNearQuota", "SessionsNearQuota", "CertificateExpiring"],
-      async (cluster) => {
-        certificate(cluster, 10);
-        await cluster.write("big", "x".repeat(9000));
-        await cluster.settle(
-          Promise.all(["n2", "n3"].map((id) => cluster.service(id).node.ready())),
-        );
-      },
-    ],
-    [
-      "queues overflow",
-      ["MessagesDropped", "LogLinesDropped"],
-      (cluster) => {
-        cluster.report("n1", dropped);
-        log.write("a line");
-      },
-    ],
-  ];
+    "a follower is down",
+    ["NodeDown", "NoFailureTolerated", "MemberUnhealthy"],
+    (cluster) => cluster.kill("n3"),
+  ],
+  [
+    "the broker is down",
+    ["NoLeader", "BrokerUnreachable"],
+    (cluster) => {
+      cluster.loses = () => true;
+      cluster.report("n1", brokerDown);
+    },
+  ],
+  [
+    "all volumes are missing",
+    ["NoLeader", "NotBootstrapped"],
+    async (cluster) => {
+      for (const id of ids) await cluster.kill(id);
+      for (const id of ids) await cluster.startEmpty(id, { bootstrapUntil: "2000-01-01T00:00Z" });
+      await cluster.clock.run(3000);
+    },
+  ],
+  [
+    "a node lists only itself",
+    ["MembershipCondition"],
+    (cluster) => cluster.startEmpty("n3", { members: { n3: { http: "http://n3.test" } } }),
+  ],
+  [
+    "a job throws",
+    ["JobFailing"],
+    (cluster) => {
+      const jobs = locks(cluster.service("n1").node, { clock: cluster.clock });
+      const run = jobs.runOnce("backup", { dueAt: 1 }, () => Promise.reject(new Error("full")));
+      return cluster.settle(run.catch(() => {}));
+    },
+  ],
+  [
+    "a state differs, and no majority can decide",
+    ["StateDiverged"],
+    (cluster) => {
+      cluster.loses = ({ type, from }) => type === "callResponse" && from === "n2";
+      return cluster.corrupt("n3", "other");
+    },
+  ],
+  [
+    "the archive is away",
+    ["ArchiveFailing", "ArchiveBehind"],
+    (cluster, archive) => outage(cluster, archive, 31_000),
+  ],
+  ["a new leader leaves a gap in the archive", ["ArchiveGap", "FrequentElections"], leaveGap],
+  ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
+  [
+    "the leader's disk is full",
+    ["DiskFull", "WritesRejected"],
+    (cluster) => {
+      cluster.loses = ({ type }) => type === "timeoutNow";
+      cluster.fullDisks.add("n1");
+    },
+  ],
+  [
+    "disks are slow",
+    ["SlowDisk", "SlowWrites"],
+    (cluster) => {
+      cluster.syncMs = 600;
+      return cluster.write();
+    },
+  ],
+  [
+    "limits come close",
+    ["StateNearQuota", "SessionsNearQuota", "CertificateExpiring"],
+    async (cluster) => {
+      certificate(cluster, 10);
+      await cluster.write("big", "x".repeat(9000));
+      await cluster.settle(Promise.all(["n2", "n3"].map((id) => cluster.service(id).node.ready())));
+    },
+  ],
+  [
+    "queues overflow",
+    ["MessagesDropped", "LogLinesDropped"],
+    (cluster) => {
+      cluster.report("n1", dropped);
+      log.write("a line");
+    },
+  ],
+];
 
 test.for(scenarios)(
   "when %s, exactly these alerts fire: %j",

@@ -4,6 +4,7 @@
 import { fullCodeOf, reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
+import { countText } from "../program/table.ts";
 import {
   ADDRESS_HINT,
   type ClusterHealth,
@@ -24,8 +25,11 @@ import type { NodeReport } from "./node-reports.ts";
  * - `leaderless`: a node has no leader.
  * - `slow`: a disk, a link or an event loop is slow.
  * - `symptom`: a condition that many faults cause.
+ * - `archive`: a node cannot upload to the archive. That causes no fault of the cluster.
+ * - `archiveLag`: the archive lacks writes.
  * - `job`: a scheduled job is failing.
  * - `minor`: the cluster still works as usual.
+ * - `past`: the fault has ended, and no step can undo its effect.
  * - `accepted`: the operator has chosen this risk with an option, so it is no failure.
  */
 const kinds = [
@@ -36,8 +40,11 @@ const kinds = [
   "leaderless",
   "slow",
   "symptom",
+  "archive",
+  "archiveLag",
   "job",
   "minor",
+  "past",
   "accepted",
 ] as const;
 type Kind = (typeof kinds)[number];
@@ -53,6 +60,8 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_COMMIT_STALLED: "symptom",
   QUORATE_MEMBER_BEHIND: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",
+  QUORATE_ARCHIVE_FAILED: "archive",
+  QUORATE_ARCHIVE_BEHIND: "archiveLag",
   QUORATE_CERTIFICATE_EXPIRING: "minor",
   QUORATE_NO_SNAPSHOTS: "minor",
   QUORATE_OPTIONS_INVALID: "minor",
@@ -75,7 +84,27 @@ export function listFindings(
   const findings = reports.flatMap((report) => findingsOf(report, health));
   if (view !== undefined) findings.push(...failingJobsIn(metrics[view.id] ?? "", view.id));
   findings.push(...health.unlocated.flatMap((node) => unlocatedFindingsOf(node, health)));
+  findings.push(...archiveFindingsOf(health));
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+}
+
+export function needsAttention({ kind }: Finding): boolean {
+  return kind !== "past" && kind !== "accepted";
+}
+
+/** Yields the findings about the archive that no node reports as a condition. */
+function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
+  if (statuses.every(({ archive }) => archive === undefined)) return;
+  for (const { id: node, archive } of statuses) {
+    if (archive === undefined) {
+      const detail = "lacks the option archive, so nothing is uploaded while it leads";
+      yield { kind: "archive", node, detail, hint: "Give all nodes the same archive." };
+    } else if (archive.gaps > 0) {
+      const detail = `has left ${countText(archive.gaps, "gap")} in the archive since its start`;
+      const hint = "See the periods that can be restored with quorate archive list.";
+      yield { kind: "past", node, detail, hint };
+    }
+  }
 }
 
 /**

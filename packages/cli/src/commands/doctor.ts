@@ -5,6 +5,7 @@ import type { ServiceEvent } from "@quorate/server/http";
 import { exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
+import { archiveLinesOf } from "../cluster/archive.ts";
 import {
   checkHealth,
   type ClusterHealth,
@@ -12,7 +13,7 @@ import {
   jsonOf,
   summaryOf,
 } from "../cluster/health.ts";
-import { type Finding, listFindings } from "../cluster/findings.ts";
+import { type Finding, listFindings, needsAttention } from "../cluster/findings.ts";
 import { explainMissingLeader } from "../cluster/missing-leader.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
@@ -37,8 +38,7 @@ export function addDoctorCommand(cli: Cli): void {
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health, findings) ?? null, findings };
       cli.print(result, cli.forPeople(textOf(health, findings, events)));
-      const needsAttention = findings.some(({ kind }) => kind !== "accepted");
-      const hasOnlyFindings = health.exitCode === exitCodes.ok && needsAttention;
+      const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.some(needsAttention);
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;
       const contents = {
@@ -55,7 +55,7 @@ export function addDoctorCommand(cli: Cli): void {
 /** Returns the one cause to repair first, with its remedy. */
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
   if (health.leaderId === undefined) return explainMissingLeader(health);
-  if (first === undefined || first.kind === "minor" || first.kind === "accepted") return undefined;
+  if (first === undefined || first.kind === "minor" || !needsAttention(first)) return undefined;
   const fact = `${first.node}: ${first.detail.replace(/\.$/, "")}.`;
   return first.hint === undefined ? fact : `${fact} To do: ${first.hint}`;
 }
@@ -67,7 +67,7 @@ function textOf(
 ): string {
   const cause = causeOf(health, findings);
   const lines = cause === undefined ? [] : [`Cause: ${cause}`, ""];
-  lines.push(summaryOf(health), ...databaseLinesOf(health));
+  lines.push(summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health));
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
   for (const { timeMs, node, text } of recent) {

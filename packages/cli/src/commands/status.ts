@@ -4,6 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { fullCodeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
+import { archiveLinesOf } from "../cluster/archive.ts";
 import {
   ADDRESS_HINT,
   checkHealth,
@@ -37,6 +38,10 @@ const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_STATE_FULL: "state full",
   QUORATE_STATE_DIVERGED: "state differs",
   "QUORATE_BROKER_FAILED/unavailable": "broker unreachable",
+  QUORATE_ARCHIVE_BEHIND: "archive behind",
+  QUORATE_ARCHIVE_FAILED: "archive failing",
+  "QUORATE_ARCHIVE_FAILED/unreachable": "archive unreachable",
+  "QUORATE_ARCHIVE_FAILED/denied": "archive denied",
 };
 
 export function addStatusCommand(cli: Cli): void {
@@ -133,7 +138,7 @@ function textOf(cli: Cli, health: ClusterHealth): string {
     ];
   });
   rows.push(...health.unlocated.map((id) => reportedRowOf(id, health)));
-  const lines = [summaryOf(health), ...databaseLinesOf(health)];
+  const lines = [summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health)];
   return `${tableText(head, rows)}${escapeControls(cli.forPeople(lines.join("\n")))}\n`;
 }
 

@@ -5,9 +5,9 @@ import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { type Headline, headlineOf, leaderOf } from "../headline.ts";
 import { translated } from "../language.ts";
-import type { Action, Picture } from "../picture.ts";
+import type { Action, ArchiveProgress, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
-import { formatCount, formatId, formatNumber } from "../format.ts";
+import { formatCount, formatDuration, formatId, formatNumber } from "../format.ts";
 import { DataPage } from "./data/data-page.tsx";
 import { type Navigation, Tabs, useNavigation } from "./data/tabs.tsx";
 import { LanguageSwitch } from "./language-switch.tsx";
@@ -37,6 +37,9 @@ const texts = translated(
     entries: (count: number) => formatCount(count, "entry", "entries"),
     committed: "committed to the log",
     stored: "in the log",
+    archived: "all archived",
+    archiveLag: (time: string) => `archive ${time} behind`,
+    archiveUnknown: "archive not confirmed",
     writes: (count: number) => formatCount(count, "write"),
     acknowledged: "acknowledged",
     faults: (lost: string, doubled: string) => `${lost} lost · ${doubled} doubled`,
@@ -60,6 +63,9 @@ const texts = translated(
     entries: (count) => `${formatNumber(count)} 个条目`,
     committed: "已提交到日志",
     stored: "在日志中",
+    archived: "已全部归档",
+    archiveLag: (time) => `归档落后 ${time}`,
+    archiveUnknown: "归档尚未确认",
     writes: (count) => `${formatNumber(count)} 个写入`,
     acknowledged: "已确认",
     faults: (lost, doubled) => `丢失 ${lost} · 重复 ${doubled}`,
@@ -205,7 +211,7 @@ function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
 }
 
 function Summary({ picture, failure }: Props) {
-  const { total, storedEntries, demo, viewer = texts().demo, timeMs } = picture;
+  const { total, storedEntries, archive, demo, viewer = texts().demo, timeMs } = picture;
   const outdated = `${failure} ${texts().outdated(timeOfDay(timeMs))}`;
   const { title, rest, detail, tone }: Headline =
     failure === undefined
@@ -226,6 +232,7 @@ function Summary({ picture, failure }: Props) {
         <p class="soft">
           <strong>{texts().entries(storedEntries ?? total)}</strong>{" "}
           {storedEntries === undefined ? texts().committed : texts().stored}
+          {archive && <span title={archive.name}> · {describeArchive(archive)}</span>}
         </p>
       ) : (
         <p class="soft">
@@ -238,6 +245,12 @@ function Summary({ picture, failure }: Props) {
       )}
     </div>
   );
+}
+
+function describeArchive({ archivedIndex, lagMs }: ArchiveProgress): string {
+  // After a restart, the lag says nothing about the writes from before that restart.
+  if (archivedIndex === undefined) return texts().archiveUnknown;
+  return lagMs === 0 ? texts().archived : texts().archiveLag(formatDuration(lagMs));
 }
 
 /** Links to the pages of the other reachable nodes. */

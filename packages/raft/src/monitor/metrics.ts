@@ -3,7 +3,7 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { nodeOf } from "@quorate/contracts/internal";
-import type { NodeStatus } from "../api.ts";
+import type { ArchiveStatus, NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf } from "./health.ts";
 import type { Histogram } from "./histogram.ts";
 import { type Labels, type MetricTable, type MonitoredNode, nodeSchema } from "./monitored-node.ts";
@@ -65,6 +65,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
   const metrics: OwnMetrics = {
     ...raftMetrics(node),
     ...healthMetrics(node),
+    ...archiveMetrics(node),
     ...measuredMetrics(node),
     ...node.machine?.diagnostics.metrics(),
     ...more,
@@ -198,6 +199,34 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     ],
     quorate_certificate_remaining_days: ["Days until a certificate expires", expiries],
     quorate_queue_length: ["Calls, entries or disk writes that wait", queues],
+  };
+}
+
+/** Without an archive these have no series, because a lag of 0 would look like a current backup. */
+function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
+  const ofArchive = (read: (archive: ArchiveStatus) => Value) => () => {
+    const { archive } = raft.currentStatus();
+    return archive && read(archive);
+  };
+  return {
+    quorate_archive_lag_seconds: [
+      "Age of the oldest write that the archive lacks",
+      ofArchive(({ lagMs }) => lagMs / 1000),
+    ],
+    quorate_archived_index: [
+      "The last entry that the archive can restore",
+      ofArchive(({ archivedIndex }) => archivedIndex),
+    ],
+    quorate_archive_gaps_total: [
+      "Gaps that this node has left in the archive",
+      ofArchive(({ gaps }) => gaps),
+    ],
+    quorate_archive_failing: [
+      "1 while this node cannot use the archive",
+      ofArchive(({ conditions }) =>
+        conditions.some(({ code }) => code === "QUORATE_ARCHIVE_FAILED"),
+      ),
+    ],
   };
 }
 

@@ -13,6 +13,7 @@ const sources = globSync("*/src/**/*.ts", { cwd: packages }).map((path) => ({
 
 /** The sources whose conditions `healthOf` derives from the state of a node. */
 const derived = [
+  "raft/src/archive/upload/reports.ts",
   "raft/src/members/conditions/",
   "raft/src/monitor/health.ts",
   "raft/src/monitor/slowness.ts",
@@ -25,6 +26,7 @@ function reportsOf(code: string): readonly string[] {
   return sources
     .filter(({ text }) => text.includes(`"${code}"`))
     .map(({ path, text }) => {
+      if (text.includes(`type: "incident", code: "${code}"`)) return "event";
       const isListed = derived.some((start) => path.startsWith(start)) || text.includes('until: "');
       return isListed ? "health" : "event";
     });
