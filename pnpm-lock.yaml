@@ -316,6 +316,9 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
+      '@quorate/archive-s3':
+        specifier: workspace:^
+        version: link:../../packages/archive-s3
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack
@@ -636,6 +639,9 @@ importers:
 
   packages/better-sqlite3:
     dependencies:
+      '@quorate/archive-s3':
+        specifier: workspace:^
+        version: link:../archive-s3
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../contracts
@@ -667,6 +673,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@quorate/archive-s3':
+        specifier: workspace:^
+        version: link:../archive-s3
       '@quorate/client':
         specifier: workspace:^
         version: link:../client
@@ -1086,6 +1095,9 @@ importers:
 
   packages/quorate:
     dependencies:
+      '@quorate/archive-directory':
+        specifier: workspace:^
+        version: link:../archive-directory
       '@quorate/client':
         specifier: workspace:^
         version: link:../client
@@ -1126,6 +1138,9 @@ importers:
         specifier: ^4.6.0
         version: 4.6.0
     devDependencies:
+      '@quorate/archive-s3':
+        specifier: workspace:^
+        version: link:../archive-s3
       '@quorate/codec-json':
         specifier: workspace:^
         version: link:../codec-json
@@ -1279,6 +1294,9 @@ importers:
 
   packages/sqlite:
     dependencies:
+      '@quorate/archive-s3':
+        specifier: workspace:^
+        version: link:../archive-s3
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../contracts

@@ -2,7 +2,7 @@
 // `program/` runs a command without a process, so that tests can call it.
 
 import { setTimeout as delay } from "node:timers/promises";
-import { codeOf } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import { type CliOptions, checkCliOptions } from "./cli-options.ts";
 import { loadConfig } from "./config/load.ts";
@@ -36,6 +36,7 @@ export async function runCli<S extends State>(options: CliOptions<S>): Promise<n
     isTerminal: process.stdout.isTTY,
     process: lockProcess,
     readerLeft: watchOutput(),
+    catchInterrupt,
     onCrash,
     startNode: (file, flags) => {
       isNode = true;
@@ -82,6 +83,19 @@ function onCrash(replaceExitCode: (exitCode: number) => number): void {
       process.exitCode = replaceExitCode(exitCode);
     });
   });
+}
+
+/** The listeners stay after the first signal, because npx forwards Ctrl-C a second time. */
+function catchInterrupt(): AbortSignal {
+  const interrupt = new AbortController();
+  for (const name of ["SIGINT", "SIGTERM"]) {
+    process.on(name, () => {
+      const message = `the command was interrupted by ${name}`;
+      const hint = "It has removed its incomplete files. Run it again.";
+      interrupt.abort(new QuorateError({ code: "QUORATE_ABORTED", message, hint }));
+    });
+  }
+  return interrupt.signal;
 }
 
 /** Returns a signal that is aborted when the reader of stdout, such as `head`, has closed it. */

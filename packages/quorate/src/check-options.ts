@@ -1,15 +1,17 @@
 // Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
 
 import { existsSync, statSync } from "node:fs";
+import { resolve, sep } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import { isLoopback } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues } from "@quorate/contracts/internal";
 import { checkEphemeral } from "@quorate/node/internal";
 import type { RaftTuning } from "@quorate/raft";
 import { checkCoreOptions, type Placement, placementOf, usesBroker } from "@quorate/raft/internal";
-import { IN_MEMORY, needsCodec } from "./adapters.ts";
+import { DEFAULT_DATA, IN_MEMORY, needsCodec } from "./adapters.ts";
 import { addressesOf } from "./addresses.ts";
 import { checkAdmin } from "./admin.ts";
+import { parseLocation } from "./archive.ts";
 import { NEW_SECRET, type OwnOptions, splitList, startOptions } from "./options.ts";
 
 type Name = keyof OwnOptions;
@@ -50,6 +52,7 @@ export function checkCombinations(options: Options): Placement {
     throw invalid("data", message, `remove ${other}, or set data to a directory`);
   }
   requireSecret(options);
+  checkPlaceOfArchive(options);
   return placement;
 }
 
@@ -81,6 +84,27 @@ function requireSecret(options: OwnOptions): void {
     `${withoutLogin} is not a loopback address, and the option secret is missing: ` +
     "every program in that network could read and change the data";
   throw invalid("secret", message, NEW_SECRET);
+}
+
+function checkPlaceOfArchive({ archive, data, storage, ephemeral }: OwnOptions): void {
+  // Each run of a test would add a cluster to the archive, which no retention deletes.
+  if (archive !== undefined && data === IN_MEMORY) {
+    const message = `data "${IN_MEMORY}" is one private node, so it cannot have archive`;
+    throw invalid("archive", message, "remove archive, or move it to QUORATE_ARCHIVE");
+  }
+  const hasDirectory = data !== undefined || (storage === undefined && ephemeral !== true);
+  if (archive === undefined || !hasDirectory) return;
+  const directory = resolve(data ?? DEFAULT_DATA);
+  if (!(placeOf(archive) + sep).startsWith(directory + sep)) return;
+  const message = `archive is inside the data directory ${directory}, and would be lost with it`;
+  throw invalid("archive", message, "use a directory on another disk, or s3://BUCKET/PREFIX");
+}
+
+/** The name of `directoryArchive` is its absolute path. */
+function placeOf(archive: NonNullable<OwnOptions["archive"]>): string {
+  if (typeof archive !== "string") return "name" in archive ? archive.name : archive.export;
+  const location = parseLocation(archive);
+  return location.type === "directory" ? location.path : location.url;
 }
 
 /** Throws if both options are set. */

@@ -1,7 +1,7 @@
 // Everything that an application needs to run a node. Browsers import `quorate/client` instead.
 
 export { healthOf, metricsOf, registerMetrics } from "@quorate/raft/health";
-export type { Logger } from "@quorate/contracts";
+export type { Archive, Logger } from "@quorate/contracts";
 export type { AdapterModule, StateNode } from "@quorate/node";
 export type { NodeEvent, NodeStores } from "@quorate/raft";
 export * from "./client.ts";

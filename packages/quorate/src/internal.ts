@@ -1,6 +1,7 @@
 // The steps of `start`, for `openDatabase` and for the service. They trust their arguments.
 
 export { DEFAULT_DATA, defaultStores, IN_MEMORY } from "./adapters.ts";
+export { archiveAt, isUrl, parseLocation } from "./archive.ts";
 export { checkCombinations, checkOptions } from "./check-options.ts";
 export { parseOption, withEnvironment } from "./environment.ts";
 export { launch } from "./launch.ts";

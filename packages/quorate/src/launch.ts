@@ -7,6 +7,7 @@ import { type Placement, placementOf, usesBroker } from "@quorate/raft/internal"
 import type { State } from "@quorate/state";
 import { IN_MEMORY, storageOf, transportOf } from "./adapters.ts";
 import { adminOptionsOf, advertiseAdmin, serveAdmin } from "./admin.ts";
+import { archiveAt } from "./archive.ts";
 import { hasSecretVariable } from "./environment.ts";
 import { defaultName, defaultVersion } from "./label.ts";
 import { type OwnOptions, splitList, type StartOptions } from "./options.ts";
@@ -17,10 +18,12 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   const ofNode = Object.entries(options).filter(([name]) => name in nodeOptions);
   const admin = adminOptionsOf(options.admin);
   const placement = placementOf(options);
+  const { archive } = options;
   const composed = {
     ...Object.fromEntries(ofNode),
     name: options.name ?? options.advertise?.name ?? defaultName(),
     version: options.version ?? options.advertise?.version ?? defaultVersion(),
+    archive: typeof archive === "string" ? await archiveAt(archive) : archive,
     ...(await networkOptionsOf(placement, options)),
     ...(admin && advertiseAdmin(admin, options)),
     storage: storageOf(options),

@@ -2,6 +2,7 @@
 // it the row of each option. check-options.ts has the rules that involve several options.
 
 import {
+  type Archive,
   type Codec,
   type LogStorage,
   QuorateError,
@@ -15,6 +16,7 @@ import { nodeOptions } from "@quorate/node/internal";
 import type { MemberAddress, NodeStores, SnapshotTuning } from "@quorate/raft";
 import type { HttpPort, ServeOptions } from "@quorate/server";
 import type { State } from "@quorate/state";
+import { parseLocation } from "./archive.ts";
 
 /**
  * The HTTP port of a node, and the options of `serve` for it. `host` and `port` default to
@@ -77,6 +79,12 @@ export type OwnOptions = {
    * Pass a port on 127.0.0.1, `host:port`, or an object. Default: `QUORATE_ADMIN`, or `false`.
    */
   readonly admin?: number | string | AdminOptions | false | undefined;
+  /**
+   * Receives every write within about a second, so that any moment can be restored. Pass
+   * `s3://bucket/prefix`, a directory that all nodes share, or an adapter. S3 needs the package
+   * `@quorate/archive-s3`. Default: `QUORATE_ARCHIVE`, or none.
+   */
+  readonly archive?: string | Archive | AdapterModule | undefined;
   /** The name of this member in `members`. */
   readonly id?: string | undefined;
   /** Members with fixed names and addresses, instead of `peers`. */
@@ -155,6 +163,17 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
         : portOrAddress(value, path),
     variable: { name: "QUORATE_ADMIN" },
   },
+  archive: {
+    ...row.text("url"),
+    check: checkArchive,
+    description: "s3://BUCKET/PREFIX or a shared directory, from which any moment can be restored",
+    // Otherwise the missing archive would be noticed only when a restore needs it.
+    variable: { name: "QUORATE_ARCHIVE", rejectsEmpty: true },
+  },
+  archiveRetentionMs: {
+    ...nodeOptions.archiveRetentionMs,
+    variable: { name: "QUORATE_ARCHIVE_RETENTION_MS" },
+  },
   // With a worker, an adapter may be the name of its module. `startNode` checks both forms.
   storage: { check: anyObject, hint: "pass a storage, or a directory as the option data" },
   snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: anyObject } }),
@@ -176,6 +195,21 @@ export function parseAddress(value: unknown): HostPort | undefined {
   if (typeof value !== "string" && typeof value !== "number") return undefined;
   const given = String(value);
   return parseHostPort(/^\d+$/.test(given) ? `127.0.0.1:${given}` : given, 0);
+}
+
+/** `startNode` checks an adapter. The usual error would quote the value, with any credentials. */
+function checkArchive(value: unknown, option: string): undefined {
+  if (typeof value === "string") {
+    parseLocation(value);
+    return;
+  }
+  if ("put" in Object(value) || "module" in Object(value)) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${option} must be a string or an adapter`,
+    hint: 'pass "s3://BUCKET/PREFIX", the path of a directory, or the result of s3Archive',
+    details: { option },
+  });
 }
 
 /** The usual error would quote the value. The transport checks the form of each secret. */

@@ -1,6 +1,7 @@
 // The commands that take the configuration of a node: start, config check and config schema.
 
 import type { Command } from "commander";
+import { archiveAt } from "quorate/internal";
 import { configOptions } from "../config/flags.ts";
 import { describeBootstrap } from "../config/bootstrap.ts";
 import type { Unchecked } from "../config/json.ts";
@@ -53,6 +54,9 @@ async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<
       warnings.push(...(await checkCertificates(config)));
     }
   }
+  // Only the adapter can check the parameters of its URL, and its package may be missing.
+  const archive = configs[0]?.archive;
+  if (typeof archive === "string") await archiveAt(archive);
   for (const warning of warnings) {
     cli.io.stderr(`warning: ${warning}\n`);
   }

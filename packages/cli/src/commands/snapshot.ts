@@ -1,5 +1,5 @@
 // The commands `backup`, `snapshot take` and `save`, which work with running nodes. The commands
-// `restore` and `snapshot inspect` work with files, and are in `offline.ts` and `disk.ts`.
+// `restore` and `snapshot inspect` work with files, and are in `restore.ts` and `disk.ts`.
 
 import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import type { TakenSnapshot } from "@quorate/server/http";

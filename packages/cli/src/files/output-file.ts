@@ -2,7 +2,7 @@
 // symbolic link, and none of these may be replaced by a regular file.
 
 import { closeSync, fstatSync, fsyncSync, openSync, type Stats, statSync } from "node:fs";
-import { chmod, chown, readlink, rename, rm, writeFile } from "node:fs/promises";
+import { chmod, chown, mkdtemp, readlink, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { codeOf } from "@quorate/contracts";
 import { withPath } from "./system-errors.ts";
@@ -38,6 +38,14 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
     await rm(partial, { force: true });
     throw withPath(error, path);
   }
+}
+
+/** Creates a directory that is removed when the result is disposed of. */
+export async function createScratch(
+  prefix: string,
+): Promise<AsyncDisposable & { readonly path: string }> {
+  const path = await mkdtemp(prefix);
+  return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }
 
 /** Renames a file or directory, and resolves when the new name survives a loss of power. */

@@ -1,4 +1,4 @@
-// The part of `recover` and `restore` for a cluster of `openDatabase`. The snapshot of a
+// The part of `recover` for a cluster of `openDatabase`. The snapshot of a
 // node only names the files of its database, so a new directory needs a copy of them too.
 
 import { existsSync } from "node:fs";
@@ -14,7 +14,7 @@ import { copySqliteFile } from "./sqlite-file.ts";
 
 /**
  * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the
- * old directory, or a backup, which contains the pages itself.
+ * old directory.
  *
  * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if those files are corrupted: the new cluster has no peer
  * that could mend them.

@@ -10,6 +10,7 @@ import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
 import { type Corruption, DatabaseFolder } from "../service/compose.ts";
+import { checksumOf, PAGE_BYTES, pageCountOf, RECORD_BYTES } from "./replay/format.ts";
 
 /** The database as of a snapshot. */
 export type DatabaseReport = {
@@ -25,10 +26,7 @@ export type DatabaseReport = {
 
 type Paths = { readonly pages: string; readonly checksums: string };
 
-const PAGE_BYTES = 4096;
-const RECORD_BYTES = 8 + PAGE_BYTES;
 const MANIFEST_BYTES = 28;
-const crcOfZeros = crc32(new Uint8Array(PAGE_BYTES));
 
 /** `start` has the snapshot's first bytes. Resolves with undefined if it has no database. */
 export async function inspectDatabase(
@@ -38,8 +36,9 @@ export async function inspectDatabase(
   const start = Buffer.from(snapshot.start.subarray(0, MANIFEST_BYTES));
   const magic = start.toString("latin1", 0, 8);
   if (start.length < MANIFEST_BYTES || !magic.startsWith("QSQL")) return undefined;
-  if (magic === "QSQLITE1") {
-    return { sizeBytes: start.readUInt32LE(12) * PAGE_BYTES, files: [], corruption: undefined };
+  const includedPages = pageCountOf(start);
+  if (includedPages !== undefined) {
+    return { sizeBytes: includedPages * PAGE_BYTES, files: [], corruption: undefined };
   }
   if (magic !== "QSQLMAN1") {
     const version = Number.parseInt(magic.slice(7), 36);
@@ -105,7 +104,7 @@ async function verifyPages(
   let count = 0;
   const corrupted: number[] = [];
   for await (const page of piecesOf(paths.pages, { sizeBytes: PAGE_BYTES, count: pageCount })) {
-    const isIntact = (crc32(page) ^ crcOfZeros) === checksums.readInt32LE(4 * count);
+    const isIntact = checksumOf(page) === checksums.readInt32LE(4 * count);
     count += 1;
     if (!isIntact && !skipped.has(count)) corrupted.push(count);
   }

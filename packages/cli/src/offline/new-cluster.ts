@@ -1,28 +1,27 @@
 // Writes the data directory of the first node of a new cluster. The data comes from the directory
-// of a stopped node or from a saved snapshot, and that source is never changed.
+// of a stopped node, from a backup or from an archive, and that source is never changed.
 //
 // All work happens in a scratch directory beside the target, with the subdirectories `old` and
 // `new`. One rename makes `new` the target, so a crash leaves no incomplete data directory.
 
 import { existsSync } from "node:fs";
-import { cp, mkdir, mkdtemp, readdir, rm, stat } from "node:fs/promises";
+import { cp, mkdir, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { restoreCommand } from "@quorate/node";
 import {
   type ClusterData,
-  clusterDataFromSnapshot,
   type InitialVoter,
   readClusterData,
   writeNewCluster,
 } from "@quorate/raft";
-import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
-import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
-import { type StorageType, storeFiles, storesIn } from "../service/compose.ts";
-import { renameDurably } from "../files/output-file.ts";
+import { DatabaseFolder, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
+import { createScratch, renameDurably } from "../files/output-file.ts";
 import { copyDatabase } from "./database.ts";
+import { replay } from "./replay/replay.ts";
 import { rejectRunning } from "./running-node.ts";
-import { copySqliteFile, isSqliteFile, verifySqliteFile } from "./sqlite-file.ts";
+import { abortable, type Source } from "./source.ts";
+import { copySqliteFile, verifySqliteFile } from "./sqlite-file.ts";
 
 /** A SQLite file brings no log and no snapshot. */
 const noData: ClusterData = {
@@ -44,6 +43,8 @@ export type Origin = Readonly<{
   members: readonly string[];
   index: number;
   term: number;
+  /** The time of that entry, in ms since 1970. Only an archive has it. */
+  timeMs?: number;
 }>;
 
 export type NewCluster = {
@@ -83,35 +84,41 @@ export function recoverInto(
   });
 }
 
-/** Returns the name of the cluster that a saved snapshot comes from. */
-export async function clusterNameIn(file: string): Promise<string> {
-  if (await isSqliteFile(file)) return DEFAULT_CLUSTER;
-  const { saved } = await openSnapshotFile(file);
-  return saved.cluster;
+/** Creates the directory `into` from a saved snapshot or from a point of an archive. */
+export function restoreInto(
+  into: string,
+  source: Source,
+  initialVoter: InitialVoter & { type: StorageType },
+): Promise<NewCluster> {
+  return build(into, async (scratch) => {
+    const built = await write(scratch, source, initialVoter);
+    // A database may be only in the log. Reading the new stores avoids a second download.
+    const target = join(scratch, "new");
+    await using stores = storesIn(initialVoter.type, target);
+    const written = await readClusterData(stores);
+    const hasDatabase = await replay(abortable(written, source.signal));
+    if (hasDatabase) await new DatabaseFolder(target).mark();
+    return { ...built, from: originOfSource(source) };
+  });
 }
 
-/** Creates the directory `into` from a saved snapshot or from a SQLite file. */
-export function restoreInto(
+/** Creates the directory `into` from a SQLite file. */
+export function restoreSqliteFile(
   into: string,
   file: string,
   initialVoter: InitialVoter & { type: StorageType },
 ): Promise<NewCluster> {
   return build(into, async (scratch) => {
-    if (await isSqliteFile(file)) {
-      verifySqliteFile(file);
-      await copySqliteFile({ file, to: join(scratch, "new") });
-      const empty = await write(scratch, noData, initialVoter);
-      return { ...empty, from: undefined };
-    }
-    const source = await openSnapshotFile(file);
-    const clusterData = clusterDataFromSnapshot(source);
-    await copyDatabase(clusterData, { from: file, to: join(scratch, "new") });
-    const built = await write(scratch, clusterData, initialVoter);
-    return {
-      ...built,
-      from: { ...originOf(clusterData), cluster: source.saved.cluster, node: source.saved.node },
-    };
+    verifySqliteFile(file);
+    await copySqliteFile({ file, to: join(scratch, "new") });
+    const empty = await write(scratch, noData, initialVoter);
+    return { ...empty, from: undefined };
   });
+}
+
+export function originOfSource(source: Source): Origin {
+  const { cluster, node, timeMs } = source;
+  return { ...originOf(source), cluster, node, ...(timeMs !== undefined && { timeMs }) };
 }
 
 type Built = Omit<NewCluster, "directory">;
@@ -142,12 +149,6 @@ async function write(
     stores,
   );
   return { from: originOf(clusterData), ...written };
-}
-
-/** Creates a directory that is removed when the result is disposed of. */
-async function createScratch(prefix: string): Promise<AsyncDisposable & { readonly path: string }> {
-  const path = await mkdtemp(prefix);
-  return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }
 
 /** Opens a copy of the stores, because opening a store may change it to repair a torn write. */

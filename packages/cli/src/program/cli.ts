@@ -24,6 +24,8 @@ export type CliIo = {
   readonly isTerminal: boolean;
   /** Aborted when stdout has lost its reader. Commands that print without end then stop. */
   readonly readerLeft?: AbortSignal;
+  /** After this call, Ctrl-C aborts the returned signal, so that the command can clean up. */
+  readonly catchInterrupt?: () => AbortSignal;
   /** The process for the command `lock`. Default: no terminal, and only the standard streams. */
   readonly process?: OwnProcess | undefined;
   /** Default: the global `fetch`. */

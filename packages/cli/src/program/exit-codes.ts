@@ -81,6 +81,18 @@ const hints: Readonly<Record<string, string>> = {
     "Check the memory of the machine. Then start the node again: it reads its state from disk.",
   QUORATE_STATE_FULL:
     "Delete data from the state, or raise stateLimits.maxStateBytes on every node.",
+  "QUORATE_NOT_RESTORABLE/empty":
+    "Use the archive of the nodes, with its whole prefix. For --cluster-id, use a listed id.",
+  "QUORATE_NOT_RESTORABLE/severalClusters":
+    "Choose one with --cluster-id ID. Each restore creates a cluster with a new id.",
+  "QUORATE_NOT_RESTORABLE/outside":
+    "Choose a point of a listed period with --at or --index, or omit both to restore the end.",
+  "QUORATE_NOT_RESTORABLE/ambiguousTime": "Replace --at by --index with a listed index.",
+  "QUORATE_NOT_RESTORABLE/damaged":
+    "Put an intact copy back. Otherwise move any corrupted object away, and choose a listed " +
+    "point with --at or --index.",
+  "QUORATE_NOT_RESTORABLE/diverged":
+    "Choose a listed point with --index, or move the objects of the wrong history away.",
   QUORATE_UNAUTHENTICATED:
     "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
   "QUORATE_TLS_FAILED/required": "Give every member an https:// address.",
@@ -99,6 +111,10 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_LOCK_LOST: preconditionFailed,
   QUORATE_PRECONDITION: preconditionFailed,
   QUORATE_UNREACHABLE: unreachable,
+  "QUORATE_ARCHIVE_FAILED/unreachable": unreachable,
+  "QUORATE_NOT_RESTORABLE/severalClusters": usage,
+  "QUORATE_NOT_RESTORABLE/outside": usage,
+  "QUORATE_NOT_RESTORABLE/ambiguousTime": usage,
   QUORATE_NOT_DEFINED: usage,
   QUORATE_INPUT_INVALID: usage,
   QUORATE_REQUEST_INVALID: usage,

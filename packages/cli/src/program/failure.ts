@@ -63,10 +63,14 @@ function isOurError(error: Error): error is QuorateError {
 }
 
 /** An error of the operating system has a code, but none of the other fields of `QuorateError`. */
-function hintOf(cli: Cli, code: string, { hint }: Partial<QuorateError>): string {
+function hintOf(cli: Cli, code: string, { hint, details }: Partial<QuorateError>): string {
   if (code === "QUORATE_UNREACHABLE" && cli.wrongPortHint !== undefined) return cli.wrongPortHint;
   // A node's hint for a missing token names an HTTP header, which the user cannot set here.
   if (code === "QUORATE_UNAUTHENTICATED") return describeCode(code).hint;
+  // The hint of the library cannot name the flags that select one of the choices.
+  if (code.startsWith("QUORATE_NOT_RESTORABLE") && details?.["choices"] !== undefined) {
+    return describeCode(code).hint;
+  }
   return hint || describeCode(code).hint;
 }
 

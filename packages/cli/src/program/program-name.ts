@@ -12,7 +12,7 @@ const DEFAULT_PREFIX = "QUORATE_";
 /** Matches `quorate` as the first word of a command, but not in a path or the name of a package. */
 const commandPattern = new RegExp(
   String.raw`(?<![\w/.@-])quorate(?= (?:start|status|doctor|leader|members|locks?|jobs|snapshot|` +
-    String.raw`log|backup|restore|recover|tls|token|config|completion)\b)`,
+    String.raw`log|archive|backup|restore|recover|tls|token|config|completion)\b)`,
   "g",
 );
 

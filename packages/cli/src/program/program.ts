@@ -3,6 +3,7 @@
 import type { State } from "@quorate/state";
 import type { Command } from "commander";
 import type { CliOptions } from "../cli-options.ts";
+import { addArchiveCommands } from "../commands/archive.ts";
 import { addCompletion } from "../commands/completion.ts";
 import { addConfigCommands, addStartCommand } from "../commands/config.ts";
 import { addDiskCommands } from "../commands/disk.ts";
@@ -13,7 +14,8 @@ import { separateProgram } from "../lock/flags.ts";
 import { addLockCommand } from "../lock/lock-command.ts";
 import { addLockCommands } from "../commands/locks.ts";
 import { addMemberCommands } from "../commands/members.ts";
-import { addOfflineCommands } from "../commands/offline.ts";
+import { addRecoverCommand } from "../commands/recover.ts";
+import { addRestoreCommand } from "../commands/restore.ts";
 import { addSnapshotCommands } from "../commands/snapshot.ts";
 import { addStatusCommand } from "../commands/status.ts";
 import { addTlsCommands } from "../commands/tls.ts";
@@ -89,7 +91,9 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   const snapshot = cli.program.command("snapshot").description("take, save and inspect snapshots");
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
-  addOfflineCommands(cli, snapshot);
+  addArchiveCommands(cli);
+  addRestoreCommand(cli, snapshot);
+  addRecoverCommand(cli);
   addTlsCommands(cli);
   addTokenCommands(cli);
   if (startsNodes) addConfigCommands(cli);

@@ -57,6 +57,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/cli": {
     mayImport: [
+      "archive-s3",
       "client",
       "codec-msgpack",
       "connection",
@@ -77,6 +78,9 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/quorate": {
     mayImport: [
+      "archive-directory",
+      // An optional peer. The packages above declare it too, only to pass it on under Yarn.
+      "archive-s3",
       "client",
       "codec-msgpack",
       "contracts",
@@ -94,12 +98,21 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: 2,
   },
   "packages/sqlite": {
-    mayImport: ["contracts", "node", "raft", "quorate", "server", "state", "storage-file"],
+    mayImport: [
+      "archive-s3",
+      "contracts",
+      "node",
+      "raft",
+      "quorate",
+      "server",
+      "state",
+      "storage-file",
+    ],
     testsMayImport: ["cli", "locks", "memory"],
     // Hono and valibot, which the server uses too. Only the entry point for Hrana loads them.
     outsideLibraries: 2,
   },
-  "packages/better-sqlite3": { mayImport: ["contracts", "locks", "sqlite"] },
+  "packages/better-sqlite3": { mayImport: ["archive-s3", "contracts", "locks", "sqlite"] },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],

@@ -12,8 +12,11 @@ const RESTORE_MARGIN = 2 ** 40;
 /** Keeps revisions safe integers even if the clock is far in the future. */
 const MAX_REVISION_BY_CLOCK = 2 ** 52;
 
-export class CommittedState {
-  readonly engines: readonly Engine[];
+/** The part of an engine that follows the log. */
+export type CopyingEngine = Pick<Engine, "apply" | "confirm" | "restore">;
+
+export class CommittedState<E extends CopyingEngine = Engine> {
+  readonly engines: readonly E[];
   results: ResultCache = new ResultCache();
   readonly assembler: FragmentAssembler = new FragmentAssembler();
   lastBatch: BatchName = { term: 0, counter: 0 };
@@ -22,7 +25,7 @@ export class CommittedState {
   /** The time of a restore whose `onRestore` has not taken effect yet, in ms since 1970. */
   restoredAt: number | undefined;
 
-  constructor(engines: readonly Engine[]) {
+  constructor(engines: readonly E[]) {
     this.engines = engines;
   }
 

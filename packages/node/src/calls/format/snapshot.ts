@@ -9,7 +9,7 @@
 import { fullCodeOf, messageOf } from "@quorate/contracts";
 import { Decoder, Encoder } from "@quorate/state/internal";
 import { ResultCache, type Session } from "../committed/result-cache.ts";
-import type { CommittedState } from "../committed/committed-state.ts";
+import type { CommittedState, CopyingEngine } from "../committed/committed-state.ts";
 import type { CachedKey } from "../committed/key-cache.ts";
 import {
   type CachedResult,
@@ -81,7 +81,7 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
  * Replaces the state. Rejects with `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_MISMATCH/log`.
  */
 export async function loadSnapshot(
-  state: CommittedState,
+  state: CommittedState<CopyingEngine>,
   chunks: AsyncIterable<Uint8Array>,
 ): Promise<void> {
   const frames = new FrameReader(chunks);
@@ -95,7 +95,10 @@ export async function loadSnapshot(
   }
 }
 
-async function loadSections(state: CommittedState, frames: FrameReader): Promise<void> {
+async function loadSections(
+  state: CommittedState<CopyingEngine>,
+  frames: FrameReader,
+): Promise<void> {
   if (await frames.startsWith(DATABASE_PREFIX)) throw databaseFound("snapshot");
   if ((await frames.nextSection()) !== sections.position) {
     throw snapshotCorrupt("it was not written for a replicated state with tables");
@@ -122,7 +125,7 @@ function encodePosition(state: CommittedState): Uint8Array {
   return writer.take();
 }
 
-function loadPosition(state: CommittedState, chunk: Uint8Array): void {
+function loadPosition(state: CommittedState<CopyingEngine>, chunk: Uint8Array): void {
   const reader = new Decoder(chunk);
   const format = reader.string();
   if (format !== FORMAT) throw versionUnknown(`a snapshot in the format "${format}"`);

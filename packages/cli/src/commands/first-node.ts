@@ -1,94 +1,45 @@
-// The commands that create a new cluster from old data: restore starts from a backup, and
-// recover starts from one stopped node after the loss of a majority.
+// The flags and the report that `restore` and `recover` share: both create the first node of a new
+// cluster.
 
 import { randomBytes } from "node:crypto";
 import { parseHostPort } from "@quorate/contracts/adapter-kit";
 import type { InitialVoter } from "@quorate/raft";
 import { parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
-import { storageTypes } from "../config/schema.ts";
-import { exitCodes } from "../program/exit-codes.ts";
-import type { NewCluster, Origin } from "../offline/new-cluster.ts";
+import type { NewCluster } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "../program/options.ts";
-import type { StorageType } from "../service/compose.ts";
+import { pointText } from "../program/time.ts";
 
-type Flags = Addresses & { readonly id?: string; readonly data: string; readonly cluster?: string };
-type RestoreFlags = Flags & { readonly storageType: StorageType };
-type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
-
-export function addOfflineCommands(cli: Cli, snapshot: Command): void {
-  defineRestore(cli, cli.program.command("restore"));
-  // Users of etcd look for it beside `snapshot save`.
-  defineRestore(cli, snapshot.command("restore", { hidden: true }));
-
-  addInitialVoterOptions(cli.program.command("recover"))
-    .description(
-      "create a new cluster from the data of one stopped node, if a majority is lost for good",
-    )
-    .addOption(dataOption(cli, "data directory of the stopped node; it is not changed"))
-    .requiredOption("--into <directory>", "directory to create; it must not exist yet")
-    .option("--yes", "create the new cluster; otherwise, only print the consequences")
-    .action((flags: RecoverFlags) => recover(cli, flags));
-}
-
-function defineRestore(cli: Cli, command: Command): void {
-  const storageType = new Option("--storage-type <type>", "storage of the new node");
-  addInitialVoterOptions(command)
-    .argument("<file>", "a file of backup or snapshot save, or a SQLite file of db.backup")
-    .description("create the first node of a new cluster from a backup")
-    .addOption(dataOption(cli, "directory to create; it must be missing or empty"))
-    .addOption(storageType.choices(storageTypes).default("file"))
-    .action((file: string, flags: RestoreFlags) => restore(cli, file, flags));
-}
+export type NodeFlags = Addresses & {
+  readonly id?: string;
+  readonly data: string;
+  readonly cluster?: string;
+};
 
 /** Returns the option `--data`, with the default that `start` and `openDatabase` have. */
-function dataOption({ variables }: Cli, description: string): Option {
+export function dataOption({ variables }: Cli, description: string): Option {
   const directory = variables["QUORATE_DATA"] || "./data";
   const option = new Option("--data <directory>", description);
   return option.default(directory, "QUORATE_DATA, or ./data");
 }
 
 /** Returns the directory in `--data`. The variable of a service may contain `{id}`. */
-function directoryOf({ data, id }: Flags): string {
+export function directoryOf({ data, id }: NodeFlags): string {
   const directory = id === undefined ? data : data.replaceAll("{id}", id);
   if (directory !== ":memory:" && !directory.includes("{id}")) return directory;
   throw new UsageError(`${data} is not a directory`, "Name the data directory with --data.");
 }
 
-function addInitialVoterOptions(command: Command): Command {
+export function addInitialVoterOptions(command: Command): Command {
   command
     .option("--id <id>", 'id of the first node in "members" (default: a random id, for "peers")')
     .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
   return addOutputOption(addAddresses(command));
 }
 
-async function restore(cli: Cli, file: string, flags: RestoreFlags): Promise<void> {
-  const node = await firstNodeOf(flags);
-  const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
-  const cluster = flags.cluster ?? (await clusterNameIn(file));
-  const initialVoter = { ...node, cluster, type: flags.storageType };
-  const created = await restoreInto(directoryOf(flags), file, initialVoter);
-  report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
-}
-
-async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
-  const node = await firstNodeOf(flags);
-  const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
-  const origin = await readOrigin(directoryOf(flags), flags.into);
-  const initialVoter = { ...node, cluster: flags.cluster ?? origin.cluster };
-  cli.io.stderr(describeRisks(origin, initialVoter));
-  if (flags.yes !== true) {
-    cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
-    cli.exitCode = exitCodes.usage;
-    return;
-  }
-  const created = await recoverInto(flags.into, directoryOf(flags), initialVoter);
-  report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
-}
-
 /** Checks the flags, and returns the id and the addresses of the new cluster's first node. */
-async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "id" | "address">> {
+export async function firstNodeOf(flags: NodeFlags): Promise<Pick<InitialVoter, "id" | "address">> {
   const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
   requireName(id);
   if (cluster !== undefined) requireName(cluster);
@@ -116,33 +67,8 @@ async function firstNodeOf(flags: Flags): Promise<Pick<InitialVoter, "id" | "add
   return { id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
-function describeRisks(from: Origin, { cluster, id }: InitialVoter): string {
-  const lines = [
-    `DANGER: this creates a new cluster ${cluster} with ${id} as its only member, ` +
-      `from the data of ${from.node} of cluster ${from.cluster}.`,
-    `The data ends at index ${from.index}, term ${from.term}.`,
-    `It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
-    "Writes that the old cluster acknowledged and this node never received ARE LOST. " +
-      "They cannot be identified.",
-    "Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
-    `If a majority of ${from.members.join(", ")} can still be started, start it instead: ` +
-      "no data is lost then.",
-  ];
-  const others = from.members.filter((member) => member !== from.node);
-  if (others.length === 0) {
-    lines.push("It has no other members.");
-  } else {
-    lines.push(
-      "Use the node with the highest term, then the highest index. " +
-        `Never start ${others.join(", ")} with their old directories again:`,
-      "they belong to the old cluster, and the new cluster rejects them.",
-    );
-  }
-  return `${lines.join("\n  ")}\n`;
-}
-
 /** Prints the result and the next steps. A test compares the steps with the guide. */
-function report(
+export function report(
   cli: Cli,
   created: NewCluster,
   initialVoter: InitialVoter & { isNamed: boolean },
@@ -187,7 +113,7 @@ function describeContent({ from, clusterId }: NewCluster): readonly string[] {
     ];
   }
   return [
-    `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
+    `It contains the data of ${from.node} of cluster ${from.cluster}, up to ${pointText(from)}.`,
     `The cluster id was ${from.clusterId}, and is now ${clusterId}.`,
   ];
 }

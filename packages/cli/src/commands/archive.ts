@@ -1,0 +1,92 @@
+// The commands `archive list` and `archive verify`. They only read the archive, and need no node.
+
+import { type Archive, codeOf, messageOf } from "@quorate/contracts";
+import type { ArchivedCluster } from "@quorate/raft";
+import type { Cli } from "../program/cli.ts";
+import { exitCodes } from "../program/exit-codes.ts";
+import { addOutputOption } from "../program/options.ts";
+import { progressPrinter } from "../program/progress.ts";
+import { bytesText, countText, tableText } from "../program/table.ts";
+import { pointText, timeText } from "../program/time.ts";
+
+type Flags = { readonly clusterId?: string };
+
+const PROBLEM_HINT =
+  "Put intact copies of the objects back. Until then, restore only points of the listed periods, " +
+  "with --at or --index.\nTo begin a complete archive, give the running nodes a new prefix.\n";
+
+export function addArchiveCommands(cli: Cli): void {
+  const parent = cli.program.command("archive").description("list and verify an archive");
+  const define = (name: string) =>
+    addOutputOption(parent.command(name))
+      .argument("<url>", "s3://BUCKET/PREFIX, or a directory")
+      .option("--cluster-id <id>", "only this cluster of the archive");
+  define("list")
+    .description("print the periods that can be restored")
+    .action((url: string, flags: Flags) => list(cli, url, flags));
+  define("verify")
+    .description("download and check every object, and rehearse a restore without writing it")
+    .action((url: string, flags: Flags) => verify(cli, url, flags));
+}
+
+async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> {
+  const { openArchive } = await import("../offline/archive.ts");
+  const { listArchive } = await import("@quorate/raft");
+  const archive = await openArchive(url);
+  const clusters = await listArchive(archive, { clusterId });
+  const missing = clusterId === undefined ? "cluster" : `cluster with the id ${clusterId}`;
+  const text = clusters.map(describeCluster).join("\n") || `${archive.name} has no ${missing}.\n`;
+  cli.report({ archive: archive.name, clusters }, text);
+}
+
+async function verify(cli: Cli, url: string, { clusterId }: Flags): Promise<void> {
+  const { openArchive } = await import("../offline/archive.ts");
+  const { verifyArchive } = await import("@quorate/raft");
+  const archive = await openArchive(url);
+  const verified = await verifyArchive(archive, { clusterId, onProgress: progressPrinter(cli) });
+  const clusters: ArchivedCluster[] = [];
+  for (const cluster of verified) clusters.push(await rehearse(cli, archive, cluster));
+  const isIntact = clusters.every(({ problems }) => problems.length === 0);
+  const texts = clusters.map((cluster) => describeCluster(cluster) + describeVerdict(cluster));
+  cli.report({ archive: archive.name, isIntact, clusters }, texts.join("\n"));
+  if (!isIntact) cli.exitCode = exitCodes.failure;
+}
+
+/** Reads the entries as a restore would. Intact objects may still contradict each other. */
+async function rehearse(cli: Cli, archive: Archive, cluster: ArchivedCluster) {
+  const { clusterId, periods, problems } = cluster;
+  if (problems.length > 0) return cluster;
+  const { readArchive } = await import("@quorate/raft");
+  const at = periods.at(-1)?.to.index;
+  cli.io.stderr(`Rehearsing a restore of cluster ${clusterId}.\n`);
+  try {
+    const data = await readArchive(archive, { clusterId, at, onProgress: progressPrinter(cli) });
+    for await (const _ of data.entries()) continue;
+    return cluster;
+  } catch (error) {
+    if (codeOf(error) !== "QUORATE_NOT_RESTORABLE") throw error;
+    return { ...cluster, problems: [messageOf(error)] };
+  }
+}
+
+function describeCluster(archived: ArchivedCluster): string {
+  const { cluster = "unknown", clusterId, periods, objects, sizeBytes, problems } = archived;
+  const size = `${countText(objects, "object")}, ${bytesText(sizeBytes)}`;
+  const rows = periods.map(({ from, to }) => [
+    timeText(from.timeMs),
+    timeText(to.timeMs),
+    `${from.index} to ${to.index}`,
+  ]);
+  return [
+    `Cluster ${cluster} with the id ${clusterId}: ${size}\n`,
+    tableText(["FROM", "TO", "INDEXES"], rows),
+    periods.length > 1 ? "The gaps between these periods cannot be restored.\n" : "",
+    ...problems.map((problem) => `Problem: ${problem}\n`),
+  ].join("");
+}
+
+function describeVerdict({ periods, problems }: ArchivedCluster): string {
+  const end = periods.at(-1)?.to;
+  if (end === undefined || problems.length > 0) return PROBLEM_HINT;
+  return `All objects are intact. A restore reaches ${pointText(end)}.\n`;
+}

@@ -1,0 +1,122 @@
+// The command `restore`. It reads an archive or a backup, and writes the data directory of a new
+// cluster or an ordinary SQLite file.
+
+import { existsSync, statSync } from "node:fs";
+import { resolve } from "node:path";
+import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
+import { type Command, Option } from "commander";
+import { isUrl } from "quorate/internal";
+import { storageTypes } from "../config/schema.ts";
+import type { Source } from "../offline/source.ts";
+import { type Cli, UsageError } from "../program/cli.ts";
+import { wholeNumber } from "../program/options.ts";
+import { progressPrinter } from "../program/progress.ts";
+import { bytesText } from "../program/table.ts";
+import { parseTime, pointText } from "../program/time.ts";
+import type { StorageType } from "../service/compose.ts";
+import {
+  addInitialVoterOptions,
+  dataOption,
+  directoryOf,
+  firstNodeOf,
+  type NodeFlags,
+  report,
+} from "./first-node.ts";
+
+type Flags = NodeFlags & {
+  readonly storageType: StorageType;
+  readonly at?: Date;
+  readonly index?: number;
+  readonly clusterId?: string;
+  readonly to?: string;
+};
+
+const flagsOfNode = ["data", "storageType", "id", "cluster", "peer", "http", "client"];
+
+export function addRestoreCommand(cli: Cli, snapshot: Command): void {
+  defineRestore(cli, cli.program.command("restore"));
+  // Users of etcd look for it beside `snapshot save`.
+  defineRestore(cli, snapshot.command("restore", { hidden: true }));
+}
+
+function defineRestore(cli: Cli, command: Command): void {
+  const at = new Option("--at <time>", "time in the archive, such as 2027-01-15T09:41Z");
+  const to = new Option("--to <file>", "write an ordinary SQLite file instead of a new cluster");
+  const storageType = new Option("--storage-type <type>", "storage of the new node");
+  command
+    .argument("<source>", "an archive, or a file of backup, snapshot save or db.backup")
+    .description("create the first node of a new cluster from an archive or a backup")
+    .addOption(at.argParser(parseTime).conflicts("index"))
+    .option("--index <index>", "last entry to restore (default: the archive's end)", wholeNumber(1))
+    .option("--cluster-id <id>", "the old cluster, if the archive has several")
+    .addOption(dataOption(cli, "directory to create; it must be missing or empty"))
+    .addOption(to.conflicts(flagsOfNode))
+    .addOption(storageType.choices(storageTypes).default("file"));
+  addInitialVoterOptions(command).action((location: string, flags: Flags) =>
+    flags.to === undefined
+      ? restoreCluster(cli, location, flags)
+      : restoreFile(cli, location, { ...flags, to: flags.to }),
+  );
+}
+
+async function restoreCluster(cli: Cli, location: string, flags: Flags): Promise<void> {
+  const node = await firstNodeOf(flags);
+  const directory = directoryOf(flags);
+  const { restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
+  const source = await openSource(cli, location, flags);
+  const cluster = flags.cluster ?? source?.cluster ?? DEFAULT_CLUSTER;
+  const initialVoter = { ...node, cluster, type: flags.storageType };
+  const created =
+    source === undefined
+      ? await restoreSqliteFile(directory, location, initialVoter)
+      : await restoreInto(directory, source, initialVoter);
+  report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
+}
+
+async function restoreFile(cli: Cli, location: string, flags: Flags & { to: string }) {
+  const { exportDatabase } = await import("../offline/export-database.ts");
+  const { originOfSource } = await import("../offline/new-cluster.ts");
+  const source = await openSource(cli, location, flags);
+  if (source === undefined) {
+    throw new UsageError(`${location} is an ordinary SQLite file already`, "Open it, or copy it.");
+  }
+  const file = resolve(flags.to);
+  const sizeBytes = await exportDatabase(file, source);
+  const from = originOfSource(source);
+  const text =
+    `${file} is an ordinary SQLite file of ${bytesText(sizeBytes)}.\n` +
+    `It contains the database of cluster ${from.cluster}, up to ${pointText(from)}.\n`;
+  cli.report({ file, sizeBytes, from }, text);
+}
+
+/** Resolves with undefined for a SQLite file, which has no data of a cluster. */
+async function openSource(cli: Cli, location: string, flags: Flags): Promise<Source | undefined> {
+  const found = existsSync(location) ? statSync(location) : undefined;
+  const hasPoint = (flags.at ?? flags.index ?? flags.clusterId) !== undefined;
+  const isArchive = found?.isDirectory() ?? (isUrl(location) || hasPoint);
+  if (isArchive) return readPoint(cli, location, flags);
+  if (hasPoint) {
+    const hint = "Remove --at, --index and --cluster-id, or name an archive.";
+    throw new UsageError(`${location} is a backup, which has only one point`, hint);
+  }
+  const { isSqliteFile } = await import("../offline/sqlite-file.ts");
+  const { readBackup } = await import("../offline/source.ts");
+  if (await isSqliteFile(location)) return undefined;
+  return readBackup(location, cli.io.catchInterrupt?.());
+}
+
+async function readPoint(cli: Cli, location: string, flags: Flags): Promise<Source> {
+  const { openArchive } = await import("../offline/archive.ts");
+  const { readArchive } = await import("@quorate/raft");
+  const archive = await openArchive(location);
+  const signal = cli.io.catchInterrupt?.();
+  const data = await readArchive(archive, {
+    at: flags.at ?? flags.index,
+    clusterId: flags.clusterId,
+    onProgress: progressPrinter(cli),
+    signal,
+  });
+  const point = pointText({ index: data.last.index, timeMs: data.timeMs });
+  cli.io.stderr(`Reading cluster ${data.cluster} from ${archive.name}, up to ${point}.\n`);
+  return { ...data, signal };
+}

@@ -1,0 +1,40 @@
+// Opens the archive that a command names, and explains a path that is something else.
+
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Archive } from "@quorate/contracts";
+import { archiveAt, parseLocation } from "quorate/internal";
+import { UsageError } from "../program/cli.ts";
+import { storeFiles } from "../service/compose.ts";
+
+export async function openArchive(text: string): Promise<Archive> {
+  const location = parseLocation(text);
+  if (location.type === "directory") checkDirectory(location.path);
+  return archiveAt(text);
+}
+
+function checkDirectory(path: string): void {
+  if (!statSync(path).isDirectory()) {
+    const hint = `To verify a backup, run quorate snapshot inspect ${path}`;
+    throw new UsageError(`${path} is a file, not an archive`, hint);
+  }
+  const names = readdirSync(path).toSorted();
+  if (names.some((name) => isFolderOfCluster(join(path, name)))) return;
+  if (names.some((name) => storeFiles.identities.includes(name))) {
+    const hint = `To use its data, run quorate recover --data ${path} --into NEW_DIRECTORY`;
+    throw new UsageError(`${path} is the data directory of a node, not an archive`, hint);
+  }
+  const backup = names.findLast((name) => /\.(snapshot|db|sqlite3?)$/.test(name));
+  if (backup !== undefined) {
+    const hint = `Name one of its files, as in quorate restore ${join(path, backup)}`;
+    throw new UsageError(`${path} is a directory of backups, not an archive`, hint);
+  }
+  if (isFolderOfCluster(path)) {
+    const hint = `Use ${dirname(path)}, and choose the cluster with --cluster-id.`;
+    throw new UsageError(`${path} is only one folder of an archive`, hint);
+  }
+}
+
+function isFolderOfCluster(path: string): boolean {
+  return ["log", "snapshots"].some((name) => existsSync(join(path, name)));
+}

@@ -1,0 +1,65 @@
+// Follows the database through a snapshot and the entries after it. Both carry the bytes of pages,
+// so no node, no SQL and no code of the application runs.
+
+import { QuorateError } from "@quorate/contracts";
+import { replayDatabase } from "@quorate/node/internal";
+import type { ClusterData } from "@quorate/raft";
+import { decodePart, decodeSummary, HEADER_BYTES, pageCountOf, RECORD_BYTES } from "./format.ts";
+import type { PageFile } from "./page-file.ts";
+
+/**
+ * Resolves with true if the data has a database, and writes its pages to any `file`.
+ *
+ * Rejects with `QUORATE_NOT_RESTORABLE/outside` if the data ends inside the import of a file. A
+ * cluster would continue from there with an empty database, although its restore had succeeded.
+ */
+export async function replay({ source, entries }: ClusterData, file?: PageFile): Promise<boolean> {
+  const database = { hasBegun: false, isCreated: false };
+  async function apply(effects: Uint8Array): Promise<void> {
+    const part = decodePart(effects);
+    database.hasBegun = true;
+    database.isCreated ||= part.summary?.isCreated === true;
+    await file?.addPart(part, effects);
+  }
+  async function restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    for await (const chunk of chunks) {
+      if (database.hasBegun) await apply(chunk);
+      else database.isCreated = decodeSummary(chunk).isCreated === true;
+      database.hasBegun = true;
+    }
+  }
+  const snapshot = source && afterPages(source.chunks(), file);
+  await replayDatabase({ snapshot, entries }, { apply, restore });
+  if (database.hasBegun && !database.isCreated) throw insideImport();
+  return database.isCreated;
+}
+
+/** Passes the pages at the start of a snapshot to `file`, and yields the bytes after them. */
+async function* afterPages(chunks: AsyncIterable<Uint8Array>, file: PageFile | undefined) {
+  let unread = Buffer.alloc(0);
+  let missingPages: number | undefined;
+  for await (const chunk of chunks) {
+    unread = Buffer.concat([unread, chunk]);
+    if (missingPages === undefined) {
+      if (unread.length < HEADER_BYTES) continue;
+      missingPages = pageCountOf(unread) ?? 0;
+      if (missingPages > 0) unread = unread.subarray(HEADER_BYTES);
+    }
+    for (; missingPages > 0 && unread.length >= RECORD_BYTES; missingPages -= 1) {
+      file?.addRecord(unread.subarray(0, RECORD_BYTES));
+      unread = unread.subarray(RECORD_BYTES);
+    }
+    if (missingPages > 0) continue;
+    yield unread;
+    unread = Buffer.alloc(0);
+  }
+}
+
+function insideImport(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_NOT_RESTORABLE",
+    reason: "outside",
+    message: "at this point, the cluster had imported only a part of its SQLite file",
+    hint: "Choose a point before or after the import with --at or --index, or use that file.",
+  });
+}

@@ -1,0 +1,29 @@
+// Reads and prints points in time. A printed time is valid as an argument.
+
+import { InvalidArgumentError } from "commander";
+
+const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:?\d\d)$/;
+
+/** Requires a zone, because a guess could miss the intended moment by hours. */
+export function parseTime(text: string): Date {
+  const [, day, clock, zone] = TIME.exec(text) ?? [];
+  if (day === undefined) {
+    throw new InvalidArgumentError(
+      "It must be a time with its zone, such as 2027-01-15T09:41Z or 2027-01-15T10:41:30+01:00.",
+    );
+  }
+  const time = new Date(`${day}T${clock}${zone}`);
+  // JavaScript reads 30 February as a day in March.
+  if (Number.isNaN(time.getTime()) || !timeText(Date.parse(day)).startsWith(day)) {
+    throw new InvalidArgumentError("The calendar has no such time.");
+  }
+  return time;
+}
+
+export function timeText(timeMs: number): string {
+  return new Date(timeMs).toISOString();
+}
+
+export function pointText({ index, timeMs }: { index: number; timeMs?: number }): string {
+  return timeMs === undefined ? `index ${index}` : `index ${index} (${timeText(timeMs)})`;
+}
