@@ -9,15 +9,24 @@ import type { ServerCommand } from "./node-process.ts";
 const isSource = import.meta.url.endsWith(".ts");
 
 /**
- * Returns the command `quorate` of the installed service.
+ * Returns the command of the installed service.
  *
  * Tests run from the sources, but use the service's bundle if the workspace's test command has just
  * built it. The bundle starts in half the time.
  */
 export function serverCommand(): ServerCommand {
+  return binOf("@quorate/counter");
+}
+
+/** Returns the command `quorate` that operates any cluster. */
+export function quorateCommand(): ServerCommand {
+  return binOf("@quorate/cli");
+}
+
+function binOf(name: string): ServerCommand {
   const isBuilt = !isSource || process.env["QUORATE_BUILT"] === "true";
-  const service = dirname(createRequire(import.meta.url).resolve("@quorate/counter/package.json"));
-  return commandFor(join(service, isBuilt ? "dist/bin.js" : "src/bin.ts"));
+  const folder = dirname(createRequire(import.meta.url).resolve(`${name}/package.json`));
+  return commandFor(join(folder, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }
 
 /** Returns the command of a node whose network `Cluster.setNetwork` controls. */

@@ -9,7 +9,8 @@ export const stock = sqliteTable("stock", {
 });
 
 export const orders = sqliteTable("orders", {
-  id: integer().primaryKey(),
+  // No id is given twice, so restored orders do not collide with new orders.
+  id: integer().primaryKey({ autoIncrement: true }),
   customer: text().notNull(),
   item: text()
     .notNull()
@@ -25,7 +26,7 @@ export const migrations = [
      remaining integer not null
    ) strict;
    create table orders (
-     id integer primary key,
+     id integer primary key autoincrement,
      customer text not null,
      item text not null references stock (item),
      quantity integer not null

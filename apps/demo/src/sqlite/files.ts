@@ -4,10 +4,14 @@
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import type { ClusterMember } from "../cluster.ts";
+import type { Cluster, ClusterMember } from "../cluster.ts";
 import type { ShopFile } from "./proof.ts";
 
-export async function fileOf({ id, url }: ClusterMember): Promise<ShopFile> {
+export function filesOf({ members }: Cluster): Promise<readonly ShopFile[]> {
+  return Promise.all(members.map((member) => fileOf(member)));
+}
+
+async function fileOf({ id, url }: ClusterMember): Promise<ShopFile> {
   const response = await fetch(`${url}/backup`, { method: "POST" });
   const text = await response.text();
   if (!response.ok) throw new Error(`${id} could not write its backup: ${text}`);

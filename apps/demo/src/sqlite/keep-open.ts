@@ -1,9 +1,10 @@
-// Keeps the shop running after the proof, so that people can use its page and kill its nodes.
+// Keeps the shop running after the proof, so that people can use its page and break it.
 
 import { messageOf } from "@quorate/contracts";
 import type { Cluster } from "../cluster.ts";
 import { leaderOf, Observer } from "../observer.ts";
 import { delayUnless } from "../wait.ts";
+import { deleteOrders, type Mistake, undoMistake } from "./mistake.ts";
 
 type OpenShop = {
   readonly cluster: Cluster;
@@ -18,9 +19,10 @@ const sampleEveryMs = 200;
 export async function keepOpen(shop: OpenShop): Promise<void> {
   const { cluster, print, log } = shop;
   print(`\nThe shop stays open at ${cluster.urls.join("  ")}`);
-  print("keys  k kill the leader   r restart   q quit\n");
+  print("keys  k kill the leader   r restart   d delete all orders   u undo that   q quit\n");
   const quit = new AbortController();
   const signal = AbortSignal.any([shop.signal, quit.signal]);
+  const mistakes = new Mistakes({ ...shop, signal });
   const onKeys = (data: Buffer): void => {
     for (const key of data.toString()) {
       // In raw mode, Ctrl-C arrives as a key.
@@ -28,6 +30,8 @@ export async function keepOpen(shop: OpenShop): Promise<void> {
       else if (key === "q") quit.abort();
       else if (key === "k") void killLeader(shop);
       else if (key === "r") restart({ ...shop, signal });
+      else if (key === "d") mistakes.make();
+      else if (key === "u") mistakes.undo();
     }
   };
   process.stdin.setRawMode(true).on("data", onKeys).resume();
@@ -39,6 +43,40 @@ export async function keepOpen(shop: OpenShop): Promise<void> {
     await delayUnless(signal, sampleEveryMs);
   }
   process.stdin.off("data", onKeys).setRawMode(false).pause();
+}
+
+/** Runs deletions and restores in the order of their keys, because restores share one file. */
+class Mistakes {
+  readonly #shop: OpenShop;
+  readonly #made: Mistake[] = [];
+  #queue: Promise<void> = Promise.resolve();
+
+  constructor(shop: OpenShop) {
+    this.#shop = shop;
+  }
+
+  make(): void {
+    this.#enqueue(async () => {
+      const mistake = await deleteOrders(this.#shop);
+      if (mistake.deleted > 0) this.#made.push(mistake);
+    });
+  }
+
+  undo(): void {
+    this.#enqueue(async () => {
+      const latest = this.#made.at(-1);
+      if (latest === undefined) this.#shop.log("there is no deletion to undo");
+      else await undoMistake(this.#shop, latest);
+      this.#made.pop();
+    });
+  }
+
+  #enqueue(step: () => Promise<void>): void {
+    const { log, signal } = this.#shop;
+    this.#queue = this.#queue.then(step).catch((error: unknown) => {
+      if (!signal.aborted) log(messageOf(error));
+    });
+  }
 }
 
 async function killLeader({ cluster, log }: OpenShop): Promise<void> {

@@ -1,10 +1,12 @@
 // The program of a node in `demo --app sqlite`. It runs the shop with the configuration file that
-// `Cluster` has written, and adds a route for the proof.
+// `Cluster` has written, and adds the routes for the proof and for mistake.ts.
 
 import { readFileSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
 import { parseArgs } from "node:util";
 import { serve } from "@hono/node-server";
 import { openShop } from "../shop/shop.ts";
+import { archiveBeside, restoredFileBeside } from "./paths.ts";
 
 type Config = {
   readonly id: string;
@@ -17,7 +19,8 @@ const { id, data, members }: Config = JSON.parse(readFileSync(values.config ?? "
 const peers = Object.entries(members).map(([name, { peer }]) => [name, peer]);
 const { hostname, port } = new URL(`http://${members[id]?.http}`);
 
-const { db, app } = await openShop({ id, data, members: Object.fromEntries(peers) });
+const archive = archiveBeside(data);
+const { db, app } = await openShop({ id, data, archive, members: Object.fromEntries(peers) });
 // A node that has failed does not recover. Its exit reports the failure to the demo.
 db.node.signal.addEventListener("abort", () => {
   console.error(db.node.signal.reason);
@@ -29,6 +32,22 @@ app.post("/backup", async (c) => {
   const path = `${data}.sqlite`;
   await db.backup(path);
   return c.text(path);
+});
+
+app.delete("/orders", async (c) => {
+  const deleted = await db.sql`delete from orders returning id`;
+  return c.json({ deleted: deleted.length, index: db.node.raft.currentStatus().commitIndex });
+});
+
+app.post("/orders/copy-back", async (c) => {
+  using before = new DatabaseSync(restoredFileBeside(data), { readOnly: true });
+  const rows = before.prepare("select * from orders").all();
+  const copied = await db.sql`
+    insert or ignore into orders (id, customer, item, quantity)
+    select value ->> 'id', value ->> 'customer', value ->> 'item', value ->> 'quantity'
+    from json_each(${JSON.stringify(rows)})
+    returning id`;
+  return c.json({ copied: copied.length });
 });
 
 serve({ fetch: app.fetch, hostname, port: Number(port) }, () => {

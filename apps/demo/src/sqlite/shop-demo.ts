@@ -1,5 +1,5 @@
 // `demo --app sqlite`: runs the shop of ../shop in three processes, kills the leader under load,
-// and checks the file of each node.
+// deletes all orders and gets them back, and checks the file of each node.
 
 import { Cluster } from "../cluster.ts";
 import { largestGapMs } from "../ledger.ts";
@@ -10,8 +10,9 @@ import { shopNodeCommand } from "../server-command.ts";
 import { reportOf } from "../unattended.ts";
 import { delayUnless, until } from "../wait.ts";
 import { Customers } from "./customers.ts";
-import { fileOf } from "./files.ts";
+import { filesOf } from "./files.ts";
 import { keepOpen } from "./keep-open.ts";
+import { deleteOrders, undoMistake } from "./mistake.ts";
 import { countOf, proveShop, type SentOrder } from "./proof.ts";
 
 type ShopDemoOptions = {
@@ -42,10 +43,15 @@ export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
 
     const customers = new Customers(cluster);
     log("customers order from all three; each order is a transaction");
-    const pausesMs = await killUnderLoad({ ...options, cluster, customers });
+    const run = { ...options, cluster, customers };
+    const pausesMs = await killUnderLoad(run);
 
-    const files = await Promise.all(cluster.members.map((member) => fileOf(member)));
-    const verdict = proveShop(customers.orders, files);
+    // The deletion would hide a difference between the nodes, so the proof also runs before it.
+    let verdict = proveShop(customers.orders, await filesOf(cluster));
+    if (verdict.holds) {
+      await deleteAndRestore(run);
+      verdict = proveShop(customers.orders, await filesOf(cluster));
+    }
     print("");
     for (const line of describeShopVerdict(verdict, customers.orders)) print(line);
     if (demo.once) {
@@ -59,6 +65,14 @@ export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
   } finally {
     await cluster.close();
   }
+}
+
+async function deleteAndRestore(run: Run): Promise<void> {
+  const mistake = await deleteOrders(run);
+  const files = await filesOf(run.cluster);
+  const spared = files.find(({ orders }) => orders.length > 0);
+  if (spared !== undefined) throw new Error(`${spared.nodeId} has orders after their deletion`);
+  await undoMistake(run, mistake);
 }
 
 /** Spreads the kills evenly over the load, and ends the load. Returns the pause of each kill. */
@@ -120,6 +134,7 @@ function describeShopVerdict(verdict: Verdict, sent: readonly SentOrder[]): read
     `${verdict.acknowledged} acknowledged orders, each exactly once on each of 3 nodes`,
     `${countOf(sent, "rejected")} rejected orders, none of them stored`,
     ...(unknown > 0 ? [`${unknown} without a response, none of them stored twice`] : []),
+    "all orders were deleted, and are back from the archive",
     "stock and orders add up",
     `3 identical files pass integrity_check (SHA-256 ${verdict.stateHash?.slice(0, 16)})`,
   ];

@@ -138,7 +138,7 @@ describe("the demo", () => {
     expect(said.stderr).toMatch(/^Dashboard {2}http:\/\/127\.0\.0\.1:\d+\/\?token=\S{22}$/m);
   });
 
-  test("with --app sqlite proves that a killed leader loses no order of the shop", async () => {
+  test("with --app sqlite proves that neither a killed leader nor a deletion loses an order", async () => {
     const { said, ended } = startDemo("--app", "sqlite", "--once", "--seconds", "1");
     const code = await ended;
     expect(said.stderr).toContain("PROOF HELD");
@@ -151,6 +151,9 @@ describe("the demo", () => {
       state_hash: expect.stringMatching(/^[0-9a-f]{64}$/),
     });
     expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PROOF HELD/);
+    expect(said.stderr).toMatch(
+      /removes ([1-9]\d*) orders[^]*quorate restore[^]* \1 orders are back/,
+    );
     expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
   });
 

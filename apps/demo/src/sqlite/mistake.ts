@@ -1,0 +1,64 @@
+// Deletes all orders, and gets them back as an operator would: `quorate restore` writes the
+// database of an earlier moment to a file, and the running shop copies the rows from that file.
+
+import { execFile } from "node:child_process";
+import { rmSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
+import { promisify } from "node:util";
+import type { Cluster } from "../cluster.ts";
+import { Observer } from "../observer.ts";
+import { quorateCommand } from "../server-command.ts";
+import { until } from "../wait.ts";
+import { archiveBeside, restoredFileBeside } from "./paths.ts";
+
+type Shop = {
+  readonly cluster: Cluster;
+  readonly log: (line: string) => void;
+  readonly signal: AbortSignal;
+};
+
+export type Mistake = {
+  /** A moment at which the orders still existed. */
+  readonly before: Date;
+  /** The log up to this index includes the deletion. */
+  readonly index: number;
+  readonly deleted: number;
+};
+
+export async function deleteOrders(shop: Shop): Promise<Mistake> {
+  const before = new Date();
+  // A restore includes the whole millisecond that it names.
+  await delay(2);
+  const { index, deleted } = await askLeader(shop, "DELETE", "/orders");
+  shop.log(`a mistake: "delete from orders" removes ${deleted} orders from all nodes`);
+  return { before, index, deleted };
+}
+
+export async function undoMistake(shop: Shop, { before, index }: Mistake): Promise<void> {
+  const { cluster, log, signal } = shop;
+  // The command rejects a time after the last write in the archive.
+  await until({ what: "the upload to the archive", withinMs: 60_000, signal }, async () => {
+    const { archive } = await askLeader(shop, "GET", "/v1/status");
+    return archive.archivedIndex >= index ? true : undefined;
+  });
+
+  const { data } = cluster.member("n1");
+  const file = restoredFileBeside(data);
+  const time = before.toISOString();
+  const [program, ...start] = quorateCommand();
+  const args = [...start, "restore", archiveBeside(data), "--at", time, "--to", file];
+  log(`quorate restore archive --at ${time} --to before.db`);
+  rmSync(file, { force: true });
+  await promisify(execFile)(program, args, { signal });
+
+  const { copied } = await askLeader(shop, "POST", "/orders/copy-back");
+  log(`${copied} orders are back, copied from before.db while the shop runs`);
+}
+
+async function askLeader({ cluster, signal }: Shop, method: string, path: string) {
+  const { id } = await new Observer(cluster).leader(0, signal);
+  const response = await fetch(cluster.member(id).url + path, { method, signal });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${method} ${path} has failed at ${id}: ${text}`);
+  return JSON.parse(text);
+}
