@@ -3,7 +3,7 @@
 FROM node:26-slim
 ARG VERSION=latest
 # quorate-counter has every command of quorate, so a link lets the guides work in this image.
-RUN npm install --global --ignore-scripts "@quorate/counter@${VERSION}" \
+RUN npm install --global --ignore-scripts "@quorate/counter@${VERSION}" @quorate/archive-s3 \
   && ln -s quorate-counter /usr/local/bin/quorate \
   && npm cache clean --force \
   && install -d -o node -g node -m 0700 /var/lib/quorate

@@ -17,6 +17,8 @@ x-node: &node
   restart: unless-stopped
   # Leaves time for a node to hand over its leadership and its vote before it stops.
   stop_grace_period: 15s
+  # QUORATE_ARCHIVE and its credentials.
+  env_file: [{ path: archive.env, required: false }]
   volumes: ["./config:/etc/quorate:ro", "./data:/var/lib/quorate"]
   healthcheck:
     test: >-

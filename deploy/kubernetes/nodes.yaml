@@ -62,6 +62,8 @@ spec:
         - name: quorate
           image: quorate
           args: [start, --config, config/cluster.json]
+          # QUORATE_ARCHIVE and its credentials.
+          envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
           env:
             # Redirect clients to the DNS name of the pod. The certificate has that name, but not
             # the pod's IP address.

@@ -1,4 +1,4 @@
-# A pod in which you restore a backup: see docs/operate/restore.md of Quorate. It is not listed in
+# A pod in which you restore a backup: see docs/operate/backup.md of Quorate. It is not listed in
 # kustomization.yaml, because it needs the volume of the first node for itself.
 apiVersion: v1
 kind: Pod
@@ -18,6 +18,7 @@ spec:
       # Use the image of kustomization.yaml.
       image: registry.example/quorate:0.1.0
       command: [sleep, infinity]
+      envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

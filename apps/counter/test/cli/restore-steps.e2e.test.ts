@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { Site } from "../support/site.ts";
 
-const guide = readFileSync(new URL("../../../../docs/operate/restore.md", import.meta.url), "utf8");
+const guide = readFileSync(new URL("../../../../docs/operate/backup.md", import.meta.url), "utf8");
 const steps = [
   "move their data directories away",
   "longest time to live",

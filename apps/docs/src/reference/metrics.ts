@@ -15,6 +15,7 @@ export interface Metric {
 const topics: Readonly<Record<string, string>> = {
   raftMetrics: "Raft",
   healthMetrics: "Health",
+  archiveMetrics: "Archive",
   measuredMetrics: "Durations and counts",
   stateMetrics: "State",
   databaseMetrics: "SQLite database",

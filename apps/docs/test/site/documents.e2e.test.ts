@@ -29,7 +29,7 @@ for (const paths of kinds) {
 }
 
 browserTest("a guide without translation says so, and its links stay in Chinese", async () => {
-  const page = await openPage("/zh-cn/guides/operate/restore/");
+  const page = await openPage("/zh-cn/guides/operate/backup/");
   const main = page.getByRole("main");
   expect(await main.getAttribute("lang")).toBe("en");
   expect(await main.innerText()).toContain("本页暂无中文版");

@@ -21,7 +21,7 @@ async function openSearch(path: string, width: number): Promise<Page> {
 browserTest("it finds guides by their topic, by a flag, and by an error", async () => {
   const page = await openSearch("/guides/", 1440);
   for (const [words, path] of [
-    ["restore a backup", "/guides/operate/restore/"],
+    ["restore a backup", "/guides/operate/backup/"],
     ["rotate secret", "/guides/operate/rotate-secret/"],
     ["kubernetes", "/guides/deploy/kubernetes/"],
     ["k8s", "/guides/deploy/kubernetes/"],
@@ -41,7 +41,7 @@ browserTest("it finds guides by their topic, by a flag, and by an error", async 
 browserTest("it finds Chinese words inside sentences, and guides without translation", async () => {
   const page = await openSearch("/zh-cn/guides/", 360);
   for (const [words, path] of [
-    ["恢复备份", "/zh-cn/guides/operate/restore/"],
+    ["恢复备份", "/zh-cn/guides/operate/backup/"],
     ["密钥", "/zh-cn/guides/operate/rotate-secret/"],
     ["脑裂", "/zh-cn/learn/an-old-leader/"],
     ["分布式锁", "/zh-cn/guides/use/locks/"],

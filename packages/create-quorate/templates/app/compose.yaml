@@ -2,6 +2,8 @@
 # see the README.
 x-node: &node
   build: .
+  # For QUORATE_ARCHIVE and its credentials.
+  env_file: .env
   environment:
     QUORATE_PEERS: peers:7100
     QUORATE_SECRET: ${QUORATE_SECRET:?write it to .env, as the README shows}
