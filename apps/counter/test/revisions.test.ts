@@ -31,6 +31,12 @@ test("a second restore of one backup skips the revisions of the first restore", 
   );
 });
 
+test("two restores of a cluster that was itself restored use different revisions", async () => {
+  const first = await revisionAfter([NOW, NOW + 1000]);
+  const second = await revisionAfter([NOW, NOW + 2000]);
+  expect(second - first).toBeGreaterThanOrEqual(10 ** 6);
+});
+
 test("revisions stay exact numbers and grow, even after a restore with a clock far ahead", async () => {
   const once = await revisionAfter([NOW * 100]);
   const twice = await revisionAfter([NOW * 100, NOW]);

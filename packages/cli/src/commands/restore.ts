@@ -118,5 +118,5 @@ async function readPoint(cli: Cli, location: string, flags: Flags): Promise<Sour
   });
   const point = pointText({ index: data.last.index, timeMs: data.timeMs });
   cli.io.stderr(`Reading cluster ${data.cluster} from ${archive.name}, up to ${point}.\n`);
-  return { ...data, signal };
+  return { ...data, signal, onWritten: () => cli.io.stderr("Checking the new directory.\n") };
 }

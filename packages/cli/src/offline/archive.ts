@@ -14,6 +14,10 @@ export async function openArchive(text: string): Promise<Archive> {
 }
 
 function checkDirectory(path: string): void {
+  if (!existsSync(path)) {
+    const hint = "Name the directory in the option archive of the nodes, or s3://BUCKET/PREFIX.";
+    throw new UsageError(`the archive ${path} does not exist`, hint);
+  }
   if (!statSync(path).isDirectory()) {
     const hint = `To verify a backup, run quorate snapshot inspect ${path}`;
     throw new UsageError(`${path} is a file, not an archive`, hint);

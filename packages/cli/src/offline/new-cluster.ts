@@ -92,6 +92,7 @@ export function restoreInto(
 ): Promise<NewCluster> {
   return build(into, async (scratch) => {
     const built = await write(scratch, source, initialVoter);
+    source.onWritten?.();
     // A database may be only in the log. Reading the new stores avoids a second download.
     const target = join(scratch, "new");
     await using stores = storesIn(initialVoter.type, target);

@@ -10,6 +10,8 @@ export type Source = ClusterData & {
   readonly timeMs?: number;
   /** Aborted by Ctrl-C. */
   readonly signal: AbortSignal | undefined;
+  /** Called before the check of a new directory, which takes a while for a large state. */
+  readonly onWritten?: () => void;
 };
 
 export async function readBackup(file: string, signal: AbortSignal | undefined): Promise<Source> {

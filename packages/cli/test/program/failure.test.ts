@@ -16,6 +16,7 @@ function temporaryDirectory(): string {
 
 test("restore names a directory that was passed in place of a file", async () => {
   const backups = temporaryDirectory();
+  writeFileSync(join(backups, "shop.snapshot"), "");
   const { stderr } = await run(["restore", backups, "--data", join(backups, "d")], {});
   expect(stderr).toContain(`${backups} is a directory`);
 });

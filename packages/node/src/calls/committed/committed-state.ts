@@ -75,7 +75,10 @@ export class CommittedState<E extends CopyingEngine = Engine> {
   restore(restoredAt: number): void {
     for (const session of this.results.sessions.keys()) this.results.end(session);
     const byClock = Math.min(restoredAt * 1000, MAX_REVISION_BY_CLOCK);
-    this.revision = Math.max(this.revision + RESTORE_MARGIN, byClock);
+    // The revision of a cluster that was itself restored is near the clock, or ahead of it. With a
+    // fixed jump from there, two restores of that cluster would use the same revisions.
+    const missingMargins = Math.ceil((this.revision + RESTORE_MARGIN - byClock) / RESTORE_MARGIN);
+    this.revision = byClock + Math.max(0, missingMargins) * RESTORE_MARGIN;
     this.restoredAt = restoredAt;
     this.assembler.discard();
   }

@@ -102,7 +102,8 @@ describe("a restore", () => {
   });
 
   test.each([
-    ["by the margin if the clock is behind", 0, 2 ** 40 + 7],
+    ["by at least the margin if the clock is behind", 0, 2 ** 41],
+    ["to a value that depends even on a clock that is behind", 1, 2 ** 40 + 1000],
     ["to the time in microseconds", 1.7e12, 1.7e15],
     ["to a safe integer if the clock is far ahead", 1e15, 2 ** 52],
   ])("raises the revision %s", (_, restoredAt, revision) => {

@@ -1,0 +1,65 @@
+// A replay without a node passes on the same effects as a follower would apply.
+
+import type { Entry } from "@quorate/contracts";
+import { expect, test } from "vitest";
+import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
+import { replayDatabase } from "../../../src/calls/committed/database-replay.ts";
+import { CacheChanges } from "../../../src/calls/format/cache-changes.ts";
+import { encodeEffectBatch } from "../../../src/calls/format/effect-batch.ts";
+import {
+  decodeEntry,
+  encodeEntry,
+  type Fragment,
+  restoreCommand,
+} from "../../../src/calls/format/entries.ts";
+import { framed } from "../../../src/calls/format/frames.ts";
+import { takeSnapshot } from "../../../src/calls/format/snapshot.ts";
+
+/** Returns the fragments of a batch. Its effect on the database is its counter. */
+function batch(counter: number, { after }: { after: number }): Uint8Array[] {
+  const names = { name: { term: 0, counter }, predecessor: { term: 0, counter: after } };
+  const others = { elapsedMs: 0, revision: 0, endsRestore: false, results: new CacheChanges(1000) };
+  const sections = [Uint8Array.of(99), Uint8Array.of(counter)];
+  return encodeEffectBatch({ ...names, ...others, sections }, 4);
+}
+
+async function* streamOf<Item>(items: Iterable<Item>): AsyncIterable<Item> {
+  yield* items;
+}
+
+async function effectsOf(commands: Uint8Array[], snapshot?: Uint8Array[]): Promise<number[]> {
+  const entries = commands.map(
+    (data, at): Entry => ({ index: at + 1, term: 0, kind: "command", data }),
+  );
+  const effects: number[] = [];
+  const apply = (bytes: Uint8Array) => void effects.push(...bytes);
+  async function restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    for await (const chunk of chunks) apply(chunk);
+  }
+  const replayed = { snapshot: snapshot && streamOf(snapshot), entries: () => streamOf([entries]) };
+  await replayDatabase(replayed, { apply, restore });
+  return effects;
+}
+
+test("a batch whose predecessor was lost is skipped", async () => {
+  const batches = [batch(1, { after: 0 }), batch(3, { after: 2 }), batch(4, { after: 1 })];
+  expect(await effectsOf(batches.flat())).toEqual([1, 4]);
+});
+
+test.each([
+  ["a barrier", encodeEntry({ type: "barrier", name: { term: 0, counter: 2 } }), []],
+  ["a restore", restoreCommand(), []],
+  ["a foreign entry", Uint8Array.of(0), [1]],
+])("%s between two fragments has the same effect as on a node", async (_, entry, effects) => {
+  expect(await effectsOf(batch(1, { after: 0 }).toSpliced(1, 0, entry))).toEqual(effects);
+});
+
+test("the log completes a batch that begins in the snapshot", async () => {
+  const fragments = batch(1, { after: 0 });
+  const state = new CommittedState([]);
+  for (const each of fragments.slice(0, -1)) state.assembler.add(decodeEntry(each) as Fragment);
+  const engines = [...framed(16, [Uint8Array.of(99)]), ...framed(17, [Uint8Array.of(7)])];
+  expect(await effectsOf(fragments.slice(-1), [...takeSnapshot(state), ...engines])).toEqual([
+    7, 1,
+  ]);
+});

@@ -1,0 +1,71 @@
+// Restores of a database from its archive, as a new cluster and as an ordinary file. The command
+// line has its own reader of this package's formats, which these tests compare with the engine.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { serve } from "@quorate/server";
+import { start } from "quorate";
+import { expect, it } from "vitest";
+import { quorate } from "./commands.ts";
+import { state } from "./notes.ts";
+import {
+  clusterAt,
+  contentsOf,
+  CREATE,
+  fileAt,
+  FILL,
+  histories,
+  newPath,
+  open,
+} from "./restores.ts";
+
+it.each(histories)("restores whole transactions at every index of $name", async (history) => {
+  expect(await contentsOf(history, fileAt)).toEqual(history.contents);
+});
+
+it("has the last write before close, and marks a database that is only in the log", async () => {
+  const archive = newPath();
+  const db = await open({ archive });
+  await db.migrate([CREATE, FILL]);
+  await db.close();
+  const data = newPath();
+  await quorate(["restore", archive, "--data", data]);
+  expect(readdirSync(archive, { recursive: true }).join()).not.toContain("snapshots");
+  expect(await fileAt(archive)).toBe("6 orders, version 2, ok");
+  await expect(start({ data, state })).rejects.toThrow(`${data} contains a SQLite database`);
+});
+
+it("restores from a snapshot in the archive, or from a backup", async () => {
+  const backup = newPath();
+  const old = await open({ state });
+  await old.migrate([CREATE, FILL]);
+  await using service = await serve(old.node);
+  await quorate(["snapshot", "save", backup], service);
+  const data = newPath();
+  await quorate(["restore", backup, "--data", data]);
+  const archive = newPath();
+  const db = await open({ data, archive, state });
+  await db.execute(FILL);
+  await db.close();
+  expect(readdirSync(archive, { recursive: true }).join()).toContain("snapshots");
+  expect(await fileAt(backup)).toBe("6 orders, version 2, ok");
+  expect(await fileAt(archive)).toBe("12 orders, version 2, ok");
+  expect(await clusterAt(archive)).toBe("12 orders, version 2, ok");
+});
+
+it("writes the same bytes as db.backup, without the functions of the application", async () => {
+  const archive = newPath();
+  const db = await open({
+    archive,
+    setup: (connection) => connection.function("own", { deterministic: true }, (item) => item),
+  });
+  await db.migrate([CREATE, "create index by_own on orders (own(item))", FILL, FILL]);
+  await db.execute("delete from orders");
+  await db.execute("vacuum");
+  await db.execute(FILL);
+  const backup = newPath();
+  await db.backup(backup);
+  await db.close();
+  const file = newPath();
+  await quorate(["restore", archive, "--to", file]);
+  expect(readFileSync(file).equals(readFileSync(backup))).toBe(true);
+});
