@@ -67,5 +67,5 @@ test.each(["llms.txt", "llms-full.txt"])("every link in %s exists", (path) => {
   const links: string[] = [];
   visit(fromMarkdown(readBuilt(path)), "link", ({ url }) => void links.push(url));
   expect(links.filter((link) => isBroken(link, home.href + path))).toEqual([]);
-  expect(links).toContainEqual(expect.stringMatching(/\/guides\/operate\/restore\.md$/));
+  expect(links).toContainEqual(expect.stringMatching(/\/guides\/operate\/backup\.md$/));
 });
