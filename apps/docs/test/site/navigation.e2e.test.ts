@@ -2,9 +2,9 @@
 import { expect } from "vitest";
 import { browserTest, openPage } from "./browser.ts";
 
-const titles = ["Restore a backup", "Rotate a secret", "Deploy on Kubernetes"];
+const titles = ["Back up and restore a cluster", "Rotate a secret", "Deploy on Kubernetes"];
 const readers = [
-  { home: "/", guides: "Guides", links: titles },
+  { home: "/", guides: "Guides", links: ["restore a backup", ...titles.slice(1)] },
   { home: "/zh-cn/", guides: "指南", links: ["恢复备份", "轮换密钥", "在 Kubernetes 上部署"] },
 ];
 
