@@ -1,5 +1,7 @@
 // The conformance suites of the ports. Run them against your adapter, in your own test framework.
 
+export type { ArchiveConformance } from "./archive/session.ts";
+export { archiveConformance } from "./archive/suite.ts";
 export { clockConformance, type ClockConformance } from "./clock/suite.ts";
 export { fuzzCodec, type CodecFuzz, type CodecFuzzReport } from "./codec/fuzz.ts";
 export { plainCodec } from "./codec/plain-codec.ts";

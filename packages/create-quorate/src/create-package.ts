@@ -35,6 +35,7 @@ export const templates: Readonly<Record<string, Template>> = {
   storage: { description: "A log storage and a snapshot store for Quorate." },
   transport: { description: "A transport for Quorate." },
   codec: { description: "A codec for Quorate." },
+  archive: { description: "An archive for the backups of Quorate." },
 };
 
 export type NewPackage = {

@@ -9,6 +9,7 @@ const node = (...args: string[]) =>
 test.each([
   ["app", /^# pass 3$/, 0],
   ["sqlite", /^# pass 3$/, 0],
+  ["archive", /^# pass 2\d$/, 2],
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 11\d$/, 11],
   ["transport", /^# pass 2\d$/, 9],
