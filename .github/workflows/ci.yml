@@ -26,7 +26,7 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests use micromamba to install the tools that check the Compose and Kubernetes files.
+      # The tests use micromamba to install an S3 server, and the tools of Compose and Kubernetes.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -60,7 +60,7 @@ jobs:
           - os: ubuntu-latest
             more: >-
               connection linearizability server simulator
-              storage-file storage-sqlite transport-tcp
+              archive-directory archive-s3 storage-file storage-sqlite transport-tcp
     env:
       PACKAGES: >-
         client codec-json codec-msgpack contracts core locks memory node state

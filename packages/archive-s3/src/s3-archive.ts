@@ -17,6 +17,7 @@ import {
 } from "@quorate/contracts/adapter-kit";
 import { createClient } from "./client.ts";
 import { failedTo, isMissing } from "./failure.ts";
+import { listObjects } from "./listing.ts";
 import { keyPrefixOf, parseOptions, type S3ArchiveOptions } from "./options.ts";
 import { uploadObject } from "./upload.ts";
 
@@ -68,24 +69,11 @@ class S3Archive implements Archive {
     checkArgument(archiveFolder, "folder", folder);
     const { client, object, sending, fail } = await this.#begin("list", folder, options);
     const { after = "" } = options;
-    const StartAfter = after === "" ? undefined : this.#prefix + after;
-    let ContinuationToken: string | undefined;
-    do {
-      const start = ContinuationToken === undefined ? { StartAfter } : { ContinuationToken };
-      const request = { Bucket: object.Bucket, Prefix: object.Key, ...start };
-      const page = await client.listObjectsV2(request, sending).catch(fail);
-      for (const { Key = "", Size = 0 } of page.Contents ?? []) {
-        const key = Key.slice(this.#prefix.length);
-        // This skips foreign names, such as the empty object that a console creates for a folder.
-        const isKey = archiveKey(key, "key") === undefined;
-        if (isKey && key > after) yield { key, sizeBytes: Size };
-      }
-      ContinuationToken = page.IsTruncated === true ? page.NextContinuationToken : undefined;
-      // A restore would take the end of this page for the end of the archive.
-      if (page.IsTruncated === true && !ContinuationToken) {
-        fail(new Error("the server does not support the pages of ListObjectsV2"));
-      }
-    } while (ContinuationToken !== undefined);
+    try {
+      yield* listObjects(client, { object, prefix: this.#prefix, after, sending });
+    } catch (error) {
+      fail(error);
+    }
   }
 
   async delete(key: string, options: ArchiveCallOptions = {}): Promise<void> {

@@ -29,7 +29,8 @@ const setupFiles = existsSync("node_modules/fast-check")
   ? [resolve(import.meta.dirname, "seed-properties.ts")]
   : [];
 
-const conditions = ["quorate-source", "module", "node", "development|production"];
+// Without "module": it selects files that only bundlers can load, for example in the AWS SDK.
+const conditions = ["quorate-source", "node", "development|production"];
 const execArgv = ["--conditions=quorate-source"];
 
 /** Ends a test that hangs. A condition that a test awaits has a shorter deadline. */

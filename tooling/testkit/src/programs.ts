@@ -1,7 +1,8 @@
 // The programs of other projects that tests and benchmarks need. If the system lacks a program, it
-// is taken from Debian's packages.
+// is taken from Debian's packages, or for rclone from conda-forge.
 
 import { type DebianProgram, execute, provideProgram } from "./debian-package.ts";
+import { provideRclone } from "./s3/rclone.ts";
 
 /** A program that can be started. */
 export type Program = {
@@ -11,7 +12,7 @@ export type Program = {
   readonly version: string | undefined;
 };
 
-export type ProgramName = keyof typeof programs;
+export type ProgramName = keyof typeof programs | "rclone";
 
 /** Each program with the package that contains it. */
 export const programs = {
@@ -54,15 +55,20 @@ const versionFlags: Partial<Record<ProgramName, string>> = {
  * installs the program.
  */
 export async function getProgram(name: ProgramName): Promise<Program> {
-  const { path, libraries } = await provideProgram(programs[name]).catch((cause: unknown) => {
+  const { path, libraries } = await provide(name);
+  const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
+  const versionFlag = versionFlags[name] ?? "--version";
+  const { stdout, stderr } = await execute(path, [versionFlag], { env });
+  return { path, env, version: /\d+(\.\d+)+/.exec(stdout + stderr)?.[0] };
+}
+
+async function provide(name: ProgramName) {
+  if (name === "rclone") return { path: await provideRclone(), libraries: "" };
+  return provideProgram(programs[name]).catch((cause: unknown) => {
     const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;
     throw new Error(
       `${name} is not installed (${hint}), and could not be downloaded: ${String(cause)}`,
       { cause },
     );
   });
-  const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
-  const versionFlag = versionFlags[name] ?? "--version";
-  const { stdout, stderr } = await execute(path, [versionFlag], { env });
-  return { path, env, version: /\d+(\.\d+)+/.exec(stdout + stderr)?.[0] };
 }

@@ -254,6 +254,8 @@ async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
       await node.close();`,
   });
   await run(["pnpm", "add", specifierOf(rehearsal, "quorate")], { cwd });
+  // Only the users of @quorate/archive-s3 may get the SDK, which is larger than all of Quorate.
+  assert.doesNotMatch(readText(cwd, "pnpm-lock.yaml"), /@aws-sdk/);
   assert.match(await run([...node, "app.mjs"], { cwd, deadlineMs: 120_000 }), /^import$/m);
 }
 

@@ -1,0 +1,69 @@
+// The archive in a directory: the conformance suite, and the behaviour of its files.
+
+import { mkdirSync, readdirSync, statSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { archiveConformance } from "@quorate/conformance";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { afterAll, describe, expect, test } from "vitest";
+import { directoryArchive } from "../src/index.ts";
+
+const folder = temporaryFolder("archive");
+afterAll(() => folder[Symbol.dispose]());
+
+const newLocation = () => join(folder.path, crypto.randomUUID(), "archive");
+const put = (root: string, key: string) =>
+  directoryArchive(root).put(key, Readable.from([Buffer.from("x")]), { sizeBytes: 1 });
+const list = (root: string) =>
+  Readable.from(directoryArchive(root).list(""))
+    .map(({ key }) => key)
+    .toArray();
+
+archiveConformance(
+  { describe, test },
+  {
+    name: "directoryArchive",
+    newLocation,
+    open: directoryArchive,
+    openDenied: () => directoryArchive(import.meta.filename),
+  },
+);
+
+test("only the owner can read the files and folders", async () => {
+  const root = newLocation();
+  await put(root, "a/b");
+  const modes = ["", "a", "a/b"].map((path) => statSync(join(root, path)).mode & 0o777);
+  expect(modes).toEqual([0o700, 0o700, 0o600]);
+});
+
+test("a put removes the files of crashed puts, but not of puts in progress", async () => {
+  const root = newLocation();
+  const unfinished = join(root, ".quorate-unfinished");
+  mkdirSync(unfinished, { recursive: true });
+  writeFileSync(join(unfinished, "crashed"), "x");
+  utimesSync(join(unfinished, "crashed"), 1, 1);
+  writeFileSync(join(unfinished, "in-progress"), "x");
+  await put(root, "a");
+  expect(readdirSync(unfinished)).toEqual(["in-progress"]);
+  expect(await list(root)).toEqual(["a"]);
+});
+
+test("a put that fails leaves no file", async () => {
+  const root = newLocation();
+  await put(root, "a");
+  await expect(put(root, "a/b")).rejects.toHaveProperty("details.reason", "denied");
+  expect(readdirSync(join(root, ".quorate-unfinished"))).toEqual([]);
+});
+
+test("a listing skips foreign names, broken links and links to folders", async () => {
+  const root = newLocation();
+  await put(root, "a");
+  writeFileSync(join(root, "read me"), "x");
+  symlinkSync("nothing", join(root, "broken"));
+  symlinkSync(".", join(root, "loop"));
+  expect(await list(root)).toEqual(["a"]);
+});
+
+test("a URL is not taken for a relative path", () => {
+  expect(() => directoryArchive("s3://shop")).toThrow("path must be the path of a directory");
+});

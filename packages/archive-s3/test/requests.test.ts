@@ -1,0 +1,122 @@
+// The options, requests and errors of the adapter. A scripted server gives the responses of Amazon
+// S3 that no local server produces.
+
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { Readable } from "node:stream";
+import { inspect } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { type S3ArchiveOptions, s3Archive } from "../src/index.ts";
+
+const MiB = 2 ** 20;
+const credentials = { accessKeyId: "id", secretAccessKey: "hunter2", sessionToken: "hunter2" };
+const succeed = (response: ServerResponse) => response.end("<R><UploadId>u1</UploadId></R>");
+
+test.each([
+  ["s3://shop", "s3://shop"],
+  ["s3://shop/a/b/?region=auto&forcePathStyle=false", "s3://shop/a/b"],
+  [{ bucket: "shop", prefix: "a", credentials }, "s3://shop/a"],
+])("the archive %j has the name %s", (options, name) => {
+  expect(s3Archive(options).name).toBe(name);
+  expect(inspect(s3Archive(options), { showHidden: true, depth: 9 })).not.toContain("hunter2");
+});
+
+test.each([
+  ["s3://id:hunter2@shop", "without a login"],
+  ["s3://shop?secretAccessKey=hunter2", 'not "secretAccessKey"'],
+  ["s3://shop?endpoint=http://id:hunter2@host", "endpoint must be"],
+  ["s3://shop?endpoint=host:9000", "endpoint must be"],
+  ["s3://shop/../other", "prefix must be"],
+  ["s3://shop?forcePathStyle=no", "true or false"],
+  ["s3://shop?kmsKeyId=k&serverSideEncryption=AES256", "kmsKeyId requires"],
+])("%s is rejected, and the error has no secret", (url, message) => {
+  expect(() => s3Archive(url)).toThrow(message);
+  expect(() => s3Archive(url)).not.toThrow("hunter2");
+});
+
+test.each([
+  [403, "SignatureDoesNotMatch", "denied", "AWS_SECRET_ACCESS_KEY"],
+  [403, "AccessDenied", "denied", "s3:PutObject"],
+  [403, "RequestTimeTooSkewed", "denied", "clock"],
+  [400, "ExpiredToken", "denied", "AWS_SESSION_TOKEN"],
+  [301, "PermanentRedirect", "denied", "to eu-west-3"],
+  [400, "AuthorizationHeaderMalformed", "denied", "to eu-west-3"],
+  [404, "NotFound", "denied", "is an S3 server"],
+  [400, "BadDigest", "unreachable", "network"],
+  [500, "InternalError", "unreachable", "network"],
+])("%i %s is reported as %s, with its remedy", async (status, code, reason, remedy) => {
+  const { archive } = await serve((response) => {
+    response.writeHead(status, { "x-amz-bucket-region": "eu-west-3" });
+    response.end(`<Error><Code>${code}</Code><CanonicalRequest>hunter2</CanonicalRequest></Error>`);
+  });
+  const error = await Readable.from(archive.get("a"))
+    .toArray()
+    .catch((thrown: unknown) => thrown);
+  expect(error).toMatchObject({ details: { reason }, hint: expect.stringContaining(remedy) });
+  expect(inspect(error, { depth: 9 })).not.toContain("hunter2");
+});
+
+test("a download that breaks off is an error", async () => {
+  const { archive } = await serve((response) => {
+    response.writeHead(200, { "content-length": 10 }).write("half", () => response.destroy());
+  });
+  const reading = Readable.from(archive.get("a")).toArray();
+  await expect(reading).rejects.toHaveProperty("details.reason", "unreachable");
+});
+
+test("a truncated listing without a next page is an error", async () => {
+  const { archive } = await serve((to) => to.end("<R><IsTruncated>true</IsTruncated></R>"));
+  await expect(Readable.from(archive.list("")).toArray()).rejects.toThrow("pages of ListObjectsV2");
+});
+
+test("pages that are out of order are sorted, unless a later key was already listed", async () => {
+  const listOf = async (...pages: string[][]) => {
+    const { archive } = await serve((response) => {
+      const objects = pages.shift()?.map((key) => `<Contents><Key>${key}</Key></Contents>`);
+      const next =
+        "<IsTruncated>true</IsTruncated><NextContinuationToken>t</NextContinuationToken>";
+      response.end(`<R>${objects?.join("")}${pages.length > 0 ? next : ""}</R>`);
+    });
+    return Readable.from(archive.list(""))
+      .map(({ key }) => key)
+      .toArray();
+  };
+  expect(await listOf(["a", "a/"], ["d", "c"], ["b"])).toEqual(["a", "b", "c", "d"]);
+  await expect(listOf(["b"], ["a"])).rejects.toThrow("in the order of their keys");
+});
+
+test.each([1, 9 * MiB])("an upload of %i bytes requests the encryption", async (sizeBytes) => {
+  const { archive, requests } = await serve(succeed, { kmsKeyId: "alias/shop" });
+  await archive.put("a", Readable.from([new Uint8Array(sizeBytes)]), { sizeBytes });
+  expect(requests[0]?.headers).toMatchObject({
+    "x-amz-server-side-encryption": "aws:kms",
+    "x-amz-server-side-encryption-aws-kms-key-id": "alias/shop",
+  });
+});
+
+test("a huge upload has parts of a 10,000th, and an abort removes them", async () => {
+  const { archive, requests } = await serve(succeed);
+  const ending = new AbortController();
+  async function* chunks() {
+    yield new Uint8Array(10 * MiB);
+    ending.abort(new Error("stopped"));
+  }
+  const putting = archive.put("a", chunks(), { sizeBytes: 90_000 * MiB, signal: ending.signal });
+  await expect(putting).rejects.toThrow("stopped");
+  expect(requests.map(({ method }) => method)).toEqual(["POST", "PUT", "DELETE"]);
+  expect(requests[1]?.headers["content-length"]).toBe(String(9 * MiB));
+  expect(requests[2]?.url).toContain("uploadId=u1");
+});
+
+async function serve(respond: (to: ServerResponse) => unknown, more?: Partial<S3ArchiveOptions>) {
+  const requests: IncomingMessage[] = [];
+  const server = createServer((request, response) => {
+    requests.push(request);
+    request.resume().on("end", () => respond(response));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return { archive: s3Archive({ bucket: "shop", endpoint, credentials, ...more }), requests };
+}

@@ -1,0 +1,37 @@
+// Provides rclone, whose command `serve s3` is the S3 server of the tests. The version in Debian 12
+// lacks that command, so a missing rclone comes from conda-forge.
+
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { cacheFolder, execute, findInstalled } from "../debian-package.ts";
+
+/** Resolves with the path of the program. Rejects with the ways to install it. */
+export async function provideRclone(): Promise<string> {
+  const cache = cacheFolder("rclone");
+  const cached = join(cache, "rclone");
+  if (existsSync(cached)) return cached;
+  const installed = await findInstalled("rclone");
+  if (installed !== undefined && (await servesS3(installed))) return installed;
+  const micromamba = await findInstalled("micromamba");
+  if (micromamba === undefined) {
+    throw new Error("there is no S3 server. Install rclone 1.73 or later, or micromamba");
+  }
+  await mkdir(cache, { recursive: true });
+  const work = await mkdtemp(join(cache, "download-"));
+  try {
+    const place = ["--prefix", join(work, "tree"), "-c", "conda-forge"];
+    const options = { timeout: 300_000 };
+    await execute(micromamba, ["create", "--yes", "--quiet", ...place, "rclone=1.73"], options);
+    // The program is one file. Because of the rename, two processes can do this at the same time.
+    await rename(join(work, "tree/bin/rclone"), cached);
+    return cached;
+  } finally {
+    await rm(work, { recursive: true, force: true });
+  }
+}
+
+async function servesS3(rclone: string): Promise<boolean> {
+  const { stdout } = await execute(rclone, ["serve", "--help"]);
+  return /^\s+s3\s/m.test(stdout);
+}
