@@ -37,6 +37,10 @@ export async function loadBenchmarks({
     import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),
     import("./benchmarks/sqlite.ts").then((file) => file.sqliteBenchmarks()),
     import("./benchmarks/sqlite-large.ts").then((file) => file.largeBenchmarks(databaseMiB)),
+    import("./benchmarks/archive.ts").then((file) => file.archiveBenchmarks()),
+    import("./benchmarks/archive-large.ts").then((file) => [
+      file.largeArchiveBenchmark(databaseMiB),
+    ]),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),

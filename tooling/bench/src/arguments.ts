@@ -14,7 +14,7 @@ export interface Options {
   readonly sampleMs: number;
   /** The number of keys in the benchmark `large-state`. */
   readonly keys: number;
-  /** The size of the database in the benchmark `sqlite-large`. */
+  /** The size of the database in the benchmarks `sqlite-large` and `archive-large`. */
   readonly databaseMiB: number;
   /** The path of the file for the results. */
   readonly json: string | undefined;
@@ -29,7 +29,8 @@ export interface Options {
 const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --sample-ms MS, --keys N (of large-state),
-         --database-mib N (of sqlite-large), --only-quorate (leaves out etcd, Redis, PostgreSQL)`;
+         --database-mib N (of sqlite-large and archive-large),
+         --only-quorate (leaves out etcd, Redis, PostgreSQL)`;
 
 const flags = {
   json: { type: "string" },

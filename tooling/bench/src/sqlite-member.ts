@@ -1,4 +1,4 @@
-// The application of the benchmark `sqlite-large`: `sqlite-member SETTINGS_AS_JSON`.
+// The application of `sqlite-large` and `archive`: `sqlite-member SETTINGS_AS_JSON`.
 import assert from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Database, openDatabase } from "@quorate/sqlite";
@@ -11,6 +11,7 @@ export interface Settings {
   readonly members: Readonly<Record<string, string>>;
   readonly controlPort: number;
   readonly from: string | undefined;
+  readonly archive: string | undefined;
 }
 
 export interface Plan {
@@ -32,6 +33,8 @@ const opening = openDatabase({
   members: settings.members,
   data: settings.id,
   from: settings.from,
+  // With --against, an older version would reject the name of this option.
+  ...(settings.archive !== undefined && { archive: settings.archive }),
   // A large transaction or an election must not fail a call.
   timeoutMs: 240_000,
 }).then(async (db) => {
@@ -45,8 +48,15 @@ let background: { readonly load: Promise<ClosedLoad>; readonly stop: AbortContro
 const actions = {
   async status() {
     const status = (await started.promise).raft.currentStatus();
-    const { role, term, commitIndex, firstIndex, incomingSnapshot } = status;
-    return { isLeader: role === "leader", term, commitIndex, firstIndex, incomingSnapshot };
+    const { role, term, commitIndex, firstIndex, incomingSnapshot, archive } = status;
+    return {
+      isLeader: role === "leader",
+      term,
+      commitIndex,
+      firstIndex,
+      incomingSnapshot,
+      archive,
+    };
   },
 
   /** Waits for `openDatabase`. Returns the time and the CPU time that it took. */

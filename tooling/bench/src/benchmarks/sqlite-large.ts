@@ -18,10 +18,10 @@ const LIMIT_MIB = 512;
 const SMALL_MIB = 10;
 /** Four such rows fill a page. */
 const ITEM_BYTES = 1000;
-const ROWS_PER_MIB = 1024;
+export const ROWS_PER_MIB = 1024;
 const WRITERS = 64;
 /** The length of a load, as a multiple of `--sample-ms`. */
-const LOAD_LENGTH = 10;
+export const LOAD_LENGTH = 10;
 /** The share of the first transfer after which its receiver is killed. */
 const INTERRUPTED_AT = 0.2;
 /** A backup differs from the file of a member only in its journal mode, before this byte. */
@@ -43,7 +43,7 @@ export function largeBenchmarks(sizeMiB: number, { usesSources = false } = {}): 
   ];
 }
 
-type Settings = { sizeMiB: number; sampleMs: number; usesSources: boolean };
+export type Settings = { sizeMiB: number; sampleMs: number; usesSources: boolean };
 
 async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promise<Sample> {
   using folder = temporaryFolder("bench");
@@ -71,7 +71,7 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   return { value: peakMiB, details };
 }
 
-class Steps {
+export class Steps {
   readonly details: Record<string, Sample["details"][string]> = {};
   peakMiB = 0;
   readonly #cluster: Deployment;
@@ -85,17 +85,24 @@ class Steps {
   }
 
   /** Runs a step until all members have caught up, and records its time and its peak. */
-  async measure(name: string, step: () => Promise<void>): Promise<void> {
+  measure(name: string, step: () => Promise<void>): Promise<void> {
+    return this.record(name, async () => {
+      this.#takenPeakMiB = 0;
+      await step();
+      await this.#askAll((member) => ask(member, "execute", "select 1"));
+      await this.#askAll((member) => this.#takePeakMiB(member));
+      return this.#takenPeakMiB;
+    });
+  }
+
+  /** Records the time of a step, and the peak in MiB with which the step resolves. */
+  async record(name: string, step: () => Promise<number>): Promise<void> {
     const startMs = performance.now();
-    await step();
-    await this.#askAll((member) => ask(member, "execute", "select 1"));
+    const peakMiB = await step();
     this.details[name] = [(performance.now() - startMs) / 1000, "s"];
-    const peaks = await this.#askAll((member) => ask(member, "takePeakMiB"));
-    const peakMiB = Math.max(...peaks, this.#takenPeakMiB);
-    this.#takenPeakMiB = 0;
     this.details[`${name}-peak`] = [peakMiB, "MiB"];
     this.peakMiB = Math.max(this.peakMiB, peakMiB);
-    console.error(`${name}: peaks of ${peaks.map(Math.round).join(", ")} MiB`);
+    console.error(`${name}: a peak of ${Math.round(peakMiB)} MiB`);
   }
 
   async untilOpened(): Promise<void> {
@@ -198,7 +205,7 @@ class Steps {
   }
 }
 
-function createFile(path: string, rows: number): void {
+export function createFile(path: string, rows: number): void {
   using database = new DatabaseSync(path);
   database.exec("pragma journal_mode = off; pragma synchronous = off");
   for (const sql of [orders.createTable, fillOrders(rows, ITEM_BYTES), orders.createIndex]) {
@@ -215,20 +222,20 @@ async function checkEqualFiles(cluster: Deployment, backup: string): Promise<voi
   }
 }
 
-function checkBackup(path: string, rows: number): void {
+export function checkBackup(path: string, rows: number): void {
   using database = new DatabaseSync(path, { readOnly: true });
   assert.equal(database.prepare("pragma quick_check").get()?.["quick_check"], "ok");
   assert.equal(database.prepare("select count(*) as rows from orders").get()?.["rows"], rows);
 }
 
 /** The name of the file changes with each transfer. */
-function databaseFileOf({ folder }: Deployment, { id }: Member): string {
+export function databaseFileOf({ folder }: Deployment, { id }: Member): string {
   const [path, ...others] = globSync(join(folder.path, id, "sqlite/database-*.sqlite"));
   assert(path !== undefined && others.length === 0, `${id} has not exactly one database file`);
   return path;
 }
 
-async function checksumOf(path: string): Promise<number> {
+export async function checksumOf(path: string): Promise<number> {
   let checksum = 0;
   const chunks = createReadStream(path, { start: FIRST_EQUAL_BYTE, highWaterMark: MiB });
   for await (const chunk of chunks) checksum = crc32(chunk, checksum);

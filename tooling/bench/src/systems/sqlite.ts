@@ -11,6 +11,8 @@ export interface MemberOptions {
   readonly usesSources: boolean;
   /** The SQLite file with which the cluster begins. Only the first member reads it. */
   readonly from?: string;
+  /** The URL of an archive. */
+  readonly archive?: string | undefined;
   /** The database of `sql/application`. */
   readonly engine?: Engine;
 }
@@ -19,7 +21,7 @@ export const ask: Ask<Actions> = askForAction;
 
 export function membersOf(
   program: "sqlite-member" | "sql/application",
-  { usesSources, from, engine }: MemberOptions,
+  { usesSources, from, archive, engine }: MemberOptions,
 ): System {
   return {
     command({ id, http }, all) {
@@ -29,6 +31,7 @@ export function membersOf(
         members: Object.fromEntries(all.map((each) => [each.id, `127.0.0.1:${each.peer}`])),
         controlPort: http,
         from: id === all[0]?.id ? from : undefined,
+        archive,
       };
       const nodeFlags = usesSources ? ["--conditions=quorate-source"] : [];
       const path = join(import.meta.dirname, `../${program}.ts`);

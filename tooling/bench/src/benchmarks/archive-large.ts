@@ -1,0 +1,108 @@
+// A large database is archived in S3, loses all its disks, and is restored as a node and as a file.
+// The value is the highest peak of resident memory of any node or command. The benchmark fails if
+// that peak reaches the limit. The S3 server does not count: it holds a whole upload in memory.
+import assert from "node:assert";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { run } from "@quorate/testkit/processes";
+import type { Benchmark, Sample } from "../measure.ts";
+import { startS3, untilArchived } from "../systems/s3.ts";
+import { ask, membersOf } from "../systems/sqlite.ts";
+import { Deployment } from "../systems/system.ts";
+import {
+  checkBackup,
+  checksumOf,
+  createFile,
+  databaseFileOf,
+  LOAD_LENGTH,
+  ROWS_PER_MIB,
+  type Settings,
+  Steps,
+} from "./sqlite-large.ts";
+
+const LIMIT_MIB = 600;
+/** A module that makes a process print its peak of resident memory when it ends. */
+const PRINT_PEAK = `data:text/javascript,${encodeURIComponent(`
+  import { readFileSync } from "node:fs";
+  const status = () => readFileSync("/proc/self/status", "utf8");
+  process.on("exit", () => console.log(status().match(/VmHWM.*/)[0]));
+`)}`;
+
+export function largeArchiveBenchmark(sizeMiB: number, { usesSources = false } = {}): Benchmark {
+  return {
+    name: "archive-large",
+    group: "archive-large",
+    unit: "MiB",
+    needs: ["rclone"],
+    isLong: true,
+    open: () => (sampleMs, isWarmUp) =>
+      isWarmUp ? Number.NaN : measureSteps({ sizeMiB, sampleMs, usesSources }),
+  };
+}
+
+async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promise<Sample> {
+  await using resources = new AsyncDisposableStack();
+  const archive = await startS3(resources);
+  const folder = resources.use(temporaryFolder("bench"));
+  const from = join(folder.path, "from.db");
+  const file = join(folder.path, "restored.db");
+  const rows = sizeMiB * ROWS_PER_MIB;
+  createFile(from, rows);
+  const system = membersOf("sqlite-member", { usesSources, from, archive });
+  const cluster = resources.use(await Deployment.start(system));
+  const steps = new Steps(cluster, { rows, forMs: LOAD_LENGTH * sampleMs });
+
+  await steps.measure("import", () => steps.untilOpened());
+  rmSync(from);
+  await steps.measure("upload", () => catchUp(cluster));
+  await steps.measure("writes", () => steps.write());
+  await steps.measure("catch-up", () => catchUp(cluster));
+  const { leader: member } = await cluster.roles();
+  const checksumOfNode = async (): Promise<number> => {
+    await ask(member, "checkpoint");
+    return checksumOf(databaseFileOf(cluster, member));
+  };
+  const expected = await checksumOfNode();
+  await loseAllDisks(cluster);
+
+  const restore = (...flags: string[]) => peakMiBOf(["restore", archive, ...flags], usesSources);
+  await steps.record("restore-file", () => restore("--to", file));
+  assert.equal(await checksumOf(file), expected, "the restored file has another database");
+  checkBackup(file, rows);
+  const data = join(cluster.folder.path, member.id);
+  await steps.record("restore-data", () => restore("--data", data, "--id", member.id));
+  await steps.record("start", async () => {
+    cluster.launch(member);
+    await cluster.retry(() => ask(member, "execute", "select 1"));
+    // The new cluster begins its own archive with a snapshot.
+    await untilArchived(() => ask(member, "status"));
+    return ask(member, "takePeakMiB");
+  });
+  assert.equal(await checksumOfNode(), expected, "the restored node has another database");
+
+  const { peakMiB, details } = steps;
+  assert(peakMiB < LIMIT_MIB, `a process needed ${peakMiB} MiB: ${JSON.stringify(details)}`);
+  return { value: peakMiB, details };
+}
+
+async function catchUp(cluster: Deployment): Promise<void> {
+  await untilArchived(async () => ask((await cluster.roles()).leader, "status"));
+}
+
+async function loseAllDisks(cluster: Deployment): Promise<void> {
+  await Promise.all(cluster.members.map((member) => cluster.signal(member, "SIGKILL")));
+  for (const { id } of cluster.members) rmSync(join(cluster.folder.path, id), { recursive: true });
+}
+
+/** Runs the command `quorate`. */
+async function peakMiBOf(args: readonly string[], usesSources: boolean): Promise<number> {
+  const program = usesSources ? ["--conditions=quorate-source", "src/bin.ts"] : ["dist/bin.js"];
+  const cwd = join(root, "packages/cli");
+  const output = await run([process.execPath, "--import", PRINT_PEAK, ...program, ...args], {
+    cwd,
+  });
+  const peaksKiB = output.match(/(?<=VmHWM:\s+)\d+/g) ?? assert.fail(output);
+  return Math.max(...peaksKiB.map(Number)) / 1024;
+}
