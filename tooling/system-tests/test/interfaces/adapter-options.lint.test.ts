@@ -1,5 +1,6 @@
 // Every adapter rejects an unknown option, because a misspelled option would otherwise be ignored.
 
+import { s3Archive } from "@quorate/archive-s3";
 import { jsonCodec } from "@quorate/codec-json";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { systemClock } from "@quorate/contracts";
@@ -17,6 +18,8 @@ const overNats = (more: object) => () => nats({ servers: "localhost", codec, ...
 const overTcp = (more: object) => () => tcp({ codec, ...more })("127.0.0.1:7100");
 
 test.each<[string, () => unknown]>([
+  ["s3Archive", () => s3Archive({ bucket: "shop", ...typo })],
+  ["the URL of s3Archive", () => s3Archive("s3://shop?typo=1")],
   ["jsonCodec", () => jsonCodec(typo)],
   ["msgpackCodec", () => msgpackCodec(typo)],
   ["memoryNetwork", () => memoryNetwork(typo)],

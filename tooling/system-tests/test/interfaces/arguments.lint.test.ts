@@ -56,6 +56,8 @@ const acceptingAnything = [
   "contracts isQuorateError",
   "contracts rootCauseOf",
   "contracts messageOf",
+  "contracts/adapter-kit archiveFolder",
+  "contracts/adapter-kit archiveKey",
   "server/http isRequestError",
   "state isRejection",
   "state isSameData",

@@ -13,7 +13,7 @@ export type Read = {
 export class Checker {
   /** The greatest length of the history that a result has revealed. */
   knownLength = 0;
-  readonly reads: Read[] = [];
+  reads: Read[] = [];
   /** The position that each acknowledged transfer has reported, by id. */
   readonly acknowledged: Map<number, number> = new Map();
   readonly #sent = new Map<number, Transfer>();
@@ -39,6 +39,14 @@ export class Checker {
   onRead(read: Read): void {
     this.reads.push(read);
     this.knownLength = Math.max(this.knownLength, read.view.length);
+  }
+
+  /** Forgets the results after the first `length` transfers, which a restore may lose. */
+  cutAt(length: number): void {
+    for (const [id, position] of this.acknowledged) {
+      if (position > length) this.acknowledged.delete(id);
+    }
+    this.reads = this.reads.filter(({ view }) => view.length <= length);
   }
 
   /** `history` has the ids of the transfers in the final database, in their order. */

@@ -34,6 +34,8 @@ type Options = {
   readonly diskMebibytes?: number;
   /** A member that has missed more entries than this receives the whole database. */
   readonly retainEntries?: number;
+  /** The URL of an archive. */
+  readonly archive?: string;
   /** Adds clients that time out, abort, roll back, and retry at another member. */
   readonly hasImpatientClients?: boolean;
 };
@@ -45,14 +47,14 @@ export class DatabaseCluster implements AsyncDisposable {
   /** All processes that were ever started, oldest first. */
   readonly #processes: MemberProcess[] = [];
   readonly #disks = new Map<string, LoopDisk>();
-  #retainEntries: number | undefined;
+  #options: Options = {};
   #faults = 0;
 
   /** Resolves when all members accept transfers. */
   static async start(options: Options = {}): Promise<DatabaseCluster> {
     const { diskMebibytes: mebibytes } = options;
     const cluster = new DatabaseCluster();
-    cluster.#retainEntries = options.retainEntries;
+    cluster.#options = options;
     cluster.clients.areImpatient = options.hasImpatientClients === true;
     try {
       const ports = await findFreePorts(ids.length);
@@ -82,7 +84,8 @@ export class DatabaseCluster implements AsyncDisposable {
   }
 
   start(id: string, stopAt?: Step): MemberProcess {
-    const common = { members: this.#addresses, retainEntries: this.#retainEntries };
+    const { retainEntries, archive } = this.#options;
+    const common = { members: this.#addresses, retainEntries, archive };
     const member = new MemberProcess({ ...common, id, data: this.dataOf(id), stopAt });
     this.#processes.push(member);
     this.clients.serve(member);

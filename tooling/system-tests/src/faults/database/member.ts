@@ -16,6 +16,7 @@ export type Settings = {
   readonly data: string;
   readonly members: Readonly<Record<string, string>>;
   readonly retainEntries: number | undefined;
+  readonly archive?: string | undefined;
   readonly stopAt?: Step | undefined;
 };
 
@@ -32,7 +33,8 @@ export type Message =
   | { readonly type: "reply"; readonly number: number; readonly reply: Reply<unknown> }
   | { readonly type: "event"; readonly name: string; readonly text: string };
 
-const { id, data, members, retainEntries, stopAt }: Settings = JSON.parse(process.argv[2] ?? "");
+const settings: Settings = JSON.parse(process.argv[2] ?? "");
+const { id, data, members, retainEntries, archive, stopAt } = settings;
 const adapters = new URL("adapters.ts", import.meta.url).href;
 const worker = new BroadcastChannel("faults");
 const post = worker.postMessage.bind(worker);
@@ -85,6 +87,10 @@ const methods = {
     const { role, term, configuration, isDiskLow, incomingSnapshot } = raft.currentStatus();
     return { role, term, voters: configuration.voters, isDiskLow, incomingSnapshot };
   },
+  async progress() {
+    const status = (await started.promise).raft.currentStatus();
+    return { commitIndex: status.commitIndex, archive: status.archive };
+  },
   walBytesWhenFull: async () => walBytesWhenFull,
   async checkpoint() {
     const { raft } = await started.promise;
@@ -112,6 +118,7 @@ const database = await openDatabase({
   id,
   data,
   members,
+  archive,
   storage: { module: adapters, export: "stores", options: { data, stopAt } },
   transport: { module: adapters, export: "transport" },
   // Checkpoints and large transactions are frequent.
