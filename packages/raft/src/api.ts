@@ -158,7 +158,10 @@ export type NodeStatus = RaftStatus & {
 export type ArchiveStatus = {
   /** The place, such as `s3://shop/production`. */
   readonly name: string;
-  /** A restore to the end has every entry up to this index. Undefined while it is unknown. */
+  /**
+   * The archive has stored every entry up to this index. Undefined while it is unknown. Only
+   * `verifyArchive` detects every object that was corrupted afterwards.
+   */
   readonly archivedIndex: number | undefined;
   /** The age of the oldest write that the archive lacks, or 0. It restarts with the process. */
   readonly lagMs: number;

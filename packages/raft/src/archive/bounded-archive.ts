@@ -25,6 +25,7 @@ type Call = Pick<ArchiveFailure, "action" | "key"> & {
   progressAtMs: number;
 };
 
+const MIN_STALL_MS = 10_000;
 const MAX_STALL_MS = 320_000;
 
 /** Every call settles and has a coded error, even if the adapter ignores its signal. */
@@ -39,10 +40,14 @@ export class BoundedArchive implements Archive {
     this.name = archive.name;
     this.#archive = archive;
     this.#bounds = bounds;
-    this.#stallMs = bounds.stallMs ?? 10_000;
+    this.#stallMs = bounds.stallMs ?? MIN_STALL_MS;
   }
 
-  put(key: string, chunks: AsyncIterable<Uint8Array>, options: ArchivePutOptions): Promise<void> {
+  async put(
+    key: string,
+    chunks: AsyncIterable<Uint8Array>,
+    options: ArchivePutOptions,
+  ): Promise<void> {
     const call = newCall("put", key);
     const { signal } = call.ending;
     const { clock } = this.#bounds;
@@ -53,7 +58,11 @@ export class BoundedArchive implements Archive {
         signal.throwIfAborted();
       }
     }
-    return this.#wait(call, () => this.#archive.put(key, watched(), { ...options, signal }));
+    const startMs = clock.now();
+    await this.#wait(call, () => this.#archive.put(key, watched(), { ...options, signal }));
+    // The limit of a past outage would let the next call that hangs cause minutes of lag.
+    const wasFast = clock.now() - startMs < this.#stallMs / 4;
+    if (wasFast) this.#stallMs = Math.max(MIN_STALL_MS, this.#stallMs / 2);
   }
 
   get(key: string): AsyncIterable<Uint8Array> {

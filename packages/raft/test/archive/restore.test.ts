@@ -189,3 +189,38 @@ test("the progress of a restore ends at its total", async () => {
 
   expect(shares.at(-1)).toBe(1);
 });
+
+test("a mistake that a late clock has dated back is not restored silently", async () => {
+  const cluster = await archived("ab");
+  const at = cluster.now;
+  cluster.clock.moveWallTime(-30_000);
+  await cluster.write("Xc", 60_000);
+
+  await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 3, 4));
+});
+
+test("a write that an early clock has dated ahead is not omitted silently", async () => {
+  const cluster = await archived("a");
+  cluster.clock.moveWallTime(YEAR_MS);
+  await cluster.write("b");
+  cluster.clock.moveWallTime(-YEAR_MS);
+  const at = cluster.now;
+  await cluster.clock.run(1000);
+  await cluster.write("cd");
+
+  await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 2, 3));
+});
+
+test("a segment that one listing of a live archive has missed is not a loss", async () => {
+  const cluster = await archived("abcd");
+  const missed = new Set(cluster.keys("log").slice(2, 3));
+  const list: typeof cluster.archive.list = async function* (folder, options) {
+    for await (const object of cluster.archive.list(folder, options)) {
+      if (!missed.delete(object.key)) yield object;
+    }
+  };
+
+  const { last } = await readArchive({ ...cluster.archive, list });
+
+  expect(last.index).toBe(5);
+});

@@ -91,3 +91,21 @@ test("the objects of another cluster and of other programs stay", async () => {
 
   expect([...cluster.objects.keys()]).toEqual(expect.arrayContaining([...keys, foreign]));
 });
+
+test("objects expire while a full archive rejects the snapshot of a new period", async () => {
+  const snapshots = { everyEntries: 2, retainEntries: 0, retainBytes: 4 };
+  const cluster = await new ArchivedCluster(1, {
+    snapshots,
+    archiveRetentionMs: 28_000,
+  }).startAll();
+  await cluster.write("abcdefghij");
+  const capacity = cluster.objects.size;
+  cluster.before = (action) => {
+    if (action === "put" && cluster.objects.size >= capacity) throw new Error("no space");
+  };
+
+  await cluster.write("klmnopqr");
+  await cluster.clock.run(60_000);
+
+  expect(await cluster.restore()).toBe("abcdefghijklmnopqr");
+});

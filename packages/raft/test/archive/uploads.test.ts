@@ -19,9 +19,10 @@ test("the writes of a second share an object, and every node reports them as arc
   expect(statuses).toMatchObject(cluster.ids.map(() => ({ archivedIndex, lagMs: 0 })));
 });
 
-test("an idle cluster makes no request", async () => {
+test("after a last check, an idle cluster makes no request", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("ab");
+  await cluster.clock.run(60_000);
   const calls: string[] = [];
   cluster.before = (action) => void calls.push(action);
 
@@ -183,12 +184,11 @@ test("a follower reports a leader that lacks the option", async () => {
 });
 
 test("an archive that another program has emptied is filled again", async () => {
-  const settings = { snapshots: shortLog, archiveRetentionMs: 70_000 };
-  const cluster = await new ArchivedCluster(1, settings).startAll();
+  const cluster = await new ArchivedCluster(1, { snapshots: shortLog }).startAll();
   await cluster.write("abcd");
 
   cluster.objects.clear();
-  await cluster.clock.run(15_000);
+  await cluster.clock.run(65_000);
 
   expect(await cluster.restore()).toBe("abcd");
   expect(cluster.reports).toContain("n1 QUORATE_ARCHIVE_FAILED/missing");
@@ -229,4 +229,66 @@ test.each([
 
   expect(cluster.reports).toContain("n1 QUORATE_ARCHIVE_FAILED/diverged");
   expect(await cluster.restore()).toBe("abcd");
+});
+
+test("a node on an older disk uploads nothing even after a compaction and a restart", async () => {
+  const snapshots = { ...shortLog, retainBytes: 4, pinnedBytes: 4 };
+  const cluster = await new ArchivedCluster(1, { snapshots }).startAll();
+  await cluster.write("a");
+  const older = structuredClone(cluster.disks.get("n1")) ?? memoryDisk();
+  await cluster.write("bc");
+  await cluster.stop("n1");
+  cluster.disks.set("n1", older);
+  await cluster.start("n1");
+  await cluster.write("xxxxxxxxxx");
+
+  await cluster.stop("n1");
+  await cluster.start("n1");
+  await cluster.write("yy");
+
+  expect(await cluster.restore()).toBe("abc");
+});
+
+test("an older copy of the disk does not stop the uploads of the original", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  const copy = new ArchivedCluster(1, { archive: cluster.archive });
+  copy.disks.set("n1", structuredClone(cluster.disks.get("n1")) ?? memoryDisk());
+  await cluster.write("ab");
+  await cluster.stop("n1");
+  await copy.startAll();
+  await copy.write("xyz");
+
+  await cluster.start("n1");
+  await cluster.write("c");
+
+  expect(await cluster.restore()).toBe("abc");
+});
+
+test("a leader that cannot read the last objects continues after them", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  await cluster.write("a");
+  await cluster.stop("n1");
+  cluster.before = (action, key) => {
+    if (action === "get") throw archiveFailed({ archive: "cold", action, key, reason: "denied" });
+  };
+
+  await cluster.start("n1");
+  await cluster.write("b");
+
+  expect(await cluster.restore()).toBe("ab");
+});
+
+test("a long outage does not prolong the wait for a later upload that hangs", async () => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  cluster.before = forever;
+  await cluster.write("a", 60_000);
+  cluster.isAway = false;
+  await cluster.write("bcdef", 10_000);
+  cluster.before = forever;
+  await cluster.write("g");
+
+  cluster.isAway = false;
+  await cluster.clock.run(12_000);
+
+  expect(await cluster.restore()).toBe("abcdefg");
 });

@@ -65,11 +65,11 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
 }
 
 async function restoreState(archive: Archive, at: number): Promise<string> {
-  const { source, entries, base } = await readArchive(archive, { at });
+  const { source, entries } = await readArchive(archive, { at });
   const machine = hashedRegisters(new Map());
   if (source !== undefined) {
     const content = await buffer(source.chunks());
-    await machine.restore(once(content.subarray(SNAPSHOT_HEADER_BYTES)), base);
+    await machine.restore(once(content.subarray(SNAPSHOT_HEADER_BYTES)));
   }
   for await (const batch of entries()) {
     machine.apply(batch.filter(({ kind }) => kind === "command"));
@@ -98,10 +98,10 @@ function hashedRegisters(states: Map<number, string>) {
       }),
     query: inner.query.bind(inner),
     snapshot: (): Uint8Array => Buffer.concat([hash, snapshotBytes(inner.snapshot())]),
-    async restore(...[chunks, last]: Parameters<typeof inner.restore>) {
+    async restore(chunks: AsyncIterable<Uint8Array>) {
       const content = await buffer(chunks);
       content.copy(hash);
-      await inner.restore(once(content.subarray(hash.length)), last);
+      await inner.restore(once(content.subarray(hash.length)));
     },
   };
   return machine;

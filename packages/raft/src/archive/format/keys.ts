@@ -44,41 +44,56 @@ export function nameOf({ term, inheritedIndex, id }: Writer): string {
 }
 
 /** Returns undefined for an object that no cluster has written. Such objects are left alone. */
-export function parseKey({ key, sizeBytes }: ArchiveObject): Listed | undefined {
+function parseKey(
+  { key, sizeBytes }: ArchiveObject,
+  previous: Listed | undefined,
+): Listed | undefined {
   const match = KEY.exec(key);
   if (match === null) return undefined;
   const [, clusterId = "", folder, index, firstIndex, firstMs, lastMs, elapsedMs] = match;
   const [term, inheritedIndex, id = ""] = match.slice(-3);
+  // A week has 600,000 keys, so neighbours share the memory of equal fields.
+  const shared =
+    previous?.clusterId === clusterId && key.endsWith(`-${nameOf(previous.writer)}`)
+      ? previous
+      : { clusterId, writer: { term: Number(term), inheritedIndex: Number(inheritedIndex), id } };
   return {
     key,
     sizeBytes,
-    clusterId,
+    clusterId: shared.clusterId,
     folder: folder === "log" ? "log" : "snapshots",
     index: Number(index),
     firstIndex: Number(firstIndex),
     firstMs: Number(firstMs),
     lastMs: Number(lastMs),
     elapsedMs: Number(elapsedMs),
-    writer: { term: Number(term), inheritedIndex: Number(inheritedIndex), id },
+    writer: shared.writer,
   };
 }
 
 type Place = Pick<KeyFields, "clusterId" | "folder" | "index">;
 
-/** Returns the objects of a folder whose index is from `from.index` to `toIndex`, inclusive. */
-export async function listFolder(
+/** Yields the objects of clusters below a folder, ascending by key. */
+export async function* objectsIn(
   archive: Archive,
-  from: Place,
-  toIndex: number = Infinity,
-): Promise<Listed[]> {
-  const objects: Listed[] = [];
-  const after = keyPrefixOf(from);
-  for await (const object of archive.list(`${from.clusterId}/${from.folder}/`, { after })) {
-    const listed = parseKey(object);
-    if (listed === undefined) continue;
-    if (listed.index > toIndex) break;
-    objects.push(listed);
+  folder: string,
+  after?: string,
+): AsyncIterable<Listed> {
+  let previous: Listed | undefined;
+  for await (const object of archive.list(folder, { after })) {
+    previous = parseKey(object, previous);
+    if (previous !== undefined) yield previous;
   }
+}
+
+/** Yields the objects of one folder from an index on, inclusive. */
+export function objectsFrom(archive: Archive, from: Place): AsyncIterable<Listed> {
+  return objectsIn(archive, `${from.clusterId}/${from.folder}/`, keyPrefixOf(from));
+}
+
+export async function listFolder(archive: Archive, from: Place): Promise<Listed[]> {
+  const objects: Listed[] = [];
+  for await (const object of objectsFrom(archive, from)) objects.push(object);
   return objects;
 }
 

@@ -5,7 +5,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { archiveSchema, clockSchema } from "../../driver/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import { findFork, type Fork } from "../format/forks.ts";
-import { type Listed, parseKey } from "../format/keys.ts";
+import { type Listed, listFolder, objectsIn } from "../format/keys.ts";
 import { type Period, periodsOf } from "../format/periods.ts";
 
 /** The options of all functions that read an archive. */
@@ -54,22 +54,31 @@ export function openArchive(
 export async function historiesIn(archive: Archive, clusterId?: string): Promise<History[]> {
   if (clusterId !== undefined && !/^[\w-]+$/.test(clusterId)) return [];
   const all: Listed[] = [];
-  for await (const object of archive.list(clusterId === undefined ? "" : `${clusterId}/`)) {
-    const listed = parseKey(object);
-    if (listed !== undefined) all.push(listed);
+  const folder = clusterId === undefined ? "" : `${clusterId}/`;
+  for await (const object of objectsIn(archive, folder)) all.push(object);
+  const histories: History[] = [];
+  for (const [id, listed] of Map.groupBy(all, (object) => object.clusterId)) {
+    const objects = listed.concat(await overlookedIn(archive, listed));
+    const periods = periodsOf(objects);
+    histories.push({ archive, clusterId: id, objects, periods, fork: findFork(objects) });
   }
-  const groups = Map.groupBy(all, (listed) => listed.clusterId);
-  const histories = Array.from(groups, ([id, objects]) => {
-    return {
-      archive,
-      clusterId: id,
-      objects,
-      periods: periodsOf(objects),
-      fork: findFork(objects),
-    };
-  });
   const startOf = ({ periods }: History): number => periods[0]?.first.firstMs ?? 0;
   return histories.toSorted((one, other) => startOf(one) - startOf(other));
+}
+
+/** The listing of a live archive may miss a new segment and show a later one, as after a loss. */
+async function overlookedIn(archive: Archive, listed: readonly Listed[]): Promise<Listed[]> {
+  const { last, stranded } = periodsOf(listed).at(-1) ?? {};
+  if (last === undefined || stranded === undefined) return [];
+  const later = listed.filter(({ index }) => index > last.index);
+  const keys = new Set(later.map(({ key }) => key));
+  const endIndex = endIndexOf(later);
+  const again = await listFolder(archive, { ...last, folder: "log", index: last.index + 1 });
+  return again.filter(({ key, index }) => index <= endIndex && !keys.has(key));
+}
+
+export function endIndexOf(objects: readonly Listed[]): number {
+  return objects.reduce((end, { index }) => Math.max(end, index), 0);
 }
 
 export function sizeOf(objects: readonly Listed[]): number {

@@ -3,7 +3,13 @@
 import type { Listed } from "../format/keys.ts";
 import { readHeader } from "../format/object.ts";
 import type { Period } from "../format/periods.ts";
-import { type ArchivePoint, choicesOf, formatTime, notRestorable } from "./choices.ts";
+import {
+  type ArchivePoint,
+  choicesOf,
+  describeLoss,
+  formatTime,
+  notRestorable,
+} from "./choices.ts";
 import type { History } from "./contents.ts";
 
 /** A restore may omit the writes of this long before its time, if their times are not exact. */
@@ -24,18 +30,19 @@ export async function findTime(history: History, atMs: number): Promise<number> 
   for (const period of periods) {
     for await (const point of pointsOf(history, period, atMs)) points.push(point);
   }
-  const isReached = (point?: ArchivePoint) => point !== undefined && point.timeMs <= atMs;
-  const candidates = points.filter((point, at) => isReached(point) && !isReached(points[at + 1]));
+  const candidates = candidatesFor(points, atMs);
   const [found] = candidates;
   if (found === undefined) throw outside("before the beginning of");
-  if (candidates.length > 1 || !isReached(points[0])) {
-    throw ambiguous(`a leader's clock went back past ${time}`, candidates);
+  if (candidates.length > 1 || (points[0]?.timeMs ?? 0) > atMs) {
+    throw ambiguous(`a leader's clock went back, so ${time} fits several points`, candidates);
   }
   if (found.timeMs === atMs) return found.index;
 
   const period = periods.find(({ last }) => last.index >= found.index);
   const segment = period?.segments.find(({ index }) => index > found.index);
   if (segment === undefined) {
+    const loss = period && describeLoss(period);
+    if (loss !== undefined) throw notRestorable("damaged", loss, choicesOf(history));
     throw outside(period === periods.at(-1) ? "after the last write in" : "inside a gap of");
   }
   const { times } = await readHeader(history.archive, segment.key);
@@ -45,6 +52,24 @@ export async function findTime(history: History, atMs: number): Promise<number> 
     `the entries ${found.index + 1} to ${index} may be from before or after ${time}: ` +
     "the node that uploaded them did not have their exact times";
   throw ambiguous(problem, [found, { index, timeMs }]);
+}
+
+/** Returns each point that may be the last before `atMs`, depending on which clock was wrong. */
+function candidatesFor(points: readonly ArchivePoint[], atMs: number): readonly ArchivePoint[] {
+  const timeAt = (position: number): number => points[position]?.timeMs ?? Infinity;
+  const isCrossing = (at: number): boolean => timeAt(at) <= atMs && timeAt(at + 1) > atMs;
+  const crossing = points.findIndex((_, at) => isCrossing(at));
+  if (crossing === -1) return [];
+  const goesBack = (earlier: number, later: number): boolean =>
+    timeAt(earlier) - timeAt(later) > TOLERATED_SLACK_MS;
+  // The entries after this point have earlier times, so they may be from after `atMs`.
+  const beforeStep = points.findLastIndex((_, at) => at < crossing && goesBack(at, crossing));
+  // The entries up to this point have later times than their successor, so they may be from before.
+  const endOfLead = points.findIndex((_, at) => at > crossing && goesBack(crossing + 1, at + 1));
+  const others = points.some((_, at) => at > crossing && isCrossing(at))
+    ? []
+    : [beforeStep, endOfLead];
+  return points.filter((_, at) => isCrossing(at) || others.includes(at));
 }
 
 /** Yields the points of a period in order. Only a segment that includes `atMs` yields all. */

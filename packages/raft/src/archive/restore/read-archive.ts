@@ -10,12 +10,18 @@ import {
   problemsOf,
   withChoices,
 } from "./choices.ts";
-import { type ArchiveOptions, historiesIn, type History, openArchive } from "./contents.ts";
+import {
+  type ArchiveOptions,
+  endIndexOf,
+  historiesIn,
+  type History,
+  openArchive,
+} from "./contents.ts";
 import { type ArchivedData, dataAt } from "./data.ts";
 import { findTime } from "./find-time.ts";
 
 export type ReadArchiveOptions = ArchiveOptions & {
-  /** The index of the last entry, or the time after which no write is included. Default: the end. */
+  /** The index of the last entry, or the time of the last write. Default: the end. */
   readonly at?: number | Date | undefined;
 };
 
@@ -67,7 +73,7 @@ async function indexOf(history: History, at: ReadArchiveOptions["at"]): Promise<
   if (typeof at === "number") return at;
   if (at !== undefined) return findTime(history, at.getTime());
   // The end of the last period would silently omit the entries behind a lost object.
-  return history.objects.reduce((end, { index }) => Math.max(end, index), 0);
+  return endIndexOf(history.objects);
 }
 
 function periodAt(history: History, index: number) {

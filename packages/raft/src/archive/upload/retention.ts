@@ -4,30 +4,64 @@
 // Each leader continues the `elapsedMs` of the latest object with its monotonic clock. That count
 // omits some time at each election, so an object may expire late, but never early.
 
-import type { Archive } from "@quorate/contracts";
-import { type Listed, listFolder } from "../format/keys.ts";
+import { type Archive, reasonOf } from "@quorate/contracts";
+import { type Listed, objectsFrom } from "../format/keys.ts";
 import { readBody } from "../format/object.ts";
 
 export const DEFAULT_RETENTION_MS: number = 7 * 86_400_000;
 
-/**
- * Keeps the latest snapshot whose `elapsedMs` is at most `expiredMs`, and everything after it.
- * `snapshots` are all snapshots of one cluster, ascending by index.
- */
-export async function deleteExpired(
-  archive: Archive,
-  snapshots: readonly Listed[],
-  expiredMs: number,
-): Promise<void> {
-  const kept = snapshots.findLast(({ elapsedMs }) => elapsedMs <= expiredMs);
-  if (kept === undefined) return;
-  const { clusterId, index } = kept;
-  const segments = await listFolder(archive, { clusterId, folder: "log", index: 0 }, index - 1);
-  const expired = [...segments, ...snapshots.filter((snapshot) => snapshot.index < index)];
-  if (expired.length === 0) return;
-  // If that snapshot is corrupted, the expired objects are the only way to the entries after it.
-  for await (const _ of readBody(archive, kept.key));
-  // The oldest go first. A crash then shortens the history, and leaves no hole in it.
-  expired.sort((one, other) => one.index - other.index);
-  for (const { key } of expired) await archive.delete(key);
+export class Retention {
+  readonly #archive: Archive;
+  /** No object before this index is left. */
+  #clearedIndex = 0;
+  /** The latest check of a snapshot. A retry of the deletions must not download it again. */
+  #checked: { readonly key: string; readonly corruption?: unknown } | undefined;
+
+  constructor(archive: Archive) {
+    this.#archive = archive;
+  }
+
+  /**
+   * Keeps the latest snapshot whose `elapsedMs` is at most `expiredMs`, and everything after it.
+   * `snapshots` are all snapshots of one cluster, ascending by index.
+   */
+  async deleteExpired(snapshots: readonly Listed[], expiredMs: number): Promise<void> {
+    const kept = snapshots.findLast(({ elapsedMs }) => elapsedMs <= expiredMs);
+    if (kept === undefined || kept.index === this.#clearedIndex) return;
+    for await (const { key } of this.#objectsBefore(kept, snapshots)) {
+      await this.#checkIntact(kept);
+      await this.#archive.delete(key);
+    }
+    this.#clearedIndex = kept.index;
+  }
+
+  /** The oldest come first. A crash then shortens the history, and leaves no hole in it. */
+  async *#objectsBefore({ clusterId, index }: Listed, snapshots: readonly Listed[]) {
+    let older = snapshots.filter((snapshot) => snapshot.index < index);
+    for await (const segment of objectsFrom(this.#archive, {
+      clusterId,
+      folder: "log",
+      index: 0,
+    })) {
+      if (segment.index >= index) break;
+      yield* older.filter((snapshot) => snapshot.index < segment.index);
+      older = older.filter((snapshot) => snapshot.index >= segment.index);
+      yield segment;
+    }
+    yield* older;
+  }
+
+  /** If the snapshot is corrupted, the expired objects are the only way to the later entries. */
+  async #checkIntact({ key }: Listed): Promise<void> {
+    if (this.#checked?.key !== key) {
+      try {
+        for await (const _ of readBody(this.#archive, key)) continue;
+        this.#checked = { key };
+      } catch (error) {
+        if (reasonOf(error) !== "corrupt") throw error;
+        this.#checked = { key, corruption: error };
+      }
+    }
+    if (this.#checked.corruption !== undefined) throw this.#checked.corruption;
+  }
 }

@@ -24,6 +24,8 @@ export class Source {
   readonly clusterId: string;
   /** The commit index of this leader. It stays when the leadership ends. */
   commitIndex = 0;
+  /** See `markDiverged`. A copy of a busy cluster would otherwise leave a mark at each retry. */
+  hasLeftMark = false;
   readonly #parts: SourceParts;
   /** The monotonic time at which `elapsedMs` was 0. */
   #originMs: number;
@@ -45,15 +47,20 @@ export class Source {
     return this.#parts.loop.raft.status().firstIndex;
   }
 
-  /** Raises `elapsedMs` to the value of an earlier leader. */
-  continueFrom(elapsedMs: number): void {
-    this.#originMs -= Math.max(0, elapsedMs - this.elapsedMs);
+  /**
+   * Continues the `elapsedMs` of the latest writer. A delayed object of an earlier writer could
+   * make the count jump, and all objects would look older than they are.
+   */
+  continueAfter(objects: readonly KeyFields[]): void {
+    const latestTerm = objects.reduce((term, { writer }) => Math.max(term, writer.term), 0);
+    for (const { writer, elapsedMs } of objects) {
+      if (writer.term === latestTerm) this.#originMs -= Math.max(0, elapsedMs - this.elapsedMs);
+    }
   }
 
-  async entryAt(index: number): Promise<Entry> {
-    const range = { firstIndex: index, lastIndex: index, maxBytes: SEGMENT_BYTES };
-    const [entry] = await this.#parts.loop.storage.read(range);
-    return required(entry);
+  /** Returns the entries of a range, both ends inclusive, as far as they fit one segment. */
+  read(firstIndex: number, lastIndex: number): Promise<readonly Entry[]> {
+    return this.#parts.loop.storage.read({ firstIndex, lastIndex, maxBytes: SEGMENT_BYTES });
   }
 
   /** Uploads one segment, and returns its last index and its size. */
@@ -64,7 +71,7 @@ export class Source {
     const { loop, timeline } = this.#parts;
     const configuration = loop.raft.configurationAt(firstIndex);
     const lastIndex = Math.min(this.commitIndex, firstIndex + SEGMENT_ENTRIES - 1);
-    const entries = await loop.storage.read({ firstIndex, lastIndex, maxBytes: SEGMENT_BYTES });
+    const entries = await this.read(firstIndex, lastIndex);
     const times = timeline.between({ firstIndex, lastIndex: firstIndex + entries.length - 1 });
     const [, firstMs] = required(times[0]);
     const [index, lastMs] = required(times.at(-1));

@@ -1,6 +1,7 @@
 // Finds the end of an archive, and checks that the archive has the history of this leader.
 
-import { type Archive, fullCodeOf, QuorateError } from "@quorate/contracts";
+import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
+import { encodeJson } from "../../driver/json.ts";
 import { findFork } from "../format/forks.ts";
 import { type Listed, listFolder } from "../format/keys.ts";
 import { periodsOf } from "../format/periods.ts";
@@ -14,9 +15,14 @@ export type Survey = {
   readonly segments: readonly Listed[];
   /** The last index of the latest period, or 0 if there is no period. */
   readonly endIndex: number;
-  /** True if the last segment is corrupted. No restore could reach the entries after it. */
-  readonly isBroken: boolean;
+  /** One of the last segments, if it is corrupted. No restore reaches the entries after it. */
+  readonly corrupted: Listed | undefined;
 };
+
+type Comparison = "same" | "different" | "corrupt" | "unknown";
+
+/** A single segment may have one entry, which two histories can share by chance. */
+const COMPARED_SEGMENTS = 3;
 
 /** Rejects with `QUORATE_ARCHIVE_FAILED/diverged` if the archive has another history. */
 export async function surveyArchive(archive: Archive, source: Source): Promise<Survey> {
@@ -25,40 +31,91 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
   const index = snapshots.at(-1)?.index ?? 0;
   const recent = await listFolder(archive, { clusterId, folder: "log", index });
   const objects = [...snapshots, ...recent];
-
-  const own = { writer, firstIndex: writer.inheritedIndex + 1, index: source.commitIndex };
-  const isAhead = objects.some((object) => object.index > source.commitIndex);
-  if (isAhead || findFork([...objects, own]) !== undefined) throw diverged(archive, source);
-
   const { last, segments = [] } = periodsOf(objects).at(-1) ?? {};
   const endIndex = last?.index ?? 0;
-  const lastSegment = recent.find((segment) => segment.index === endIndex);
-  const comparison = lastSegment && (await compare(archive, source, lastSegment));
-  if (comparison === "different") throw diverged(archive, source);
 
-  for (const { elapsedMs } of objects) source.continueFrom(elapsedMs);
+  const own = { writer, firstIndex: writer.inheritedIndex + 1, index: source.commitIndex };
+  if (findFork([...objects, own]) !== undefined) {
+    throw await markDiverged(archive, source, endIndex);
+  }
+  // This proves no fork: a leader that was just deposed finds the objects of its successor.
+  if (objects.some((object) => object.index > source.commitIndex)) throw diverged(archive, source);
+
+  const isOwnEnd = last === undefined || last.writer.id === writer.id;
+  const tail = recent.filter((segment) => segment.index <= endIndex).slice(-COMPARED_SEGMENTS);
+  const corrupted = isOwnEnd ? undefined : await checkTail(archive, source, { tail, endIndex });
+
+  source.continueAfter(objects);
   return {
     snapshots,
     segments: segments.filter((segment) => segment.index > index),
     endIndex,
-    isBroken: comparison === "corrupt" && endIndex > index,
+    corrupted: corrupted !== undefined && corrupted.index > index ? corrupted : undefined,
   };
 }
 
 /**
- * Compares the last entry of a segment with the log. A node that has returned to an older disk may
- * have written other entries with the same terms while the archive was away.
+ * Compares the last segments with the log, and returns the last corrupted segment. A node that has
+ * returned to an older disk may have written other entries with the same terms.
  */
-async function compare(archive: Archive, source: Source, segment: Listed) {
+async function checkTail(
+  archive: Archive,
+  source: Source,
+  { tail, endIndex }: { readonly tail: readonly Listed[]; readonly endIndex: number },
+): Promise<Listed | undefined> {
+  const comparisons = await Promise.all(tail.map((segment) => compare(archive, source, segment)));
+  if (comparisons.includes("different")) throw await markDiverged(archive, source, endIndex);
+  if (!comparisons.includes("same")) {
+    for await (const _ of archive.list(markFolder(source, endIndex))) {
+      throw diverged(archive, source);
+    }
+  }
+  return tail[comparisons.lastIndexOf("corrupt")];
+}
+
+async function compare(archive: Archive, source: Source, segment: Listed): Promise<Comparison> {
   try {
-    const archived = (await readSegment(archive, segment)).at(-1);
-    if (segment.index < source.firstIndex) return "compacted";
-    const own = await source.entryAt(segment.index);
-    return archived && isSameEntry(archived, own) ? "same" : "different";
+    const archived = await readSegment(archive, segment);
+    if (segment.index < source.firstIndex) return "unknown";
+    const own = await source.read(Math.max(segment.firstIndex, source.firstIndex), segment.index);
+    const isSame = own.every((entry) => {
+      const other = archived[entry.index - segment.firstIndex];
+      return other !== undefined && isSameEntry(entry, other);
+    });
+    return isSame ? "same" : "different";
   } catch (error) {
-    if (fullCodeOf(error) === "QUORATE_ARCHIVE_FAILED/corrupt") return "corrupt";
+    if (reasonOf(error) === "corrupt") return "corrupt";
+    // The object of a release that was rolled back, or one in cold storage, must not stop uploads.
+    if (codeOf(error) === "QUORATE_VERSION_MISMATCH" || reasonOf(error) === "denied") {
+      return "unknown";
+    }
     throw error;
   }
+}
+
+/**
+ * Leaves a mark for later leaders, and returns the error. After a compaction they could compare
+ * nothing, would begin a new period, and would let the other history expire.
+ *
+ * The mark applies only to this end, so that a copy cannot stop the uploads of its original.
+ */
+async function markDiverged(archive: Archive, source: Source, endIndex: number): Promise<Error> {
+  const content = encodeJson({ endIndex });
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    yield content;
+  }
+  if (!source.hasLeftMark) {
+    const key = `${markFolder(source, endIndex)}mark`;
+    const [put] = await Promise.allSettled([
+      archive.put(key, chunks(), { sizeBytes: content.length }),
+    ]);
+    source.hasLeftMark = put.status === "fulfilled";
+  }
+  return diverged(archive, source);
+}
+
+function markFolder({ clusterId }: Source, endIndex: number): string {
+  return `${clusterId}/diverged/${endIndex}/`;
 }
 
 function diverged({ name }: Archive, { clusterId }: Source): QuorateError {

@@ -8,22 +8,16 @@
 // Only committed entries are uploaded, and each leader has keys of its own. So an old leader that
 // still uploads adds duplicates, and does no harm.
 
-import {
-  type Archive,
-  type Entry,
-  QuorateError,
-  reasonOf,
-  type SnapshotReader,
-} from "@quorate/contracts";
+import { type Archive, type Entry, QuorateError, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { Writer } from "../format/keys.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
-import { deleteExpired } from "./retention.ts";
 import { SnapshotPlan } from "./snapshot-plan.ts";
 import { Source, type SourceParts } from "./source.ts";
 import { surveyArchive } from "./survey.ts";
+import { Upkeep } from "./upkeep.ts";
 
 export type UploaderParts = SourceParts & {
   readonly archive: Archive;
@@ -36,8 +30,7 @@ export type UploaderParts = SourceParts & {
 };
 
 /** The longest pause of each task after repeated failures. */
-const MAX_RETRY_MS = { log: 4000, snapshot: 300_000, upkeep: 3_600_000 };
-const MAX_UPKEEP_INTERVAL_MS = 3_600_000;
+const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000 };
 const MAX_WAITING_ROUNDS = 300;
 /** The time for the last uploads of a leader that steps down or closes. */
 const FINISH_MS = 2000;
@@ -46,6 +39,7 @@ export class Uploader {
   readonly source: Source;
   readonly #parts: UploaderParts;
   readonly #plan: SnapshotPlan;
+  readonly #upkeep: Upkeep;
   readonly #leading = new AbortController();
   readonly #finishing = new AbortController();
   /** The log has its own calls, because only its uploads outlast the leadership. */
@@ -53,26 +47,30 @@ export class Uploader {
   #logTask: Promise<void> = Promise.resolve();
   /** The last index that is in the archive. Undefined while the archive needs a survey. */
   #endIndex: number | undefined;
-  /** Set by the upkeep. Only the log's task changes `#endIndex`. */
-  #isEndInDoubt = false;
   /** The entries after `#endIndex` up to this index are idle entries, which wait for a write. */
   #idleIndex = 0;
   /** A snapshot waits for the entries up to this index, even if they are idle entries. */
   #snapshotIndex = 0;
-  #nextUpkeepMs = -Infinity;
 
   constructor(parts: UploaderParts, writer: Writer) {
     this.source = new Source(parts, writer);
     this.#parts = parts;
     this.#plan = new SnapshotPlan(parts.retentionMs);
     this.#logArchive = this.#bounded(this.#finishing);
+    this.#upkeep = new Upkeep({
+      archive: this.#bounded(this.#leading),
+      source: this.source,
+      clock: parts.loop.clock,
+      retentionMs: parts.retentionMs,
+      intervalMs: this.#plan.intervalMs,
+    });
   }
 
   start(): void {
     const archive = this.#bounded(this.#leading);
     this.#logTask = this.#repeat("log", () => this.#uploadLog());
     void this.#repeat("snapshot", () => this.#uploadSnapshotIfDue(archive));
-    void this.#repeat("upkeep", () => this.#keepUp(archive));
+    void this.#repeat("upkeep", () => this.#upkeep.runIfDue(this.#endIndex ?? 0));
   }
 
   /** Tries once to upload the remaining entries. Resolves with true if none remains. */
@@ -98,7 +96,7 @@ export class Uploader {
     // Later commits wait for the next round. Otherwise a steady load would cause tiny segments.
     const { commitIndex } = source;
     let endIndex = this.#endIndex;
-    if (endIndex === undefined || this.#isEndInDoubt) endIndex = await this.#findEnd();
+    if (endIndex === undefined || this.#upkeep.isEndInDoubt) endIndex = await this.#findEnd();
     if (await this.#isIdleAfter(endIndex)) return;
     while (endIndex < commitIndex) {
       if (endIndex + 1 < source.firstIndex) {
@@ -115,15 +113,14 @@ export class Uploader {
   async #findEnd(): Promise<number> {
     const { source } = this;
     this.#endIndex = undefined;
-    this.#isEndInDoubt = false;
     this.#idleIndex = 0;
     const survey = await surveyArchive(this.#logArchive, source);
     this.#plan.onSurvey(survey);
-    if (!survey.isBroken && survey.endIndex + 1 >= source.firstIndex) {
+    this.#upkeep.onSurvey();
+    if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       return this.#reach(survey.endIndex);
     }
-    const intactIndex = (survey.segments.at(-1)?.firstIndex ?? 1) - 1;
-    const endIndex = survey.isBroken ? intactIndex : survey.endIndex;
+    const endIndex = survey.corrupted ? survey.corrupted.firstIndex - 1 : survey.endIndex;
     this.#progress?.onArchived(endIndex);
     const nextIndex = await this.#uploadSnapshot(this.#logArchive, survey.endIndex, (index) =>
       this.#progress?.onPeriodBegins(index),
@@ -141,7 +138,8 @@ export class Uploader {
     // Single entries are read, because under load the first of them already decides.
     for (let index = Math.max(endIndex, this.#idleIndex); index < source.commitIndex; ) {
       index += 1;
-      if (!isIdleEntry(await source.entryAt(index))) return false;
+      const entries = await source.read(index, index);
+      if (!entries.every(isIdleEntry)) return false;
       this.#idleIndex = index;
       this.#progress?.onIdleUpTo(index);
     }
@@ -153,7 +151,7 @@ export class Uploader {
     const endIndex = this.#endIndex;
     if (endIndex === undefined || openSnapshot === undefined || !this.#plan.isDue) return;
     // Later surveys begin at this snapshot, and would miss a second history before it.
-    await this.#checkEnd(archive, endIndex);
+    await this.#upkeep.checkEnd(endIndex);
     await this.#uploadSnapshot(archive, endIndex, (index) => this.#untilUploaded(index));
   }
 
@@ -185,26 +183,6 @@ export class Uploader {
       return index;
     } finally {
       await reader.close();
-    }
-  }
-
-  async #keepUp(archive: Archive): Promise<void> {
-    const { loop, retentionMs } = this.#parts;
-    if (this.#endIndex === undefined || loop.clock.now() < this.#nextUpkeepMs) return;
-    const { snapshots } = await this.#checkEnd(archive, this.#endIndex);
-    await deleteExpired(archive, snapshots, this.source.elapsedMs - retentionMs);
-    this.#nextUpkeepMs = loop.clock.now() + Math.min(this.#plan.intervalMs, MAX_UPKEEP_INTERVAL_MS);
-  }
-
-  /** Notices objects that another program has deleted. Later segments would be useless. */
-  async #checkEnd(archive: Archive, endIndex: number) {
-    try {
-      const survey = await surveyArchive(archive, this.source);
-      if (survey.isBroken || survey.endIndex < endIndex) throw objectsLost(archive, endIndex);
-      return survey;
-    } catch (error) {
-      this.#isEndInDoubt ||= ["missing", "diverged"].includes(reasonOf(error) ?? "");
-      throw error;
     }
   }
 
@@ -247,9 +225,4 @@ function noSnapshotStore(): QuorateError {
   const message = "its last object is corrupted, and this node has no snapshots for a new period";
   const hint = "set the option snapshots, or choose a new prefix for the archive";
   return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint });
-}
-
-function objectsLost({ name }: Archive, index: number): QuorateError {
-  const message = `the archive ${name} has lost objects that a restore to index ${index} needs`;
-  return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
 }

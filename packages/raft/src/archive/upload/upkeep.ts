@@ -1,0 +1,72 @@
+// Checks from time to time that the archive still has the leader's objects, and applies the
+// retention. After another program has deleted an object, all later segments would be useless.
+
+import { type Archive, type Clock, QuorateError, reasonOf } from "@quorate/contracts";
+import { Retention } from "./retention.ts";
+import type { Source } from "./source.ts";
+import { type Survey, surveyArchive } from "./survey.ts";
+
+type Parts = {
+  readonly archive: Archive;
+  readonly source: Source;
+  readonly clock: Clock;
+  readonly retentionMs: number;
+  /** The longest time between two snapshots. A short retention needs a frequent upkeep. */
+  readonly intervalMs: number;
+};
+
+const IDLE_INTERVAL_MS = 3_600_000;
+const BUSY_INTERVAL_MS = 60_000;
+/** A survey lists all segments since the latest snapshot, so a long list makes it rarer. */
+const INTERVAL_PER_SEGMENT_MS = 10;
+
+export class Upkeep {
+  /** True if the uploads must not continue without a new survey. */
+  isEndInDoubt = false;
+  readonly #parts: Parts;
+  readonly #retention: Retention;
+  /** Undefined until the uploader has reached the archive. Until then, it reports all failures. */
+  #lastRun: Record<"atMs" | "endIndex" | "segments", number> | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#retention = new Retention(parts.archive);
+  }
+
+  /** Called after each survey of the uploader. */
+  onSurvey(): void {
+    this.isEndInDoubt = false;
+    this.#lastRun ??= { atMs: -Infinity, endIndex: 0, segments: 0 };
+  }
+
+  /** It also runs while uploads fail, because only its deletions can help a full archive. */
+  async runIfDue(endIndex: number): Promise<void> {
+    const { source, clock, retentionMs } = this.#parts;
+    if (!this.#isDue(endIndex)) return;
+    const { snapshots, segments } = await this.checkEnd(endIndex);
+    await this.#retention.deleteExpired(snapshots, source.elapsedMs - retentionMs);
+    this.#lastRun = { atMs: clock.now(), endIndex, segments: segments.length };
+  }
+
+  /** Rejects unless the archive has this leader's history up to `endIndex`. */
+  async checkEnd(endIndex: number): Promise<Survey> {
+    const { archive, source } = this.#parts;
+    const survey = await surveyArchive(archive, source).catch((error: unknown) => {
+      this.isEndInDoubt ||= reasonOf(error) === "diverged";
+      throw error;
+    });
+    if (survey.endIndex >= endIndex) return survey;
+    this.isEndInDoubt = true;
+    const message = `the archive ${archive.name} has lost objects that index ${endIndex} needs`;
+    throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
+  }
+
+  #isDue(endIndex: number): boolean {
+    const { clock, intervalMs } = this.#parts;
+    const last = this.#lastRun;
+    if (last === undefined) return false;
+    const busyMs = BUSY_INTERVAL_MS + last.segments * INTERVAL_PER_SEGMENT_MS;
+    const usualMs = endIndex === last.endIndex ? IDLE_INTERVAL_MS : busyMs;
+    return clock.now() - last.atMs >= Math.min(usualMs, intervalMs);
+  }
+}
