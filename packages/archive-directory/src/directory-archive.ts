@@ -1,7 +1,6 @@
 // An archive in a directory. Each object is a file, and its key is the path of that file.
 
-import { createReadStream } from "node:fs";
-import { unlink } from "node:fs/promises";
+import { open, unlink } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Archive } from "@quorate/contracts";
 import {
@@ -13,9 +12,11 @@ import {
   schema,
 } from "@quorate/contracts/adapter-kit";
 import { failedTo, ignoreAbsence } from "./failure.ts";
+import { inTurn } from "./in-turn.ts";
 import { listFiles } from "./list-files.ts";
 import { putFile } from "./put-file.ts";
 
+const FIRST_CHUNK_BYTES = 8 * 1024;
 const CHUNK_BYTES = 256 * 1024;
 
 /** A URL such as `s3://shop` would silently become a local folder with the name `s3:`. */
@@ -39,14 +40,12 @@ export function directoryArchive(path: string): Archive {
     name: root,
     async put(key, chunks, { signal }) {
       checkArgument(archiveKey, "key", key);
-      signal?.throwIfAborted();
       await putFile({ root, key, chunks, signal });
     },
     async *get(key, { signal } = {}) {
       checkArgument(archiveKey, "key", key);
-      signal?.throwIfAborted();
       try {
-        yield* createReadStream(join(root, key), { highWaterMark: CHUNK_BYTES, signal });
+        yield* readChunks(join(root, key), signal);
       } catch (error) {
         signal?.throwIfAborted();
         failedTo({ archive: root, action: "get", key })(error);
@@ -54,7 +53,6 @@ export function directoryArchive(path: string): Archive {
     },
     async *list(folder, { after = "", signal } = {}) {
       checkArgument(archiveFolder, "folder", folder);
-      signal?.throwIfAborted();
       try {
         yield* listFiles({ root, after, signal }, folder);
       } catch (error) {
@@ -64,11 +62,26 @@ export function directoryArchive(path: string): Archive {
     },
     async delete(key, { signal } = {}) {
       checkArgument(archiveKey, "key", key);
-      signal?.throwIfAborted();
       const fail = failedTo({ archive: root, action: "delete", key });
-      await unlink(join(root, key)).catch(ignoreAbsence).catch(fail);
+      await inTurn(() => unlink(join(root, key)).catch(ignoreAbsence).catch(fail), signal);
     },
   };
   const origin = { meta: import.meta, file: "directory-archive", export: "directoryArchive" };
   return portable(archive, { ...origin, options: root });
+}
+
+async function* readChunks(path: string, signal: AbortSignal | undefined) {
+  const file = await inTurn(() => open(path), signal);
+  try {
+    // Most objects are small, and a restore reads many thousands of them.
+    for (let lengthBytes = FIRST_CHUNK_BYTES; ; ) {
+      const chunk = Buffer.alloc(lengthBytes);
+      const { bytesRead } = await inTurn(() => file.read(chunk), signal);
+      if (bytesRead === 0) return;
+      yield chunk.subarray(0, bytesRead);
+      if (bytesRead === lengthBytes) lengthBytes = CHUNK_BYTES;
+    }
+  } finally {
+    await inTurn(() => file.close());
+  }
 }

@@ -5,9 +5,11 @@
 
 import { opendir, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import type { ArchiveObject } from "@quorate/contracts";
 import { archiveKey } from "@quorate/contracts/adapter-kit";
 import { ignoreAbsence } from "./failure.ts";
+import { inTurn } from "./in-turn.ts";
 
 type Listing = {
   readonly root: string;
@@ -15,31 +17,27 @@ type Listing = {
   readonly signal: AbortSignal | undefined;
 };
 
-/** A larger number would delay the log's writes, which wait for the same pool of threads. */
-const STATS_AT_ONCE = 16;
+/** Sorting more keys in one step would block the event loop long enough for an election. */
+const SORTED_AT_ONCE = 5000;
 
 export async function* listFiles(listing: Listing, folder: string): AsyncIterable<ArchiveObject> {
-  const keys = await keysIn(listing, folder);
-  for (let first = 0; first < keys.length; first += STATS_AT_ONCE) {
-    listing.signal?.throwIfAborted();
-    const group = keys.slice(first, first + STATS_AT_ONCE);
-    // Another process may have deleted a file meanwhile.
-    const reads = group.map((key) => stat(join(listing.root, key)).catch(ignoreAbsence));
-    const stats = await Promise.all(reads);
-    for (const [position, key] of group.entries()) {
-      const file = stats[position];
-      if (key.endsWith("/")) yield* listFiles(listing, key);
-      else if (file?.isFile() === true) yield { key, sizeBytes: file.size };
+  const { root, signal } = listing;
+  for await (const key of inOrder(await keysIn(listing, folder))) {
+    if (key.endsWith("/")) {
+      yield* listFiles(listing, key);
+      continue;
     }
+    // Another process may have deleted the file meanwhile.
+    const file = await inTurn(() => stat(join(root, key)).catch(ignoreAbsence), signal);
+    if (file?.isFile() === true) yield { key, sizeBytes: file.size };
   }
 }
 
-/** Returns the sorted keys in one folder. A subfolder ends with `/`, and so sorts like its keys. */
-async function keysIn({ root, after, signal }: Listing, folder: string): Promise<string[]> {
-  const entries = await opendir(join(root, folder), { bufferSize: 1024 }).catch(ignoreAbsence);
+/** Returns the keys in one folder. A subfolder ends with `/`, and so sorts like its keys. */
+async function keysIn(listing: Listing, folder: string): Promise<string[]> {
+  const { after } = listing;
   const keys: string[] = [];
-  for await (const entry of entries ?? []) {
-    signal?.throwIfAborted();
+  for await (const entry of entriesOf(listing, folder)) {
     const key = folder + entry.name + (entry.isDirectory() ? "/" : "");
     const containsStart = entry.isDirectory() && after.startsWith(key);
     if (key <= after && !containsStart) continue;
@@ -47,5 +45,30 @@ async function keysIn({ root, after, signal }: Listing, folder: string): Promise
     const isKey = archiveKey(entry.name, "name") === undefined;
     if (isKey) keys.push(key);
   }
-  return keys.toSorted();
+  return keys;
+}
+
+async function* entriesOf({ root, signal }: Listing, folder: string) {
+  const open = () => opendir(join(root, folder), { bufferSize: 1024 }).catch(ignoreAbsence);
+  const directory = await inTurn(open, signal);
+  if (directory === undefined) return;
+  try {
+    const next = () => inTurn(() => directory.read(), signal);
+    for (let entry = await next(); entry !== null; entry = await next()) yield entry;
+  } finally {
+    await inTurn(() => directory.close());
+  }
+}
+
+/** A quicksort that lets other work run between its steps, and ends when its caller does. */
+async function* inOrder(keys: readonly string[]): AsyncIterable<string> {
+  if (keys.length <= SORTED_AT_ONCE) {
+    yield* keys.toSorted();
+    return;
+  }
+  const pivot = keys[Math.floor(keys.length / 2)] ?? "";
+  await setImmediate();
+  yield* inOrder(keys.filter((key) => key < pivot));
+  yield pivot;
+  yield* inOrder(keys.filter((key) => key > pivot));
 }

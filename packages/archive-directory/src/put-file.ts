@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
 import { failedTo } from "./failure.ts";
+import { inTurn } from "./in-turn.ts";
 
 type Upload = {
   readonly root: string;
@@ -18,6 +19,8 @@ type Upload = {
 /** No key begins with a dot, so no call reaches the files in this folder. */
 const UNFINISHED_FOLDER = ".quorate-unfinished";
 const ABANDONED_AFTER_MS = 3_600_000;
+/** One sync of a whole snapshot would delay all other uploads. */
+const SYNC_EVERY_BYTES = 16 * 2 ** 20;
 
 /** Other users of the machine must not read the data of a cluster. */
 const PRIVATE_FILE = 0o600;
@@ -30,22 +33,26 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   // Each step translates its own errors, so that an error of `chunks` stays as it is.
   const fail = failedTo({ archive: root, action: "put", key });
   const temporary = join(root, UNFINISHED_FOLDER, randomUUID());
-  await makeRoot(root).catch(fail);
-  const file = await open(temporary, "ax", PRIVATE_FILE).catch(fail);
+  const step = <Result>(work: () => Promise<Result>) => inTurn(() => work().catch(fail), signal);
+  await step(() => makeRoot(root));
+  const file = await step(() => open(temporary, "ax", PRIVATE_FILE));
   try {
-    await removeAbandoned(temporary).catch(() => undefined);
+    await step(() => removeAbandoned(temporary).catch(() => undefined));
+    let unsyncedBytes = 0;
     for await (const chunk of chunks) {
-      signal?.throwIfAborted();
-      await file.appendFile(chunk).catch(fail);
+      await step(() => file.appendFile(chunk));
+      unsyncedBytes += chunk.length;
+      if (unsyncedBytes < SYNC_EVERY_BYTES) continue;
+      await step(() => sync(file.fd));
+      unsyncedBytes = 0;
     }
     // Without this sync, a loss of power could leave the final name on an incomplete file.
-    await sync(file.fd).catch(fail);
-    await file.close().catch(fail);
-    signal?.throwIfAborted();
-    await publish({ root, temporary, path: join(root, key) }).catch(fail);
+    await step(() => sync(file.fd));
+    await step(() => file.close());
+    await step(() => publish({ root, temporary, path: join(root, key) }));
   } catch (error) {
-    await file.close().catch(() => undefined);
-    await unlink(temporary).catch(() => undefined);
+    await inTurn(() => file.close()).catch(() => undefined);
+    await inTurn(() => unlink(temporary)).catch(() => undefined);
     throw error;
   }
 }

@@ -1,6 +1,17 @@
 // The archive in a directory: the conformance suite, and the behaviour of its files.
 
-import { mkdirSync, readdirSync, statSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { archiveConformance } from "@quorate/conformance";
@@ -66,4 +77,29 @@ test("a listing skips foreign names, broken links and links to folders", async (
 
 test("a URL is not taken for a relative path", () => {
   expect(() => directoryArchive("s3://shop")).toThrow("path must be the path of a directory");
+});
+
+test("a large folder is listed in order", async () => {
+  const root = newLocation();
+  const keys = Array.from({ length: 5100 }, (_, number) => String(number));
+  mkdirSync(root, { recursive: true });
+  for (const key of keys) writeFileSync(join(root, key), "");
+  expect(await list(root)).toEqual(keys.toSorted());
+});
+
+test("calls that hang, as on a lost share, leave threads for the writes of the log", async () => {
+  // Opening a named pipe blocks a thread until the pipe has a writer.
+  const pipe = join(folder.path, "pipe");
+  execFileSync("mkfifo", [pipe]);
+  const ending = new AbortController();
+  const get = () => directoryArchive(folder.path).get("pipe", { signal: ending.signal });
+  const calls = Array.from({ length: 8 }, () => get()[Symbol.asyncIterator]().next());
+
+  await expect(stat(folder.path)).resolves.toBeDefined();
+
+  ending.abort();
+  await Promise.allSettled(calls.slice(1));
+  const writer = openSync(pipe, "r+");
+  await Promise.allSettled(calls);
+  closeSync(writer);
 });
