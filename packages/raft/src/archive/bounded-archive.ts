@@ -27,6 +27,7 @@ type Call = Pick<ArchiveFailure, "action" | "key"> & {
 
 const MIN_STALL_MS = 10_000;
 const MAX_STALL_MS = 320_000;
+const JOINED_BYTES_PER_MS = 20_000;
 
 /** Every call settles and has a coded error, even if the adapter ignores its signal. */
 export class BoundedArchive implements Archive {
@@ -57,6 +58,8 @@ export class BoundedArchive implements Archive {
         yield chunk;
         signal.throwIfAborted();
       }
+      // A server shows no progress while it joins the parts of a large object.
+      call.progressAtMs = clock.now() + Math.floor(options.sizeBytes / JOINED_BYTES_PER_MS);
     }
     const startMs = clock.now();
     await this.#wait(call, () => this.#archive.put(key, watched(), { ...options, signal }));
