@@ -10,7 +10,7 @@ test.each([
   { retryable: false, runs: 1 },
 ])("a lost transaction with retryable $retryable runs $runs times", async ({ retryable, runs }) => {
   const lost = new QuorateError({ code: "QUORATE_TRANSACTION_LOST", message: "lost", retryable });
-  const run = vi.fn(() => Promise.reject(errorOf(failureOf(lost))));
+  const run = vi.fn<() => Promise<never>>(() => Promise.reject(errorOf(failureOf(lost))));
 
   await expect(retryIfLost(run, { retries: 1 })).rejects.toThrow("lost");
 
