@@ -85,7 +85,9 @@ async function readHeader(
   } catch (cause) {
     const isDirectory = codeOf(cause) === "EISDIR";
     if (!isDirectory && codeOf(cause) !== "ENOENT") throw cause;
-    const hint = "Name one file that quorate snapshot save or quorate backup has written.";
+    const hint =
+      "Name one file that quorate snapshot save or quorate backup has written. " +
+      "If you mean an archive, check its path, and that it is mounted.";
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
       message: isDirectory

@@ -12,8 +12,8 @@ import { pointText, timeText } from "../program/time.ts";
 type Flags = { readonly clusterId?: string };
 
 const PROBLEM_HINT =
-  "Put intact copies of the objects back. Until then, restore only points of the listed periods, " +
-  "with --at or --index.\nTo begin a complete archive, give the running nodes a new prefix.\n";
+  "Put intact copies of the objects back. Otherwise move corrupted objects away: a running leader\n" +
+  "replaces those that its latest state needs, within minutes of its next write.\n";
 
 export function addArchiveCommands(cli: Cli): void {
   const parent = cli.program.command("archive").description("list and verify an archive");
@@ -35,7 +35,8 @@ async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> 
   const archive = await openArchive(url);
   const clusters = await listArchive(archive, { clusterId });
   const missing = clusterId === undefined ? "cluster" : `cluster with the id ${clusterId}`;
-  const text = clusters.map(describeCluster).join("\n") || `${archive.name} has no ${missing}.\n`;
+  const none = `${archive.name} has no ${missing}.\nUse the URL of the nodes, with its whole prefix.\n`;
+  const text = clusters.map(describeCluster).join("\n") || none;
   cli.report({ archive: archive.name, clusters }, text);
 }
 
@@ -87,6 +88,7 @@ function describeCluster(archived: ArchivedCluster): string {
 
 function describeVerdict({ periods, problems }: ArchivedCluster): string {
   const end = periods.at(-1)?.to;
-  if (end === undefined || problems.length > 0) return PROBLEM_HINT;
+  if (end === undefined) return `Nothing can be restored.\n${PROBLEM_HINT}`;
+  if (problems.length > 0) return `Only the listed periods can be restored.\n${PROBLEM_HINT}`;
   return `All objects are intact. A restore reaches ${pointText(end)}.\n`;
 }

@@ -191,7 +191,8 @@ const snapshotOptions: OptionTable<keyof SnapshotOptions> = {
   },
   pinnedBytes: {
     ...row.wholeNumber({ from: 0 }),
-    description: "bytes of entries to keep for a node that is receiving an older snapshot",
+    description:
+      "bytes of entries to keep for the archive, and for a node that receives a snapshot",
   },
 };
 

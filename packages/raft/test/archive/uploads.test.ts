@@ -292,3 +292,16 @@ test("a long outage does not prolong the wait for a later upload that hangs", as
 
   expect(await cluster.restore()).toBe("abcdefg");
 });
+
+test.each([0, 1])("the replacement of the lost segment %i keeps later times", async (position) => {
+  const cluster = await new ArchivedCluster(1).startAll();
+  await cluster.write("abc");
+  const at = cluster.now;
+  await cluster.write("def", 5000);
+
+  cluster.objects.delete(cluster.keys("log")[position] ?? "");
+  await cluster.clock.run(65_000);
+
+  expect(await cluster.restore({ at })).toBe("abcd");
+  expect(await cluster.restore()).toBe("abcdef");
+});

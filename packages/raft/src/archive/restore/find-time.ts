@@ -32,7 +32,7 @@ export async function findTime(history: History, atMs: number): Promise<number> 
   }
   const candidates = candidatesFor(points, atMs);
   const [found] = candidates;
-  if (found === undefined) throw outside("before the beginning of");
+  if (found === undefined) throw outside("before the first recorded time in");
   if (candidates.length > 1 || (points[0]?.timeMs ?? 0) > atMs) {
     throw ambiguous(`a leader's clock went back, so ${time} fits several points`, candidates);
   }

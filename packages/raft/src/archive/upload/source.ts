@@ -63,16 +63,24 @@ export class Source {
     return this.#parts.loop.storage.read({ firstIndex, lastIndex, maxBytes: SEGMENT_BYTES });
   }
 
-  /** Uploads one segment, and returns its last index and its size. */
+  /**
+   * Uploads one segment, and returns its last index and its size. The segment ends before
+   * `stranded`, whose exact times this node may have forgotten.
+   */
   async putSegment(
     archive: Archive,
     firstIndex: number,
+    stranded: KeyFields | undefined,
   ): Promise<{ readonly index: number; readonly sizeBytes: number }> {
     const { loop, timeline } = this.#parts;
     const configuration = loop.raft.configurationAt(firstIndex);
-    const lastIndex = Math.min(this.commitIndex, firstIndex + SEGMENT_ENTRIES - 1);
+    const { firstIndex: endIndex = Infinity, firstMs: latestMs = Infinity } = stranded ?? {};
+    const lastIndex = Math.min(this.commitIndex, endIndex - 1, firstIndex + SEGMENT_ENTRIES - 1);
     const entries = await this.read(firstIndex, lastIndex);
-    const times = timeline.between({ firstIndex, lastIndex: firstIndex + entries.length - 1 });
+    const noted = timeline.between({ firstIndex, lastIndex: firstIndex + entries.length - 1 });
+    const times = noted.map(
+      ([upTo, atMs, slackMs]) => [upTo, Math.min(atMs, latestMs), slackMs] as const,
+    );
     const [, firstMs] = required(times[0]);
     const [index, lastMs] = required(times.at(-1));
     const { term } = required(entries[0]);

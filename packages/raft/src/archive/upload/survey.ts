@@ -15,6 +15,8 @@ export type Survey = {
   readonly segments: readonly Listed[];
   /** The last index of the latest period, or 0 if there is no period. */
   readonly endIndex: number;
+  /** The first segment behind a lost object. */
+  readonly stranded: Listed | undefined;
   /** One of the last segments, if it is corrupted. No restore reaches the entries after it. */
   readonly corrupted: Listed | undefined;
 };
@@ -50,6 +52,7 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
     snapshots,
     segments: segments.filter((segment) => segment.index > index),
     endIndex,
+    stranded: recent.find(({ firstIndex }) => firstIndex > endIndex + 1),
     corrupted: corrupted !== undefined && corrupted.index > index ? corrupted : undefined,
   };
 }

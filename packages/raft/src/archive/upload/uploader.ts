@@ -10,7 +10,7 @@
 
 import { type Archive, type Entry, QuorateError, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
-import type { Writer } from "../format/keys.ts";
+import type { Listed, Writer } from "../format/keys.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
@@ -47,6 +47,8 @@ export class Uploader {
   #logTask: Promise<void> = Promise.resolve();
   /** The last index that is in the archive. Undefined while the archive needs a survey. */
   #endIndex: number | undefined;
+  /** Defined while this leader replaces a lost object. */
+  #stranded: Listed | undefined;
   /** The entries after `#endIndex` up to this index are idle entries, which wait for a write. */
   #idleIndex = 0;
   /** A snapshot waits for the entries up to this index, even if they are idle entries. */
@@ -99,11 +101,11 @@ export class Uploader {
     if (endIndex === undefined || this.#upkeep.isEndInDoubt) endIndex = await this.#findEnd();
     if (await this.#isIdleAfter(endIndex)) return;
     while (endIndex < commitIndex) {
-      if (endIndex + 1 < source.firstIndex) {
+      if (endIndex + 1 < source.firstIndex || endIndex + 1 === this.#stranded?.firstIndex) {
         endIndex = await this.#findEnd();
         continue;
       }
-      const segment = await source.putSegment(this.#logArchive, endIndex + 1);
+      const segment = await source.putSegment(this.#logArchive, endIndex + 1, this.#stranded);
       this.#plan.onSegment(segment.sizeBytes, source.elapsedMs);
       endIndex = this.#reach(segment.index);
     }
@@ -114,10 +116,12 @@ export class Uploader {
     const { source } = this;
     this.#endIndex = undefined;
     this.#idleIndex = 0;
+    this.#stranded = undefined;
     const survey = await surveyArchive(this.#logArchive, source);
     this.#plan.onSurvey(survey);
     this.#upkeep.onSurvey();
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
+      this.#stranded = survey.stranded;
       return this.#reach(survey.endIndex);
     }
     const endIndex = survey.corrupted ? survey.corrupted.firstIndex - 1 : survey.endIndex;
