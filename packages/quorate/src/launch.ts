@@ -9,6 +9,7 @@ import { IN_MEMORY, storageOf, transportOf } from "./adapters.ts";
 import { adminOptionsOf, advertiseAdmin, serveAdmin } from "./admin.ts";
 import { archiveAt } from "./archive.ts";
 import { hasSecretVariable } from "./environment.ts";
+import { setExitCodeOnFailure } from "./exit-code.ts";
 import { defaultName, defaultVersion } from "./label.ts";
 import { type OwnOptions, splitList, type StartOptions } from "./options.ts";
 import { listenOf } from "./addresses.ts";
@@ -31,6 +32,7 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   // The type of these options depends on `worker` and `ephemeral`, which the compiler cannot follow
   // here. `startNode` checks them.
   const node = await startNode(composed as StartNodeOptions<S>);
+  setExitCodeOnFailure(node);
   try {
     if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);
     if (options.data === IN_MEMORY) {
