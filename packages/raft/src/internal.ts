@@ -50,6 +50,7 @@ export {
   transportMissing,
   usesBroker,
 } from "./members/peers/placement.ts";
+export { DisplayNames } from "./monitor/display-names.ts";
 export { electionReasons } from "./monitor/elections.ts";
 export { describeProgress } from "./monitor/health.ts";
 export { measure, Operation } from "./monitor/measurements.ts";

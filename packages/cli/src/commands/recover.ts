@@ -32,7 +32,8 @@ async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
   const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
   const origin = await readOrigin(directoryOf(flags), flags.into);
   const initialVoter = { ...node, cluster: flags.cluster ?? origin.cluster };
-  cli.io.stderr(describeRisks(origin, initialVoter));
+  cli.learnNames(origin.names);
+  cli.io.stderr(cli.forPeople(describeRisks(origin, initialVoter)));
   if (flags.yes !== true) {
     cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
     cli.exitCode = exitCodes.usage;

@@ -15,6 +15,7 @@ import {
   readClusterData,
   writeNewCluster,
 } from "@quorate/raft";
+import { DisplayNames } from "@quorate/raft/internal";
 import { DatabaseFolder, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { createScratch, renameDurably } from "../files/output-file.ts";
 import { copyDatabase } from "./database.ts";
@@ -47,6 +48,8 @@ export type Origin = Readonly<{
   timeMs?: number;
 }>;
 
+type NamedOrigin = Origin & { readonly names: readonly { id: string; name: string }[] };
+
 export type NewCluster = {
   readonly directory: string;
   /** Undefined for a SQLite file, which does not record its cluster. */
@@ -62,12 +65,16 @@ export type NewCluster = {
  *
  * It reads a copy on the volume of `into`, because the volume of `data` may be read-only or full.
  */
-export async function readOrigin(data: string, into: string): Promise<Origin> {
+export async function readOrigin(data: string, into: string): Promise<NamedOrigin> {
   let parent = dirname(resolve(into));
   while (!existsSync(parent) && parent !== dirname(parent)) parent = dirname(parent);
   await using scratch = await createScratch(join(parent, `${basename(into)}.reading-`));
   await using copy = await openCopy(data, scratch.path);
-  return originOf(await readClusterData(copy));
+  const clusterData = await readClusterData(copy);
+  const origin = originOf(clusterData);
+  const names = new DisplayNames();
+  names.follow(clusterData.configuration);
+  return { ...origin, names: origin.members.map((id) => ({ id, name: names.of(id) })) };
 }
 
 /** Creates the directory `into` from the directory of a stopped node. */

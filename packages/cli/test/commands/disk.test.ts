@@ -259,3 +259,19 @@ test("recover prints the id of the old cluster in its plan, and both ids at its 
   expect(verified).toMatchObject({ exitCode: 0 });
   expect(verified.stdout).toContain(`cluster id  ${clusterId}`);
 });
+
+test("recover calls nodes with random ids by their names", async () => {
+  const id = "5f0c2a9e41d7b386";
+  const records = [{ id, address: JSON.stringify({ peer: "10.0.0.2:7100", name: "web-2" }) }];
+  const configuration = { voters: ["n1", id], learners: [], records };
+  const { snapshots } = storesOn(directory);
+  await snapshots.load();
+  const writer = await snapshots.create({ clusterId: "c1", index: 6, term: 1, configuration });
+  await writer.commit();
+  await snapshots.close();
+
+  const flags = ["--data", directory, "--into", join(directory, "new")];
+  const { stderr } = await run(["recover", ...flags], {});
+  expect(stderr).toContain("If a majority of n1, web-2 can still be started");
+  expect(stderr).toContain("Never start web-2 with");
+});
