@@ -101,6 +101,11 @@ test.each(["Dockerfile", "app/Dockerfile"])("the linter accepts %s", (file) => {
   expect(validate(read(file))).toEqual([]);
 });
 
+test("the image names a version for each package that it installs", () => {
+  const packages = read("Dockerfile").match(/@quorate\/\S+/g);
+  expect(packages?.filter((name) => !name.includes("VERSION}"))).toEqual([]);
+});
+
 test.runIf(process.platform === "linux")(
   "systemd accepts the units without a warning, and rates their exposure below 2 of 10",
   async () => {

@@ -3,7 +3,8 @@ WORKDIR /app
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
 COPY . .
-RUN npm run build && npm prune --omit=dev --ignore-scripts
+# TypeScript is an optional peer of valibot, so npm keeps it while package.json names it.
+RUN npm run build && npm pkg delete devDependencies && npm prune --omit=dev --ignore-scripts
 
 FROM node:26-slim
 WORKDIR /app
