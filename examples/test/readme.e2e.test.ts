@@ -54,11 +54,6 @@ test("the README's programs are the files that it names, without their opening c
   expect(programs.filter(({ file }) => !readme.includes(file))).toEqual([]);
 });
 
-test("the translation has the same code", () => {
-  const codeOf = (text: string) => blocksOf(text.replaceAll(/ +# .+/g, ""), "\\w+");
-  expect(codeOf(read("README.zh-CN.md"))).toEqual(codeOf(readme));
-});
-
 test("every command calls a script of the workspace with its version of pnpm", () => {
   const known = Object.keys(scripts).map((name) => `${pnpm} ${name} `);
   expect(commands.filter((line) => !known.some((each) => line.startsWith(each)))).toEqual([]);

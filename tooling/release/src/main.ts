@@ -106,6 +106,8 @@ function prepare({ folder }: WorkspacePackage, source: Source, into: string): st
   outputOf("pnpm", ["--dir", folder, "pack", "--out", join(into, "packed.tgz")]);
   run("tar", ["-xzf", "packed.tgz"], into);
   const cwd = join(into, "package");
+  // Every README is packed, whatever `files` lists, and npm could show a translation as the page.
+  for (const translation of globSync("README.*.md", { cwd })) rmSync(join(cwd, translation));
   const edit = (file: string, change: (text: string) => string): void =>
     writeFileSync(join(cwd, file), change(readFileSync(join(cwd, file), "utf8")));
   edit("package.json", (text) =>

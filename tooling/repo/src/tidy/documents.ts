@@ -10,6 +10,12 @@ export function firstExample(readme: string): string | undefined {
   return /^```(?:ts|typescript)\b[^\n]*\n(.*?)^```$/ms.exec(readme)?.[1];
 }
 
+/** Returns the blocks of code without their comments, which a translation may change. */
+export function codeOf(document: string): readonly string[] {
+  const blocks = document.match(/^ *```.*?^ *```$/gms) ?? [];
+  return blocks.map((block) => block.replaceAll(/\s+(\/\/|#) .*/g, ""));
+}
+
 /** Returns the path of the English source of a translation, and any other path unchanged. */
 export function sourceOf(path: string): string {
   return path.replace(/\.[a-z]{2}-[A-Z]{2}\.md$/, ".md");

@@ -1,6 +1,6 @@
 // The house rules about documents and prose: their width, links, translations and wording.
 import { linkTargets } from "../../markdown-links.ts";
-import { firstExample, sourceOf, stampOf, translationsIn } from "../documents.ts";
+import { codeOf, firstExample, sourceOf, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt } from "../source.ts";
 
@@ -61,11 +61,22 @@ export function* firstExamples({ published, files }: Repository): Findings {
   }
 }
 
-/** A translation ends with the hash of its English source, so a change of the source is found. */
+/**
+ * A translation ends with the hash of its English source, so a change of the source is found. It
+ * also has the same code, because the tests run only the code of the source.
+ */
 export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
     const message = `${sourcePath} has changed: update this file, and run "pnpm stamp-translations"`;
     if (!translation.includes(stampOf(source))) yield { path, message };
+
+    const original = codeOf(source);
+    const translated = codeOf(translation);
+    for (let at = 0; at < Math.max(original.length, translated.length); at++) {
+      if (original[at] === translated[at]) continue;
+      yield { path, message: `block ${at + 1} of code differs from ${sourcePath}: copy it` };
+      break;
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-// A changed English text is reported at its translation. New figures are not.
+// A changed English text or different code is reported at the translation. New figures are not.
 import { expect, test } from "vitest";
 import { stamped } from "../../../src/tidy/documents.ts";
 import { translations } from "../../../src/tidy/rules/texts.ts";
@@ -16,6 +16,19 @@ test("a changed source is reported", () => {
 
 test("new figures are accepted", () => {
   expect(check(page("Hello", 2))).toEqual([]);
+});
+
+const block = (code: string) => `\`\`\`sh\n${code}\n\`\`\`\n`;
+
+test.each([
+  ["a translated comment", 0, block("curl http://a  # 你好")],
+  ["other code", 1, block("curl http://b # hello")],
+  ["a missing block", 1, ""],
+  ["a further block", 1, block("curl http://a") + block("ls")],
+])("a translation with %s has %i findings", (_, count, text) => {
+  const source = block("curl http://a # hello");
+  const files = { "a.md": source, "a.zh-CN.md": stamped({ translation: text, source }) };
+  expect(findingsIn(translations, files)).toHaveLength(count);
 });
 
 test("stamping copies the figures, and can be repeated", () => {
