@@ -11,8 +11,8 @@ function onSite(markdown: string, locale: Locale = "en"): string {
 }
 
 test.each([
-  ["use/state.md#tables", "en", "/guides/use/state/#tables"],
-  ["use/state.md#tables", "zh-cn", "/zh-cn/guides/use/state/#tables"],
+  ["use/recipes.md#tables", "en", "/guides/use/recipes/#tables"],
+  ["use/recipes.md#tables", "zh-cn", "/zh-cn/guides/use/recipes/#tables"],
   ["../packages/core", "en", "/packages/core/"],
   ["../README.zh-CN.md", "en", "/zh-cn/overview/"],
   ["../README.md", "zh-cn", "/zh-cn/overview/"],
