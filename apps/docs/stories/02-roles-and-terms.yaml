@@ -6,8 +6,8 @@ rule:
   en: Every message carries a term, and a node that sees a higher term adopts it as a follower.
   zh: 每条消息都带着任期；节点一旦看到更高的任期，就采用它并成为跟随者。
 exercise:
-  en: Fire the timer of a follower several times. What happens to the terms of the other nodes?
-  zh: 多次触发某个跟随者的计时器。其他节点的任期会怎样变化？
+  en: Click a follower and fire its timer. What happens to the terms of the other nodes?
+  zh: 点击某个跟随者，触发它的计时器。其他节点的任期会怎样变化？
 source: { path: packages/core/src/rules/replication.ts, name: recognizeLeader }
 scenes:
   - title: { en: Three roles, zh: 三种角色 }
@@ -16,14 +16,20 @@ scenes:
     favour: s1
     steps:
       - expect: [no node leads, s1 is follower, s2 is follower, s3 is in term 0]
+        introduces: [follower, timer]
+        picture: followers
         en: >-
-          Every node starts as a follower in term 0. A follower only responds to messages. The ring
-          around it is its election timer.
-        zh: 每个节点启动时都是跟随者，任期为 0。跟随者只响应别人的消息。它周围的圆环是选举计时器。
+          Nobody leads at first. Every node starts as a follower, which only responds to messages.
+          The ring around it is a timer: how long it will still wait for a leader.
+        zh: 起初没有领导者。每个节点启动时都是跟随者，只响应别人的消息。它周围的圆环是计时器，表示它还会等领导者多久。
       - until: s1 sends vote request to s2
         expect: [s1 is candidate, s1 is in term 1]
-        en: The timer of s1 runs out first. s1 becomes a candidate, opens term 1 and requests votes.
-        zh: s1 的计时器最先走完。s1 成为候选人，开启任期 1，并向其他节点请求投票。
+        introduces: [term, RequestVote]
+        picture: request-vote
+        en: >-
+          The timer of s1 runs out first. s1 becomes a candidate and opens a numbered election: term
+          1. It sends RequestVote, the first of the two messages in the Raft paper.
+        zh: s1 的计时器最先走完。它成为候选人，发起一次带编号的选举：任期 1。它发出 RequestVote（请求投票），这是 Raft 论文中两种消息的第一种。
       - until: s1 sends heartbeat to s2
         expect: [s1 is leader, s2 is in term 1, s3 is in term 1]
         en: >-
@@ -57,6 +63,7 @@ scenes:
       - do: [cut s1 s3, start s3, fire s3]
         until: s2 rejects s3 because olderTerm
         expect: s3 is in term 2
+        picture: old-term
         en: >-
           s3 returns and requests votes for term 2, which is over. s2 rejects the lower term, and
           its rejection carries term 3.
@@ -65,5 +72,5 @@ scenes:
         expect: [s3 is follower, s1 is leader]
         en: >-
           s3 adopts term 3 and becomes a follower. One message was enough to update its term.
-          Chapter 11 adds two exceptions to this rule: the leader lease and PreVote.
-        zh: s3 采用任期 3，变回跟随者。一条消息就足以更新它的任期。第 11 章会讲到这条规则的两个例外：领导者租约和 PreVote。
+          Chapter 11 adds two exceptions to this rule.
+        zh: s3 采用任期 3，变回跟随者。一条消息就足以更新它的任期。第 11 章会讲到这条规则的两个例外。

@@ -19,6 +19,7 @@ scenes:
     steps:
       - wait: 60
         expect: no node leads
+        picture: timers
         en: >-
           Each follower draws an election timeout at random, between 150 and 300 ms. The rings show
           the time that is left.
@@ -26,19 +27,21 @@ scenes:
       - until: s1 sends vote request to s2
         expect: [s1 is in term 1, s1 voted for s1]
         en: >-
-          s1 drew the shortest timeout. It increments its term, votes for itself and asks all other
-          nodes for their votes.
-        zh: s1 的选举超时最短。它把任期加一，投自己一票，并请求其他所有节点投票。
+          s1 drew the shortest timeout. It increments its term, votes for itself and sends
+          RequestVote to all other nodes.
+        zh: s1 的选举超时最短。它把任期加一，投自己一票，并向其他所有节点发送 RequestVote。
       - until: s2 sends vote to s1
         expect: [s2 voted for s1, s3 voted for s1]
         en: s2 and s3 have not voted in term 1. They grant their votes and restart their timers.
         zh: s2 和 s3 在任期 1 还没有投过票。它们把票投给 s1，并重置自己的计时器。
       - until: s1 sends heartbeat to s2
         expect: [s1 is leader, s1 stores empty]
+        introduces: [AppendEntries]
+        picture: heartbeats
         en: >-
-          Two votes of three are a majority. s1 leads at once: it appends an empty entry of its term
-          and sends heartbeats.
-        zh: 三票中得到两票就是多数派。s1 立即成为领导者：追加一条本任期的空日志，并发送心跳。
+          Two votes of three are a majority, so s1 leads. It sends AppendEntries, the second message
+          of the paper, which carries writes. An empty one is a heartbeat: "I am here."
+        zh: 三票中得到两票就是多数派，s1 成为领导者。它发出论文中的第二种消息 AppendEntries（追加条目），用来传递写入。不带内容的就是心跳：“我还在。”
       - wait: 140
         until: s1 sends heartbeat to s2
         expect: [s2 follows s1, s3 follows s1, s2 is in term 1]
@@ -74,8 +77,11 @@ scenes:
     steps:
       - until: s1 sends pre-vote request to s2
         expect: [s1 is preCandidate, s1 is in term 0]
-        en: With PreVote, s1 first asks whether it would win. Its term stays 0 while it asks.
-        zh: 打开 PreVote（预投票）后，s1 先询问自己能否当选。询问期间，它的任期仍然是 0。
+        introduces: [PreVote]
+        en: >-
+          PreVote is an optional trial run: s1 first asks whether it would win. Its term stays 0
+          while it asks.
+        zh: PreVote（预投票）是一次可选的试探：s1 先询问自己能否当选。询问期间，它的任期仍然是 0。
       - until: s1 sends vote request to s2
         expect: s1 is in term 1
         en: A majority would vote for s1. Only now does s1 increment its term and request votes.

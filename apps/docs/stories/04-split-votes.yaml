@@ -24,6 +24,7 @@ scenes:
         zh: s1 和 s3 同时超时，都参加任期 1 的选举，其中两条请求丢失了。
       - wait: 30
         expect: [no node leads, s2 voted for s1, s4 voted for s3]
+        picture: tie
         en: >-
           s2 votes for s1, and s4 votes for s3. Each candidate has two votes, but a majority of four
           is three. Term 1 has no leader.
@@ -74,8 +75,8 @@ scenes:
     steps:
       - do: [stop s5, stop s6, x = 4 at s1]
         until: [call 1 returns 4, s4 has x = 4]
-        en: A majority of six is four. With two nodes stopped, a write still commits.
-        zh: 六个节点的多数派是四个。停掉两个节点后，写入仍然能提交。
+        en: A majority of six is four. With two nodes stopped, a write still succeeds.
+        zh: 六个节点的多数派是四个。停掉两个节点后，写入仍然能成功。
       - do: [stop s4, x = 7 at s1]
         wait: 105
         expect: call 2 is waiting

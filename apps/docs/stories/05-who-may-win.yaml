@@ -20,14 +20,19 @@ scenes:
       - do: [cut s1 s3, x = 4 at s1]
         until: [call 1 returns 4, s2 has x = 4]
         expect: s3 stores empty
-        en: x = 4 is committed on s1 and s2, and the client has its response. s3 lacks the entry.
-        zh: x = 4 已在 s1 和 s2 上提交，客户端也得到了应答。s3 没有这条日志。
+        introduces: [log]
+        en: >-
+          Each node keeps its writes in a log: a row of entries, numbered by index. A new leader
+          first adds an empty entry. x = 4 is at index 2 on s1 and s2, but s3 lacks it.
+        zh: 每个节点把写入记在日志里：表中每格是一条，编号叫索引。新领导者会先追加一条空日志。x = 4 在 s1 和 s2 的索引 2 上，s3 却没有。
       - do: [stop s1, mend s1 s3, fire s3, favour s2]
         until: s3 sends vote request to s2
         expect: s3 is in term 2
+        picture: log-behind
         en: >-
-          s1 stops, and s3 times out first. Its request names the end of its log: index 1, term 1.
-        zh: s1 宕机，s3 最先超时。它在请求中写明自己日志的末尾：索引 1，任期 1。
+          s1 stops, and s3 times out first. Its RequestVote says where its log ends: at index 1
+          (lastLogIndex), with an entry of term 1 (lastLogTerm).
+        zh: s1 宕机，s3 最先超时。它在 RequestVote 中写明自己日志的末尾：索引 1（lastLogIndex），任期 1（lastLogTerm）。
       - until: s2 rejects s3 because logBehind
         expect: s2 is in term 2
         en: >-
@@ -40,9 +45,9 @@ scenes:
         zh: s2 超时后参选，s3 把票投给了它。只有持有 x = 4 的节点才可能当选。
       - until: s3 has x = 4
         en: >-
-          x = 4 has survived. A committed entry is on a majority, and a winner needs a majority. Any
+          x = 4 has survived. A confirmed write is on a majority, and a winner needs a majority. Any
           two majorities share a node.
-        zh: x = 4 保住了。已提交的日志在多数派上，当选也需要多数派，而任意两个多数派至少有一个共同的节点。
+        zh: x = 4 保住了。已确认的写入在多数派上，当选也需要多数派，而任意两个多数派至少有一个共同的节点。
   - title: { en: Term before length, zh: 先比任期，再比长度 }
     scenarios: S11
     nodes: 3
@@ -59,6 +64,7 @@ scenes:
         zh: s1 的日志最长，但末尾属于任期 1，那些写入没有到达其他节点。s3 的日志较短，末尾属于任期 2。
       - do: [fire s1, drop s1 to s2, drop s1 to s3, fire s1]
         until: s3 rejects s1 because logBehind
+        picture: term-before-length
         en: s3 rejects s1. The later last term counts as more up to date, whatever the lengths are.
         zh: s3 拒绝了 s1。不论长短，最后一条日志的任期较高的一方，日志较新。
       - until: s3 is leader

@@ -6,8 +6,10 @@ rule:
   en: The leader applies an entry and responds to the client only after a majority has stored it.
   zh: 只有多数派保存了一条日志之后，领导者才应用它并答复客户端。
 exercise:
-  en: Stop both followers and write to the leader. Then start one follower again.
-  zh: 停掉两个跟随者，再向领导者写入。然后重新启动其中一个跟随者。
+  en: >-
+    Stop both followers and write to the leader. Start one follower again, and click the leader to
+    watch nextIndex and matchIndex.
+  zh: 停掉两个跟随者，再向领导者写入。然后重启其中一个，并点击领导者，观察 nextIndex 和 matchIndex。
 source: { path: packages/core/src/rules/commit.ts, name: advanceCommit }
 scenes:
   - title: { en: To a majority, zh: 到达多数派 }
@@ -18,20 +20,25 @@ scenes:
       - do: x = 4 at s1
         until: s1 sends append to s2
         expect: [s1 stores empty; x = 4, s1 has x = 0, call 1 is waiting]
+        introduces: [commit]
+        picture: append-entries
         en: >-
-          A client writes x = 4. The leader appends the entry to its log and sends it on. The dashed
-          border means "not committed": x is still 0.
-        zh: 客户端写入 x = 4。领导者把它追加到日志，并发给跟随者。虚线框表示尚未提交：x 仍然是 0。
+          The client writes x = 4 and waits. The leader adds an entry to its log and sends it in
+          AppendEntries. The entry is dashed: not yet safe, or "committed". x is still 0.
+        zh: 客户端写入 x = 4，然后等待。领导者把它追加到日志，并用 AppendEntries 发给跟随者。虚线框表示它还不安全，即尚未“提交”：x 仍然是 0。
       - until: s2 sends acknowledgement to s1
         expect: [s2 stores empty; x = 4, s2 has x = 0, call 1 is waiting]
-        en: The followers write the entry to their disks, and then acknowledge it.
-        zh: 跟随者先把这条日志写入磁盘，然后回复确认。
+        en: >-
+          The followers write the entry to their disks, and then acknowledge it. The client is still
+          waiting.
+        zh: 跟随者先把这条日志写入磁盘，然后回复确认。客户端仍在等待。
       - until: call 1 returns 4
         expect: [s1 has x = 4, s2 has x = 0]
+        picture: response
         en: >-
-          With the first acknowledgement, two of three nodes have the entry: it is committed. s1
-          applies it, and responds with the result and the index 2.
-        zh: 收到第一个确认时，三个节点中已有两个保存了它，这条日志就提交了。s1 应用它，把结果和索引 2 答复给客户端。
+          With the first acknowledgement, s1 knows that a majority has the entry: it is committed.
+          s1 applies it to x. Only now does the client get its response.
+        zh: 收到第一个确认，s1 就知道多数派已保存了这条日志：它提交了。s1 把它应用到 x。直到这时，客户端才得到应答。
       - until: [s2 has x = 4, s3 has x = 4]
         en: The followers apply the entry when the leader tells them that it is committed.
         zh: 跟随者从领导者那里得知它已提交之后，才应用这条日志。
@@ -47,15 +54,25 @@ scenes:
         zh: s2 保存了 x = 4。发给 s3 的同一条消息丢失了。
       - do: x = 7 at s1
         until: s1 sends append to s3
+        introduces: [prevLogIndex]
+        picture: previous-entry
         en: >-
-          The leader offers x = 7. It names only the entry before the new entry: index 2, term 1.
-        zh: 领导者发来 x = 7，同时只指明它的前一条日志：索引 2，任期 1。
+          The leader sends x = 7. AppendEntries also names the entry before the new one: index 2
+          (prevLogIndex) of term 1 (prevLogTerm).
+        zh: 领导者发来 x = 7。AppendEntries 同时指明它的前一条日志：索引 2（prevLogIndex），任期 1（prevLogTerm）。
       - until: s3 sends rejection to s1
         expect: [s2 stores empty; x = 4; x = 7, s3 stores empty]
         en: s2 has that entry and accepts. s3 lacks it and refuses, because its log would get a gap.
         zh: s2 有那条日志，于是接受。s3 没有，于是拒绝，否则它的日志会出现空洞。
+      - until: s1 sends append to s3
+        expect: s1 has nextIndex 2 and matchIndex 1 for s3
+        introduces: [nextIndex]
+        en: >-
+          For each follower, s1 notes how far their logs match (matchIndex) and what to send next
+          (nextIndex). s3 matches up to 1, so s1 goes back to index 2.
+        zh: s1 为每个跟随者记着日志一致到哪里（matchIndex）和接下来发哪一条（nextIndex）。s3 只一致到索引 1，所以 s1 退回到索引 2。
       - until: s3 stores empty; x = 4; x = 7
         en: >-
-          s1 goes back and sends both entries. Every entry passed this check, so one matching entry
+          s3 has both entries. Every entry passed the check of prevLogIndex, so one matching entry
           proves that all earlier entries match too.
-        zh: s1 向前回退，把两条日志一起发来。每条日志都经过这项检查，所以只要一条匹配，它之前的所有日志就都匹配。
+        zh: s3 得到了这两条日志。每条日志都经过 prevLogIndex 的检查，所以只要一条匹配，它之前的所有日志就都匹配。

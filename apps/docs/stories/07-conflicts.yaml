@@ -35,10 +35,11 @@ scenes:
       - do: [mend s1 s3, fire s3]
         until: s3 sends append to s1
         expect: s3 is leader
+        picture: conflict
         en: >-
-          One link of s1 returns, and s3 wins term 3. s3 offers s1 a new entry, to follow index 3 of
-          term 2.
-        zh: s1 的一条链路恢复，s3 赢得任期 3。s3 发给 s1 一条新日志，要求它接在索引 3、任期 2 之后。
+          One link of s1 returns, and s3 wins term 3. s3 offers s1 a new entry, with prevLogIndex 3
+          and prevLogTerm 2.
+        zh: s1 的一条链路恢复，s3 赢得任期 3。s3 发给 s1 一条新日志，prevLogIndex 是 3，prevLogTerm 是 2。
       - until: s1 sends rejection to s3
         expect: s1 stores empty; x = 4; x = 5
         en: s1 has an entry at index 3, but of term 1. The terms differ, so s1 rejects the offer.
@@ -80,6 +81,7 @@ scenes:
         zh: 日志不能无限增长。s1 把状态保存为快照，并删除了这些日志。
       - do: start s3
         until: s1 sends snapshot to s3
+        picture: snapshot
         en: s3 returns and needs the deleted entries. The leader sends the snapshot instead.
         zh: s3 恢复了，需要那些已删除的日志。领导者改为发送快照。
       - until: s3 has x = 4

@@ -26,8 +26,12 @@ scenes:
         zh: s1 提交了 x = 4，它的提交索引变为 2。s2 也保存了这条日志，但无从知道多数派是否保存了它。
       - wait: 7
         until: s1 sends heartbeat to s2
-        en: No further write follows. A heartbeat carries the commit index instead.
-        zh: 之后没有新的写入，于是由心跳捎上提交索引。
+        introduces: [leaderCommit]
+        picture: leader-commit
+        en: >-
+          No further write follows. A heartbeat carries the commit index instead, in the field
+          leaderCommit.
+        zh: 之后没有新的写入，于是由心跳在 leaderCommit 字段中捎上提交索引。
       - until: s2 has x = 4
         expect: s2 has committed 2
         en: s2 raises its commit index to 2 and applies x = 4.
@@ -36,9 +40,9 @@ scenes:
         until: s1 sends heartbeat to s3
         expect: s3 has committed 1
         en: >-
-          The heartbeat to s3 says only "commit 1". A follower commits no further than its log is
-          known to match the leader's.
-        zh: 发给 s3 的心跳只写着“提交 1”。跟随者的提交索引不会超过已确认与领导者一致的位置。
+          The heartbeat to s3 says only leaderCommit 1. A follower commits no further than its log
+          is known to match the leader's.
+        zh: 发给 s3 的心跳中，leaderCommit 只有 1。跟随者的提交索引不会超过已确认与领导者一致的位置。
       - until: s3 has x = 4
         en: s3 receives the entry, and the commit index with it.
         zh: s3 收到这条日志，同时也收到了提交索引。
@@ -65,6 +69,7 @@ scenes:
       - do: cut s1 s4
         wait: 60
         expect: [s3 stores empty; x = 4, s1 has x = 0]
+        picture: old-entry
         en: >-
           s1 copies x = 4 to s3. Three of five nodes now have it. Yet s1 does not commit it, because
           the entry is of an earlier term.

@@ -32,6 +32,7 @@ scenes:
         zh: 一条链路恢复了。s1 接收了一次写入并发给 s3，带的仍是任期 1。
       - until: s3 sends rejection to s1
         expect: s3 stores empty; empty
+        picture: two-leaders
         en: s3 is in term 2. It rejects the entry, and responds with its term.
         zh: s3 已在任期 2。它拒绝这条日志，并在回复中带上自己的任期。
       - until: s1 is follower

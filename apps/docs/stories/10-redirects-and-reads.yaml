@@ -22,12 +22,17 @@ scenes:
         en: A client writes before any election. s2 responds at once that it has no leader.
         zh: 客户端在选举之前发来写入。s2 立即回答：没有领导者，请稍后重试。
       - until: s2 has committed 1
+        wait: 260
         en: s1 wins the election. Its heartbeats tell the followers who leads.
         zh: s1 赢得选举。跟随者从心跳中得知谁是领导者。
       - do: retry at s2
         expect: call 2 is redirected
-        en: The client tries s2 again. A follower accepts no writes, so s2 redirects it to s1.
-        zh: 客户端再次请求 s2。跟随者不接收写入，于是 s2 把它重定向到 s1。
+        introduces: [Retry]
+        picture: redirect
+        en: >-
+          The client sends the same request again, as its button Retry does. A follower accepts no
+          writes, so s2 redirects the client to s1.
+        zh: 客户端重试，把同一个请求再发一次。跟随者不接收写入，于是 s2 把它重定向到 s1。
       - do: retry at s1
         until: call 3 returns 4
         en: The write succeeds at s1. A follower can also forward the write for the client.

@@ -59,10 +59,12 @@ scenes:
       - do: cut s1 s2
         until: s2 sends vote request to s3
         expect: [s2 is in term 2, s3 is bound by the lease]
+        introduces: [leader lease]
         en: The same link is cut, but the leader lease is on. Again s2 campaigns for term 2.
         zh: 断开的还是同一条链路，但这次打开了领导者租约。s2 又一次参加任期 2 的选举。
       - until: s3 rejects s2 because hearsLeader
         expect: [s3 is in term 1, s3 follows s1]
+        picture: lease
         en: >-
           Each heartbeat gives s3 a lease for the minimum election timeout, 150 ms. While it lasts,
           s3 rejects the vote, and does not even adopt term 2.

@@ -9,9 +9,9 @@ rule:
   zh: 领导者如果在一个选举超时之内得不到多数派的响应，就主动退位，让跟随者的租约得以过期。
 exercise:
   en: >-
-    At the end of the first scene, switch CheckQuorum on and press Play. Then try the same scene
+    At the end of the first scene, press Play and switch CheckQuorum on. Then try the same scene
     with the leader lease off instead.
-  zh: 在第一个场景结束时打开 CheckQuorum，再点击“播放”。然后重来一次，改为关闭领导者租约。
+  zh: 在第一个场景结束时点击“播放”，再打开 CheckQuorum。然后重来一次，改为关闭领导者租约。
 source: { path: packages/core/src/rules/heartbeats.ts, name: onLeaderTick }
 scenes:
   - title: { en: The lease alone, zh: 只有租约 }
@@ -30,6 +30,7 @@ scenes:
         zh: 领导者 s1 只能联系到 s2。五个节点中的两个不是多数派，所以 s1 无法提交任何写入。s2、s3、s4 彼此连通，s5 被隔离。
       - until: s2 rejects s3 because hearsLeader
         expect: [s4 voted for s3, s2 is bound by the lease]
+        picture: stuck
         en: >-
           s3 times out and campaigns. s4 votes for it, and s2 would complete a majority. But s2
           still gets heartbeats from s1, and the leader lease makes s2 refuse.
@@ -51,6 +52,7 @@ scenes:
       - do: [cut s1 s3, cut s1 s4, isolate s5]
         until: s2 rejects s3 because hearsLeader
         expect: s1 is leader
+        introduces: [CheckQuorum]
         en: >-
           The same links are cut, and s2 rejects again. But with CheckQuorum, s1 counts the nodes
           that respond: only s2, so two of five with s1 itself.
@@ -89,7 +91,7 @@ scenes:
       - expect: [s3 is in term 4, s1 is in term 1]
         en: >-
           In a new cluster of three without PreVote, the isolated s3 has reached term 4. The others
-          would reject it their votes, and it would reject heartbeats of term 1. Can it rejoin?
+          would refuse it their votes, and it would reject heartbeats of term 1. Can it rejoin?
         zh: 在一个没有 PreVote 的新三节点集群里，被隔离的 s3 已涨到任期 4。即使链路恢复，租约也会拒绝它的投票请求，它又不接受任期 1 的心跳。它还能重新加入吗？
       - do: reconnect s3
         until: s1 is follower

@@ -3,9 +3,9 @@ scenes:
     nodes: 3
     protections: [preVote, leaderLease, checkQuorum]
     leader: s1
-    prepare:
-      - { do: x = 4 at s1, until: s3 has x = 4 }
     steps:
-      - expect: [s1 is leader, s2 has x = 4]
+      - do: x = 4 at s1
+        until: s3 has x = 4
+        expect: [s1 is leader, s2 has x = 4]
         en: Three nodes run the published core in this page, in slow motion. Each has x = 4.
         zh: 这三个节点在本页中运行真正的 Quorate 核心库，速度已放慢。每个节点都有 x = 4。

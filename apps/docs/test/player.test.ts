@@ -1,6 +1,7 @@
 // The player, without a page: its buttons, the reader's actions, and the exercises of the chapters.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { LATENCY_MS } from "../src/cluster/network.ts";
 import { Player } from "../src/stage/player.ts";
 import { actions } from "../src/story/actions.ts";
 import { facts } from "../src/story/facts.ts";
@@ -69,6 +70,27 @@ test("Back returns to the story after the reader has acted", () => {
   expect(holds(player, "s1 is leader")).toBe(true);
 });
 
+test("a step back in a free run restores the earlier moment, and then undoes the action", () => {
+  const player = playerAt(6, 1, 1);
+  act(player, "stop s2");
+  const packets = player.cluster.network.packets;
+  for (let ms = 0; ms < LATENCY_MS; ms++) player.cluster.tick();
+  player.stepBack();
+  expect(player.cluster.network.packets).toEqual(packets);
+  expect(holds(player, "s2 is follower")).toBe(false);
+  player.stepBack();
+  expect(holds(player, "s2 is follower")).toBe(true);
+});
+
+test("at twice the speed, the same run takes half the time", () => {
+  const normal = new Player(scenesOf(3), moving);
+  const fast = new Player(scenesOf(3), moving);
+  fast.speed = 2;
+  normal.advance(1_000);
+  fast.advance(500);
+  expect(fast.now).toBe(normal.now);
+});
+
 test("exercise 1: a strong read at an isolated node never returns its old value", () => {
   const player = playerAt(1, 2, 1);
   act(player, "isolate s2", "x = 4 at s1");
@@ -105,7 +127,7 @@ const sentence = fc
   .filter(([form, one, other]) => one !== other && !form.startsWith("switch"))
   .map(([form, one, other]) => form.replace("NODE", one).replace("NODE", other))
   .map((form) => form.replace("NUMBER", "1"));
-const button = fc.constantFrom("next", "back", "togglePlay", "hold");
+const button = fc.constantFrom("next", "back", "stepBack", "togglePlay", "hold");
 const gesture = fc.oneof(
   { weight: 8, arbitrary: sentence.map((each) => (player: Player) => act(player, each)) },
   { weight: 5, arbitrary: fc.constant((player: Player) => watch(player, 2)) },

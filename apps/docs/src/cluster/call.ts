@@ -24,4 +24,6 @@ export interface Call {
   readonly to: NodeId;
   readonly request: Request;
   result: Result;
+  /** True once a story has moved on from the result. The picture then omits the call. */
+  isTold?: boolean;
 }

@@ -97,6 +97,8 @@ export class Cluster {
     node.commitIndexAtStop = node.driver.raft.status().commitIndex;
     node.driver = undefined;
     this.#record(node, { type: "stopped" });
+    // An earlier response in the picture would seem to come from the stopped node.
+    for (const call of this.calls) call.isTold ||= call.to === id && call.result.kind !== "waiting";
     const waiting = this.calls.filter(({ to, result }) => to === id && result.kind === "waiting");
     for (const call of waiting) call.result = { kind: "unknown" };
   }

@@ -1,7 +1,9 @@
 // The chapters as one Markdown document, for readers of the repository: docs/raft.md.
 import type { Locale } from "../site/addresses.ts";
+import { columnsOf } from "../stage/drawing/words.ts";
 import { chapters } from "../story/stories.ts";
 import type { Chapter, Scene } from "../story/story.ts";
+import { picturePath } from "./pictures.ts";
 import { learnTexts } from "./texts.ts";
 
 const COLUMNS = 100;
@@ -37,14 +39,19 @@ function blocksOf(chapter: Chapter, locale: Locale): readonly string[] {
   return [
     `## ${number}. ${title}`,
     wrap(question),
-    ...scenes.flatMap((scene) => [`### ${scene.title}`, listOf(scene)]),
+    ...scenes.flatMap((scene) => [`### ${scene.title}`, listOf(scene, locale)]),
     wrap(`**${rule}**`),
     `${learnTexts[locale].source}: [\`${source.name}\`](../${source.path})`,
   ];
 }
 
-function listOf({ steps }: Scene): string {
-  return steps.map(({ caption }, at) => wrap(`${at + 1}. ${caption}`, "   ")).join("\n");
+function listOf({ title, steps }: Scene, locale: Locale): string {
+  const items = steps.map(({ caption, picture }, at) => {
+    const item = wrap(`${at + 1}. ${caption}`, "   ");
+    if (picture === undefined) return item;
+    return `${item}\n\n   ![${title} (${at + 1})](${picturePath(picture, locale)})\n`;
+  });
+  return items.join("\n").trimEnd();
 }
 
 /** Breaks lines after a space or Chinese punctuation, but not inside a formula such as `x = 4`. */
@@ -54,16 +61,11 @@ function wrap(text: string, indent = ""): string {
   for (const word of text.split(
     /(?<=[，。：；])(?!\*)|(?<=[^\p{sc=Han}=] )(?![\p{sc=Han}\d+=])/u,
   )) {
-    if (widthOf(line + word.trimEnd()) > COLUMNS) {
+    if (columnsOf(line + word.trimEnd()) > COLUMNS) {
       lines.push(line.trimEnd());
       line = indent;
     }
     line += word;
   }
   return [...lines, line].join("\n");
-}
-
-/** A Chinese character takes two columns. */
-function widthOf(text: string): number {
-  return text.length + (text.match(/[\u2e80-\uffef]/g)?.length ?? 0);
 }

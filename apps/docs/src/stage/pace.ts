@@ -2,13 +2,16 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import { kindOf } from "../cluster/packet.ts";
 
+/** The factors that a reader can choose. */
+export const speeds = [0.25, 0.5, 1, 2, 4] as const;
+
 /** The time between two pictures for a reader who prefers reduced motion. */
 export const STILL_MS = 900;
 
 /** Returns the real milliseconds that show one millisecond of the cluster. */
 export function slowdown({ network }: Cluster): number {
   const isRoutine = network.packets.every(({ message }) => kindOf(message).startsWith("heartbeat"));
-  return isRoutine ? 22 : 55;
+  return isRoutine ? 22 : 70;
 }
 
 /** Returns the milliseconds that a reader needs for a caption and a look at the picture. */

@@ -1,9 +1,14 @@
 // Plays the scenes of a story, and hands the cluster over when the reader acts. It has no DOM.
-import { type Action, perform } from "../cluster/action.ts";
+import type { NodeId } from "@quorate/core";
+import type { Action } from "../cluster/action.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { LATENCY_MS } from "../cluster/network.ts";
-import { clusterBefore, RunningMove } from "../story/running-move.ts";
+import type { Packet } from "../cluster/packet.ts";
+import type { Concept } from "../story/concepts.ts";
+import { knownAt } from "../story/known.ts";
+import { beginMove, clusterBefore, RunningMove } from "../story/running-move.ts";
 import type { Scene, Step } from "../story/story.ts";
+import { FreeRun } from "./free-run.ts";
 import { readingMs, STILL_MS, slowdown } from "./pace.ts";
 
 export type Phase =
@@ -12,7 +17,13 @@ export type Phase =
   /** The cluster stands still while the reader reads that caption. */
   | { readonly name: "reading" }
   /** The story has ended, or the reader has acted. The captions no longer apply. */
-  | { readonly name: "free" };
+  | { readonly name: "free"; readonly run: FreeRun };
+
+/** Something in the picture that the reader can open. */
+export type Subject =
+  | { readonly kind: "client" }
+  | { readonly kind: "node"; readonly id: NodeId }
+  | { readonly kind: "packet"; readonly packet: Packet };
 
 export interface PlayerOptions {
   /** The reader prefers reduced motion: nothing starts by itself, and pictures replace movement. */
@@ -30,6 +41,8 @@ export class Player {
   phase: Phase = { name: "reading" };
   /** True if one step follows the other without the reader's help. */
   isPlaying: boolean;
+  speed = 1;
+  inspected: Subject | undefined;
   /** True after Pause. Otherwise an action starts the time, so that the reader sees its effect. */
   #isHeld = false;
   /** Real time that has passed but is not yet shown. */
@@ -58,6 +71,12 @@ export class Player {
     return this.cluster.now + Math.min(fraction, 1);
   }
 
+  /** A reader who has taken over gets all that the chapter explains: its exercise needs that. */
+  get known(): readonly Concept[] {
+    if (this.phase.name === "free") return knownAt(this.scenes.at(-1) ?? this.scene);
+    return knownAt(this.scene, this.position);
+  }
+
   get isAtEndOfScene(): boolean {
     return this.phase.name === "reading" && this.position === this.scene.steps.length - 1;
   }
@@ -71,7 +90,7 @@ export class Player {
     const { phase } = this;
     const isRunning = this.isPlaying || (phase.name === "moving" && !this.#isHeld);
     if (!isRunning) return false;
-    this.#pendingMs += realMs;
+    this.#pendingMs += realMs * this.speed;
     if (phase.name === "reading") return this.#read();
     return this.options.isStill ? this.#jumpInTime() : this.#runSmoothly();
   }
@@ -88,6 +107,13 @@ export class Player {
     this.#isHeld = true;
   }
 
+  /** Opens a subject, or closes it. The story waits meanwhile, and so does an open message. */
+  inspect(subject: Subject | undefined): void {
+    this.inspected = subject;
+    if (subject?.kind === "packet") this.hold();
+    else if (subject !== undefined && this.phase.name !== "free") this.isPlaying = false;
+  }
+
   /** Goes on to the next caption, or without a story to the next event. */
   next(): void {
     this.isPlaying = false;
@@ -96,6 +122,17 @@ export class Player {
     else if (this.phase.name === "free") this.#runToNextPicture();
     else if (this.isAtEndOfScene && this.nextScene !== undefined) this.#enter(this.nextScene, 0);
     else this.#continueScene();
+  }
+
+  /** Goes back by one caption, or without a story by one message or action. */
+  stepBack(): void {
+    const { phase } = this;
+    if (phase.name !== "free" || phase.run.isAtStart) return this.back();
+    this.hold();
+    this.#pendingMs = 0;
+    this.cluster = clusterBefore(this.scene, this.position);
+    beginMove(this.cluster, this.step);
+    phase.run.rewindOn(this.cluster);
   }
 
   /** Returns to the previous caption. After an action of the reader, returns to the story. */
@@ -120,13 +157,13 @@ export class Player {
   }
 
   act(action: Action): void {
-    this.#setFree();
-    perform(this.cluster, action);
+    this.#setFree().act(action);
     // A reader who drops one message often wants to drop another before the time goes on.
     if (!this.#isHeld && action.type !== "drop") this.isPlaying = true;
   }
 
   #enter(scene: Scene, position: number): void {
+    this.inspected = undefined;
     this.scene = scene;
     this.position = position;
     this.cluster = clusterBefore(scene, position);
@@ -146,17 +183,19 @@ export class Player {
   }
 
   #continueScene(): void {
-    if (this.isAtEndOfScene) return this.#setFree();
+    if (this.isAtEndOfScene) {
+      this.#setFree();
+      return;
+    }
     this.position += 1;
     this.#beginStep();
   }
 
-  #setFree(): void {
-    if (this.phase.name === "free") return;
-    this.cluster.timeouts.favoured = undefined;
-    // The captions have told the earlier events.
-    this.cluster.events = [];
-    this.#enterPhase({ name: "free" });
+  #setFree(): FreeRun {
+    if (this.phase.name === "free") return this.phase.run;
+    const run = new FreeRun(this.cluster);
+    this.#enterPhase({ name: "free", run });
+    return run;
   }
 
   #enterPhase(phase: Phase): void {

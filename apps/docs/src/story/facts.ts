@@ -27,6 +27,12 @@ export const facts: Grammar<Fact> = {
   "NODE voted for NODE": (id, candidate) => status(id, (own) => own.votedFor === candidate),
   "NODE has committed NUMBER": (id, index) => status(id, (own) => own.commitIndex === +index),
   "NODE has x = NUMBER": (id, x) => (cluster) => cluster.node(id).driver?.service.state.x === +x,
+  "NODE has nextIndex NUMBER and matchIndex NUMBER for NODE": (id, next, match, peerId) => {
+    return status(id, ({ peers }) => {
+      const peer = peers.find((each) => each.id === peerId);
+      return peer?.nextIndex === Number(next) && peer.matchIndex === Number(match);
+    });
+  },
   "NODE stores WORDS": (id, log) => (cluster) => {
     return cluster.node(id).disk.entries.map(formatEntry).join("; ") === log;
   },

@@ -21,7 +21,7 @@ export class RunningMove {
     this.#move = move;
     this.#goals = move.until.map((sentence) => parse(facts, sentence));
     this.#startedAt = cluster.now;
-    for (const sentence of move.do) perform(cluster, parse(actions, sentence));
+    beginMove(cluster, move);
   }
 
   get isOver(): boolean {
@@ -38,6 +38,12 @@ export class RunningMove {
       this.#cluster.tick();
     }
   }
+}
+
+/** Performs the actions of a move. */
+export function beginMove(cluster: Cluster, move: Move): void {
+  for (const call of cluster.calls) call.isTold = call.result.kind !== "waiting";
+  for (const sentence of move.do) perform(cluster, parse(actions, sentence));
 }
 
 /** Returns the cluster of a scene as it is before the step with this position. */

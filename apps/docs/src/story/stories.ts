@@ -3,6 +3,8 @@ import * as v from "valibot";
 import { parse } from "yaml";
 import type { Locale } from "../site/addresses.ts";
 import { filesIn, readText } from "../site/repository.ts";
+import { type Concept, concepts } from "./concepts.ts";
+import { knownAt } from "./known.ts";
 import { chapterFile, scenesFile } from "./story-file.ts";
 import type { Chapter, Scene } from "./story.ts";
 
@@ -10,15 +12,26 @@ const folder = "apps/docs/stories";
 
 /** Returns the chapters in their order. A chapter's file is named `NUMBER-SLUG.yaml`. */
 export function chapters(locale: Locale): readonly Chapter[] {
+  let known: readonly Concept[] = [];
+  const afterEarlierScenes = (written: Scene): Scene => {
+    const scene = { ...written, known };
+    known = knownAt(scene);
+    return scene;
+  };
   return filesIn(folder).flatMap((path) => {
     const [, number, slug] = /\/(\d+)-([a-z-]+)\.yaml$/.exec(path) ?? [];
     if (slug === undefined) return [];
-    return { number: Number(number), slug, ...read(path, chapterFile(locale)) };
+    const chapter = read(path, chapterFile(locale));
+    const scenes = chapter.scenes.map(afterEarlierScenes);
+    return { ...chapter, number: Number(number), slug, scenes };
   });
 }
 
 export function scenesOf(page: "home" | "playground", locale: Locale): readonly Scene[] {
-  return read(`${folder}/${page}.yaml`, scenesFile(locale)).scenes;
+  const { scenes } = read(`${folder}/${page}.yaml`, scenesFile(locale));
+  // The home page shows no logs, so their fields would mean nothing to the visitor.
+  const known = page === "home" ? concepts.slice(0, concepts.indexOf("log")) : concepts;
+  return scenes.map((scene) => Object.assign(scene, { known }));
 }
 
 function read<Schema extends v.GenericSchema>(path: string, schema: Schema): v.InferOutput<Schema> {

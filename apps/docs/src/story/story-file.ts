@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { protections } from "../cluster/cluster.ts";
 import type { Locale } from "../site/addresses.ts";
+import { concepts } from "./concepts.ts";
 import type { Move, Scene } from "./story.ts";
 
 const words = v.pipe(v.string(), v.nonEmpty());
@@ -31,7 +32,12 @@ export function scenesFile(locale: Locale) {
 
 function scene(locale: Locale) {
   const step = v.pipe(
-    v.strictObject({ ...move, ...bothLanguages }),
+    v.strictObject({
+      ...move,
+      ...bothLanguages,
+      introduces: v.optional(v.array(v.picklist(concepts)), []),
+      picture: v.optional(words),
+    }),
     v.transform(({ en, zh, ...rest }) => ({ ...rest, caption: pick({ en, zh }, locale) })),
   );
   const written = v.strictObject({
@@ -64,7 +70,7 @@ function scene(locale: Locale) {
         oneEntryPerAppend,
       };
       const election = leader === undefined ? [] : [electionOf(leader)];
-      return { ...rest, cluster, prepare: [...election, ...prepare] };
+      return { ...rest, cluster, known: [], prepare: [...election, ...prepare] };
     }),
   );
 }

@@ -1,5 +1,6 @@
 // The shape of a story in one language. stories/README.md describes its file.
 import type { ClusterOptions } from "../cluster/cluster.ts";
+import type { Concept } from "./concepts.ts";
 
 /** Actions, followed by the time that passes until their effect. */
 export interface Move {
@@ -15,6 +16,10 @@ export interface Move {
 /** A move, and the caption that appears at its end. */
 export interface Step extends Move {
   readonly caption: string;
+  /** The concepts that the caption explains. */
+  readonly introduces: readonly Concept[];
+  /** The name of the picture that docs/raft.md shows of this step. */
+  readonly picture?: string | undefined;
 }
 
 export interface Scene {
@@ -22,6 +27,8 @@ export interface Scene {
   /** The scenarios that this scene shows, such as S07. */
   readonly scenarios: readonly string[];
   readonly cluster: ClusterOptions;
+  /** The concepts that the reader has met before this scene. */
+  readonly known: readonly Concept[];
   /** Moves that happen before the reader sees the cluster. */
   readonly prepare: readonly Move[];
   readonly steps: readonly Step[];

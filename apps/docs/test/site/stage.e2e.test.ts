@@ -39,46 +39,96 @@ browserTest("a visitor kills the leader, and another node takes over", async () 
   expect(await rolesOn(page)).toContain("stopped");
 });
 
+/** Runs in the page. Presses Next, and returns each caption with the flaws of its layout. */
+function walkThrough(stage: Element, count: number) {
+  const boxes = (selector: string) => {
+    return [...stage.querySelectorAll(selector)].map((each) => each.getBoundingClientRect());
+  };
+  const headerEnd = document.querySelector("header")?.getBoundingClientRect().bottom ?? 0;
+  stage.querySelector(".story")?.scrollIntoView();
+  return Array.from({ length: count }, () => {
+    const caption = stage.querySelector(".caption p")?.textContent;
+    const labels = boxes(".label");
+    const things = [...labels, ...boxes(".node, .node small, .caller")];
+    const subjects = boxes(".caption p, .next, .picture, .logs table");
+    const checks = {
+      "too wide": document.documentElement.scrollWidth > innerWidth,
+      "off the screen": subjects.some(({ top, bottom }) => top < headerEnd || bottom > innerHeight),
+      "a text leaves its label": [...stage.querySelectorAll(".label")].some(
+        (label) => label.scrollWidth > label.clientWidth,
+      ),
+      "a label covers something": labels.some((a) =>
+        things.some(
+          (b) =>
+            a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+        ),
+      ),
+    };
+    stage.querySelector<HTMLElement>(".next")?.click();
+    const flaws = Object.entries(checks).flatMap(([flaw, isFound]) => (isFound ? flaw : []));
+    return { caption, flaws };
+  });
+}
+
 for (const locale of ["en", "zh-cn"] as const) {
-  browserTest(`Next leads through every caption of every chapter: ${locale}`, async () => {
-    const page = await openPage("/learn/", { ...still, width: 360 });
+  browserTest(`Next leads through every step, and each fits a small phone: ${locale}`, async () => {
+    const page = await openPage("/learn/", still);
+    await page.setViewportSize({ width: 360, height: 640 });
     for (const { slug, scenes } of chapters(locale)) {
       await page.goto(`${locale === "en" ? "" : "/zh-cn"}/learn/${slug}/`);
-      const captions = scenes.flatMap(({ steps }) => steps.map(({ caption }) => caption));
-      const shown = await page.locator(".stage").evaluate((stage, count) => {
-        return Array.from({ length: count }, () => {
-          const caption = stage.querySelector(".caption p")?.textContent;
-          stage.querySelector<HTMLElement>(".next")?.click();
-          return document.documentElement.scrollWidth > innerWidth ? "too wide" : caption;
-        });
-      }, captions.length);
-      expect(shown).toEqual(captions);
+      const steps = scenes.flatMap((scene) => scene.steps);
+      const shown = await page.locator(".stage").evaluate(walkThrough, steps.length);
+      expect.soft(shown).toEqual(steps.map(({ caption }) => ({ caption, flaws: [] })));
     }
   });
 }
 
+browserTest("the first step has no control that a later step explains", async () => {
+  const page = await openPage("/learn/one-node-and-many/", still);
+  await page.locator(".node").click();
+  expect(await page.locator(".logs, [role=switch]").count()).toBe(0);
+  expect(await page.locator(".inspector button").allInnerTexts()).toEqual([
+    "Stop this node",
+    "Close",
+  ]);
+  await page.locator(".caller").click();
+  expect(await page.locator(".client button").allInnerTexts()).toEqual(["write x = 4", "read x"]);
+});
+
 browserTest("every kind of control works by keyboard", async () => {
   const page = await openPage("/learn/a-write/", still);
-  await pressByKeyboard(page, ".messages summary");
-  await pressByKeyboard(page, ".messages button");
+  await pressByKeyboard(page, ".packet");
+  await pressByKeyboard(page, "button:text('Drop this message')");
   expect(await page.locator(".packet").count()).toBe(1);
   await pressByKeyboard(page, ".link");
   expect(await page.locator(".link.cut").count()).toBe(1);
   await pressByKeyboard(page, "[role=switch]");
   expect(await page.getByRole("switch", { checked: true }).innerText()).toContain("PreVote");
+  await pressByKeyboard(page, ".caller");
   await pressByKeyboard(page, "button:text('stale read')");
-  expect(await page.locator(".client li").last().innerText()).toContain("x is 0");
-  await pressByKeyboard(page, "[aria-label='Fire the timer of s2']");
+  expect(await page.locator(".call").last().innerText()).toContain("x is 0");
+  await pressByKeyboard(page, ".node[data-role=follower]");
+  await pressByKeyboard(page, "button:text('Fire its timer')");
   await pressByKeyboard(page, ".node");
+  await pressByKeyboard(page, "button:text('Stop this node')");
+  await page.keyboard.press("Escape");
+  expect(await page.locator(".node:focus").count()).toBe(1);
   expect(await rolesOn(page)).toEqual(["stopped", "preCandidate", "follower"]);
   await pressByKeyboard(page, ".back");
+  expect(await rolesOn(page)).toEqual(["leader", "preCandidate", "follower"]);
+  await pressByKeyboard(page, ".resume");
   expect(await rolesOn(page)).toEqual(["leader", "follower", "follower"]);
 });
 
-browserTest("a click on a message drops it", async () => {
-  const page = await openPage("/learn/a-write/", still);
-  await page.locator(".packet").first().click();
-  expect(await page.locator(".packet").count()).toBe(1);
+browserTest("a message and a node open with the fields of the paper", async () => {
+  const page = await openPage("/learn/a-write/", { ...still, width: 360 });
+  await page.locator(".scenes button").last().click();
+  await page.locator(".next").click({ clickCount: 3 });
+  await page.locator(".packet", { hasText: "x = 4" }).click();
+  expect(await page.locator(".inspector").innerText()).toMatch(/AppendEntries.*prevLogIndex\s1/s);
+  await page.locator(".node").first().click();
+  expect(await page.locator(".inspector").innerText()).toMatch(/matchIndex\ss2:\s3, s3:\s1/);
+  expect(await violationsIn(page)).toEqual([]);
 });
 
 browserTest("the playground opens on a running story, one click from the replay", async () => {

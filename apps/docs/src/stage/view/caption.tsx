@@ -1,17 +1,23 @@
 // The words beside the picture: the caption of the story, or the latest events of a free run.
-import type { Controls } from "./controls.ts";
+import { type Controls, momentOf } from "./controls.ts";
 import { narrate } from "./narrate.ts";
 
 const SHOWN_EVENTS = 3;
 
-export function Caption({ player, texts }: Controls) {
+export function Caption(controls: Controls) {
+  const { player, texts, update } = controls;
   const { phase, position, scene } = player;
   if (phase.name === "free") {
-    const news = narrate(player.cluster.events, texts).slice(-SHOWN_EVENTS);
+    const news = narrate(momentOf(controls)).slice(-SHOWN_EVENTS);
     // A screen reader could not keep up with the events of a running cluster.
     return (
       <div class="caption" aria-live={player.isPlaying ? "off" : "polite"}>
-        <small>{texts.yourTurn}</small>
+        <small>
+          {texts.yourTurn}{" "}
+          <button type="button" class="resume" onClick={() => update(() => player.back())}>
+            {texts.backToStory}
+          </button>
+        </small>
         <p>{news.length === 0 ? texts.freeHint : news.join("\n")}</p>
       </div>
     );
@@ -20,7 +26,9 @@ export function Caption({ player, texts }: Controls) {
   const shown = phase.name === "moving" ? position - 1 : position;
   return (
     <div class="caption" aria-live="polite">
-      <small>{texts.stepOf(Math.max(shown, 0) + 1, scene.steps.length)}</small>
+      <small>
+        {texts.stepOf(Math.max(shown, 0) + 1, scene.steps.length)} · {scene.title}
+      </small>
       <p>{scene.steps[shown]?.caption ?? `${scene.title}…`}</p>
     </div>
   );

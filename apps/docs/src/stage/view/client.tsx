@@ -1,15 +1,16 @@
 // The client: buttons that send calls, and the results of the latest calls.
 import { useState } from "preact/hooks";
-import type { Call, Result, Request } from "../../cluster/call.ts";
-import { formatCommand } from "../../cluster/state-machine.ts";
-import type { Texts } from "../texts.ts";
-import { acting, type Controls } from "./controls.ts";
+import type { Call, Request } from "../../cluster/call.ts";
+import type { Moment } from "../drawing/moment.ts";
+import { describeRequest, describeResult } from "../drawing/words.ts";
+import { acting, type Controls, momentOf } from "./controls.ts";
 
 const SHOWN_CALLS = 3;
 
 export function Client(controls: Controls) {
   const { player, texts } = controls;
   const { calls, nodes, leader } = player.cluster;
+  const moment = momentOf(controls);
   const [choice, setChoice] = useState("");
   // The choice may be from a scene with more nodes.
   const chosen = nodes.find(({ id }) => id === choice);
@@ -22,30 +23,33 @@ export function Client(controls: Controls) {
       <label>
         <b>{texts.client}</b> {texts.sendTo}{" "}
         <select value={chosen?.id ?? ""} onChange={(event) => setChoice(event.currentTarget.value)}>
-          <option value="">{texts.theLeader}</option>
+          <option value="">{moment.known.includes("leader") ? texts.theLeader : "–"}</option>
           {nodes.map(({ id }) => (
             <option key={id}>{id}</option>
           ))}
         </select>
       </label>
       <div class="buttons">
-        {requestsAfter(calls).map((request, at) => (
+        {offeredRequests(moment).map((request, at) => (
           <button key={at} type="button" onClick={acting(controls, { type: "call", to, request })}>
-            {describeRequest(request, texts)}
+            {describeRequest(request, moment)}
           </button>
         ))}
-        <button
-          type="button"
-          disabled={last === undefined}
-          onClick={acting(controls, { type: "retry", to: retryTo })}
-        >
-          {texts.retry}
-        </button>
+        {moment.known.includes("Retry") && (
+          <button
+            type="button"
+            disabled={last === undefined}
+            onClick={acting(controls, { type: "retry", to: retryTo })}
+          >
+            {texts.retry}
+          </button>
+        )}
       </div>
       <ol>
         {calls.slice(-SHOWN_CALLS).map(({ id, to: node, request, result }, at) => (
           <li key={at} data-result={result.kind}>
-            #{id} {describeRequest(request, texts)} → {node}: <b>{describeResult(result, texts)}</b>
+            #{id} {describeRequest(request, moment)} → {node}:{" "}
+            <b>{describeResult(result, moment)}</b>
           </li>
         ))}
       </ol>
@@ -54,21 +58,13 @@ export function Client(controls: Controls) {
 }
 
 /** The offered write has another value after each call, so that entries can be told apart. */
-function requestsAfter(calls: readonly Call[]): readonly Request[] {
-  return [
-    { kind: "write", operator: "=", operand: ((3 + 4 * calls.length) % 9) + 1 },
-    { kind: "write", operator: "+=", operand: 1 },
-    { kind: "read" },
-    { kind: "stale read" },
-  ];
+export function writeAfter(calls: readonly Call[]): Request {
+  return { kind: "write", operator: "=", operand: ((3 + 4 * calls.length) % 9) + 1 };
 }
 
-function describeRequest(request: Request, texts: Texts): string {
-  return request.kind === "write" ? formatCommand(request) : texts[request.kind];
-}
-
-function describeResult(result: Result, texts: Texts): string {
-  if (result.kind === "ok") return texts.ok(result.x, result.index);
-  if (result.kind === "redirected") return texts.redirected(result.leaderId);
-  return texts.results[result.kind];
+function offeredRequests({ cluster, known }: Moment): readonly Request[] {
+  const requests: Request[] = [writeAfter(cluster.calls), { kind: "read" }];
+  if (known.includes("stale read")) requests.push({ kind: "stale read" });
+  if (known.includes("Retry")) requests.push({ kind: "write", operator: "+=", operand: 1 });
+  return requests;
 }

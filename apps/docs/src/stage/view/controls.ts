@@ -1,5 +1,6 @@
 // The properties that every part of the stage receives.
 import type { Action } from "../../cluster/action.ts";
+import type { Moment } from "../drawing/moment.ts";
 import type { Player } from "../player.ts";
 import type { Texts } from "../texts.ts";
 
@@ -13,4 +14,9 @@ export interface Controls {
 /** Returns an event handler that performs an action of the reader. */
 export function acting({ player, update }: Controls, action: Action): () => void {
   return () => update(() => player.act(action));
+}
+
+export function momentOf({ player, texts }: Controls): Moment {
+  const { cluster, now, known, phase } = player;
+  return { cluster, now, known, texts, step: phase.name === "reading" ? player.step : undefined };
 }

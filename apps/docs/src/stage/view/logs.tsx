@@ -1,16 +1,12 @@
-// The logs of all nodes, one above the other, with each node's value of `x` and its timer.
-import type { Node } from "../../cluster/cluster.ts";
-import { commandOf, formatCommand } from "../../cluster/state-machine.ts";
-import { acting, type Controls } from "./controls.ts";
-
-/** A longer log shows only its end. */
-const COLUMNS = 5;
+// The logs of all nodes, one above the other.
+import { cellOf, type LogCell, shownIndexes } from "../drawing/log-cells.ts";
+import type { Texts } from "../texts.ts";
+import { type Controls, momentOf } from "./controls.ts";
 
 export function Logs(controls: Controls) {
-  const { player, texts } = controls;
-  const { nodes } = player.cluster;
-  const lastIndex = Math.max(COLUMNS, ...nodes.map(({ disk }) => disk.lastIndex));
-  const indexes = Array.from({ length: COLUMNS }, (_, at) => lastIndex - COLUMNS + 1 + at);
+  const moment = momentOf(controls);
+  const { cluster, known, texts } = moment;
+  const indexes = shownIndexes(moment);
   return (
     <div class="logs">
       <table aria-label={texts.logs}>
@@ -22,62 +18,40 @@ export function Logs(controls: Controls) {
                 {index}
               </th>
             ))}
-            <th scope="col">x</th>
-            <th scope="col">{texts.timer}</th>
           </tr>
         </thead>
         <tbody>
-          {nodes.map((node) => (
+          {cluster.nodes.map((node) => (
             <tr key={node.id} class={node.driver === undefined ? "stopped" : undefined}>
               <th scope="row">{node.id}</th>
               {indexes.map((index) => (
                 <td key={index}>
-                  <Cell node={node} index={index} {...controls} />
+                  <Cell cell={cellOf(node, index, moment)} texts={texts} />
                 </td>
               ))}
-              <td class="value">{node.driver?.service.state.x ?? "–"}</td>
-              <td>
-                <FireButton node={node} {...controls} />
-              </td>
             </tr>
           ))}
         </tbody>
       </table>
-      <small>{texts.logLegend}</small>
+      <small>
+        {texts.logLegend} {known.includes("commit") && texts.commitLegend}
+      </small>
     </div>
   );
 }
 
-function Cell({ node, index, texts }: Controls & { node: Node; index: number }) {
-  if (index <= node.disk.snapshot.index) {
-    return <div class="entry snapshot">{texts.inSnapshot}</div>;
-  }
-  const entry = node.disk.entryAt(index);
-  if (entry === undefined) return null;
-  const command = commandOf(entry);
-  const isCommitted = index <= (node.driver?.raft.status().commitIndex ?? node.commitIndexAtStop);
+function Cell({ cell, texts }: { cell: LogCell | undefined; texts: Texts }) {
+  if (cell === undefined) return null;
+  const { text, term, isUncommitted } = cell;
+  if (term === undefined) return <div class="entry snapshot">{text}</div>;
   return (
-    <div class={isCommitted ? "entry" : "entry uncommitted"} data-hue={entry.term % 4}>
-      <small aria-hidden="true">{entry.term}</small>
-      {command === undefined ? texts.empty : formatCommand(command)}
+    <div class={isUncommitted ? "entry uncommitted" : "entry"} data-hue={term % 4}>
+      <small aria-hidden="true">{term}</small>
+      {text}
       <span class="sr-only">
-        , {texts.term(entry.term)}
-        {isCommitted ? "" : `, ${texts.uncommitted}`}
+        , {texts.term(term)}
+        {isUncommitted && `, ${texts.uncommitted}`}
       </span>
     </div>
-  );
-}
-
-function FireButton({ node: { id, driver }, ...controls }: Controls & { node: Node }) {
-  const { texts } = controls;
-  return (
-    <button
-      type="button"
-      aria-label={texts.fireTimer(id)}
-      disabled={driver === undefined}
-      onClick={acting(controls, { type: "fire", id })}
-    >
-      {texts.fire}
-    </button>
   );
 }

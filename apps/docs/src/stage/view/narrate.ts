@@ -1,9 +1,14 @@
 // Turns the core's events into sentences, for runs that no story describes.
 import type { NodeEvent } from "../../cluster/cluster.ts";
 import type { Texts } from "../texts.ts";
+import type { Moment } from "../drawing/moment.ts";
 
-export function narrate(events: readonly NodeEvent[], texts: Texts): readonly string[] {
-  return events.flatMap((each) => sentenceOf(each, texts) ?? []);
+export function narrate({ cluster, known, texts }: Moment): readonly string[] {
+  const explained = cluster.events.filter(({ event: { type } }) => {
+    if (type === "commitAdvanced" || type === "entriesTruncated") return known.includes("commit");
+    return type === "stopped" || type === "restarted" || known.includes("term");
+  });
+  return explained.flatMap((each) => sentenceOf(each, texts) ?? []);
 }
 
 function sentenceOf({ id, event, isLeader }: NodeEvent, texts: Texts): string | undefined {

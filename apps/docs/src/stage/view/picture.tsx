@@ -1,84 +1,122 @@
-// The picture of a cluster: nodes, links and the packets in flight.
-import type { NodeId } from "@quorate/core";
-import type { Node } from "../../cluster/cluster.ts";
-import type { Driver } from "../../cluster/driver.ts";
-import type { Texts } from "../texts.ts";
-import { acting, type Controls } from "./controls.ts";
-import { dotOf, placeOf, styleAt } from "./geometry.ts";
-import { Packets } from "./packets.tsx";
+// The picture of a cluster. The client, the nodes, the links and the messages are buttons.
+import { type DrawnLink, type DrawnNode, drawingOf, type Label } from "../drawing/drawing.ts";
+import { type Box, HEIGHT, type Point, WIDTH } from "../drawing/geometry.ts";
+import type { Subject } from "../player.ts";
+import { acting, type Controls, momentOf } from "./controls.ts";
 
-type Link = readonly [NodeId, NodeId];
+interface Props extends Controls {
+  readonly onChoose: (subject: Subject) => void;
+}
 
-export function Picture(controls: Controls) {
-  const { nodes } = controls.player.cluster;
-  const links = nodes.flatMap((one, at) => nodes.slice(at + 1).map(({ id }): Link => [one.id, id]));
+export function Picture(props: Props) {
+  const { player, texts, onChoose } = props;
+  const { client, nodes, links, arrows, labels } = drawingOf(momentOf(props));
   return (
-    <div class="picture" role="group" aria-label={controls.texts.cluster}>
-      <svg aria-hidden="true">
-        {links.map((link) => (
-          <Line key={link.join()} link={link} {...controls} />
+    <div class="picture" role="group" aria-label={texts.cluster}>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
+        {links.map(({ ids, from, to, isCut }) => (
+          <line key={ids.join()} class={isCut ? "wire cut" : "wire"} {...ends(from, to)} />
+        ))}
+        {labels.map(({ key, tone, box, head, middle, packet }) => (
+          <line key={key} class="tether" data-tone={tone} {...ends(box, packet ? head : middle)} />
+        ))}
+        {arrows.map(({ key, tone, tail, head, degrees }) => (
+          <g key={key} data-tone={tone}>
+            <line {...ends(tail, head)} />
+            <path
+              d="M5 0-7 5-4 0-7-5z"
+              transform={`translate(${head.x} ${head.y}) rotate(${degrees})`}
+            />
+          </g>
         ))}
       </svg>
+      <button
+        type="button"
+        class="caller"
+        style={styleOf(client)}
+        onClick={() => onChoose({ kind: "client" })}
+      >
+        {texts.client}
+      </button>
       {nodes.map((node) => (
-        <NodeButton key={node.id} node={node} {...controls} />
+        <NodeButton key={node.id} node={node} {...props} />
       ))}
-      {links.map((link) => (
-        <LinkButton key={link.join()} link={link} {...controls} />
+      {player.known.includes("link") &&
+        links.map((link) => <LinkButton key={link.ids.join()} link={link} {...props} />)}
+      {labels.map((label) => (
+        <ArrowLabel key={label.key} label={label} {...props} />
       ))}
-      <Packets {...controls} />
     </div>
   );
 }
 
-function Line({ link, player: { cluster } }: Controls & { link: Link }) {
-  const from = placeOf(cluster, link[0]);
-  const to = placeOf(cluster, link[1]);
-  const ends = { x1: `${from.x}%`, y1: `${from.y}%`, x2: `${to.x}%`, y2: `${to.y}%` };
-  return <line class={cluster.network.isCut(...link) ? "cut" : undefined} {...ends} />;
-}
-
-function LinkButton({ link, ...controls }: Controls & { link: Link }) {
-  const { cluster } = controls.player;
-  const isCut = cluster.network.isCut(...link);
-  const label = isCut ? controls.texts.mendLink(...link) : controls.texts.cutLink(...link);
-  return (
-    <button
-      type="button"
-      class={isCut ? "link cut" : "link"}
-      style={styleAt(dotOf(placeOf(cluster, link[0]), placeOf(cluster, link[1])))}
-      aria-label={label}
-      title={label}
-      onClick={acting(controls, { type: isCut ? "mend" : "cut", link })}
-    />
-  );
-}
-
-function NodeButton({ node: { id, driver, disk }, ...controls }: Controls & { node: Node }) {
-  const { player, texts } = controls;
-  const role = driver?.raft.status().role ?? "stopped";
-  const hasElectionTimer = driver !== undefined && role !== "leader";
-  const leftMs = hasElectionTimer ? driver.timerMs - (player.now - player.cluster.now) : 0;
-  const leftShare = hasElectionTimer ? leftMs / driver.maxTimeoutMs : 0;
+function NodeButton({ node, texts, onChoose }: Props & { node: DrawnNode }) {
+  const [role, term] = node.lines;
   return (
     <button
       type="button"
       class="node"
-      data-role={role}
-      style={{ ...styleAt(placeOf(player.cluster, id)), "--left": leftShare }}
-      title={driver === undefined ? texts.startNode : texts.stopNode}
-      onClick={acting(controls, { type: driver === undefined ? "start" : "stop", id })}
+      data-role={node.role}
+      style={{ ...styleAt(node), "--left": node.timerShare }}
+      onClick={() => onChoose({ kind: "node", id: node.id })}
     >
-      <b>{id}</b> <span>{texts.roles[role]}</span> <span>{texts.term(disk.hardState.term)}</span>{" "}
-      {driver !== undefined && <small>{badgeOf(driver, texts)}</small>}{" "}
-      {driver?.isBoundByLease && <small class="lease">{texts.lease}</small>}
+      <b>{node.id}</b> <span>{role}</span> <span>{term}</span>{" "}
+      {node.badge !== undefined && <small>{node.badge}</small>}{" "}
+      {node.hasLease && <small class="lease">{texts.lease}</small>}
     </button>
   );
 }
 
-/** Returns the node's vote while an election is open, and otherwise its value of `x`. */
-function badgeOf({ raft, service }: Driver, texts: Texts): string {
-  const { id, role, votedFor, leaderId } = raft.status();
-  const isElectionOpen = role === "follower" && leaderId === undefined;
-  const isVoter = isElectionOpen && votedFor !== undefined && votedFor !== id;
-  return isVoter ? texts.votedFor(votedFor) : `x = ${service.state.x}`;
+function LinkButton({ link: { ids, dot, isCut }, ...controls }: Props & { link: DrawnLink }) {
+  const label = isCut ? controls.texts.mendLink(...ids) : controls.texts.cutLink(...ids);
+  return (
+    <button
+      type="button"
+      class={isCut ? "link cut" : "link"}
+      style={styleAt(dot)}
+      aria-label={label}
+      title={label}
+      onClick={acting(controls, { type: isCut ? "mend" : "cut", link: ids })}
+    />
+  );
+}
+
+function ArrowLabel({ label, player, update, onChoose }: Props & { label: Label }) {
+  const { packet, tone, box, lines } = label;
+  const text = lines.map((line) => <span key={line}>{line} </span>);
+  if (packet === undefined) {
+    return (
+      <div class="label call" data-tone={tone} style={styleOf(box)}>
+        {text}
+      </div>
+    );
+  }
+  // The message would arrive and take the keyboard's focus with it.
+  const hold = (button: Element) => button.matches(":focus-visible") && update(() => player.hold());
+  return (
+    <button
+      type="button"
+      class="label packet"
+      data-tone={tone}
+      style={styleOf(box)}
+      title={`${packet.message.from} → ${packet.message.to}`}
+      onFocus={(event) => hold(event.currentTarget)}
+      onClick={() => onChoose({ kind: "packet", packet })}
+    >
+      {text}
+    </button>
+  );
+}
+
+function ends(from: Point, to: Point) {
+  return { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
+}
+
+function styleAt({ x, y }: Point) {
+  return { left: `${(100 * x) / WIDTH}%`, top: `${(100 * y) / HEIGHT}%` };
+}
+
+function styleOf(box: Box) {
+  const { left: width, top: height } = styleAt({ x: box.width, y: box.height });
+  return { ...styleAt(box), width, height };
 }

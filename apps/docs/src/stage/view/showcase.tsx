@@ -1,21 +1,33 @@
 // The small stage of the home page: a cluster whose leader the visitor can kill.
-import type { Controls } from "./controls.ts";
+import type { Subject } from "../player.ts";
+import { writeAfter } from "./client.tsx";
+import { type Controls, momentOf } from "./controls.ts";
 import { narrate } from "./narrate.ts";
 import { Picture } from "./picture.tsx";
 import { PlayButton } from "./story-buttons.tsx";
 
 export function Showcase(controls: Controls) {
   const { player, texts, update } = controls;
-  const { leader, nodes } = player.cluster;
+  const { calls, leader, nodes } = player.cluster;
   const stopped = nodes.filter(({ driver }) => driver === undefined);
   const kill = () => leader !== undefined && player.act({ type: "stop", id: leader.id });
   const restart = () => stopped.forEach(({ id }) => player.act({ type: "start", id }));
-  // This stage shows no logs, so a commit would mean nothing to the visitor.
-  const events = player.cluster.events.filter(({ event }) => event.type !== "commitAdvanced");
-  const news = player.phase.name === "free" ? narrate(events, texts).at(-1) : undefined;
+  // This stage has no room to open anything, so a click acts at once.
+  const actOn = (subject: Subject) => {
+    if (subject.kind === "client") {
+      const to = (leader ?? nodes.find(({ driver }) => driver !== undefined))?.id ?? "s1";
+      player.act({ type: "call", to, request: writeAfter(calls) });
+    } else if (subject.kind === "node") {
+      const { id, driver } = player.cluster.node(subject.id);
+      player.act({ type: driver === undefined ? "start" : "stop", id });
+    } else {
+      player.act({ type: "drop", isLost: ({ id }) => id === subject.packet.id });
+    }
+  };
+  const news = player.phase.name === "free" ? narrate(momentOf(controls)).at(-1) : undefined;
   return (
     <div class="showcase">
-      <Picture {...controls} />
+      <Picture onChoose={(subject) => update(() => actOn(subject))} {...controls} />
       <div class="buttons">
         <button
           type="button"

@@ -1,31 +1,31 @@
 // The stage of a chapter or the playground: the story, the picture, and the reader's controls.
 import { Caption } from "./caption.tsx";
-import { Client } from "./client.tsx";
 import type { Controls } from "./controls.ts";
+import { Inspector } from "./inspector.tsx";
 import { Logs } from "./logs.tsx";
-import { Messages } from "./messages.tsx";
 import { Picture } from "./picture.tsx";
 import { SceneList, StoryButtons } from "./story-buttons.tsx";
 import { Switches } from "./switches.tsx";
 
 export function Stage(controls: Controls) {
+  const { player, texts, update } = controls;
+  const { known, inspected } = player;
   return (
-    <div class="stage" data-phase={controls.player.phase.name}>
+    <div class="stage" data-phase={player.phase.name}>
       <SceneList {...controls} />
       <div class="story">
         <Caption {...controls} />
         <StoryButtons {...controls} />
       </div>
-      <Picture {...controls} />
+      <Picture onChoose={(subject) => update(() => player.inspect(subject))} {...controls} />
       <div class="panels">
-        <Logs {...controls} />
-        <Client {...controls} />
-        <Messages {...controls} />
+        {known.includes("log") && <Logs {...controls} />}
+        {known.includes("PreVote") && <Switches {...controls} />}
+        <p class="legend">
+          {texts.legend} {known.includes("link") && texts.linkLegend}
+        </p>
       </div>
-      <div class="below-picture">
-        <Switches {...controls} />
-        <p class="legend">{controls.texts.legend}</p>
-      </div>
+      {inspected !== undefined && <Inspector subject={inspected} {...controls} />}
     </div>
   );
 }

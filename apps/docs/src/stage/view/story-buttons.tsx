@@ -1,4 +1,5 @@
 // The buttons that move through a story.
+import { speeds } from "../pace.ts";
 import type { Controls } from "./controls.ts";
 
 export function SceneList({ player, texts, update }: Controls) {
@@ -9,7 +10,10 @@ export function SceneList({ player, texts, update }: Controls) {
           <button
             type="button"
             aria-current={scene === player.scene}
-            onClick={() => update(() => player.open(scene))}
+            onClick={(event) => {
+              update(() => player.open(scene));
+              revealStage(event.currentTarget);
+            }}
           >
             {at + 1}. {scene.title}
           </button>
@@ -21,18 +25,43 @@ export function SceneList({ player, texts, update }: Controls) {
 
 export function StoryButtons(controls: Controls) {
   const { player, texts, update } = controls;
-  const isFree = player.phase.name === "free";
+  const go = (direction: "stepBack" | "next") => (event: { currentTarget: Element }) => {
+    update(() => player[direction]());
+    revealStage(event.currentTarget);
+  };
+  const setSpeed = (value: string) => {
+    player.speed = Number(value);
+  };
   return (
     <div class="buttons">
-      <button type="button" class="back" onClick={() => update(() => player.back())}>
-        {isFree ? texts.backToStory : texts.back}
+      <button type="button" class="back" onClick={go("stepBack")}>
+        {texts.back}
       </button>
       <PlayButton {...controls} />
-      <button type="button" class="next primary" onClick={() => update(() => player.next())}>
+      <select
+        aria-label={texts.speed}
+        title={texts.speed}
+        value={player.speed}
+        onInput={(event) => setSpeed(event.currentTarget.value)}
+      >
+        {speeds.map((speed) => (
+          <option key={speed} value={speed}>{`${speed}×`}</option>
+        ))}
+      </select>
+      <button type="button" class="next primary" onClick={go("next")}>
         {nextLabel(controls)}
       </button>
     </div>
   );
+}
+
+/** On a phone, the title of the page pushes what the caption describes off the screen. */
+function revealStage(button: Element): void {
+  const parts = [
+    ...(button.closest(".stage")?.querySelectorAll(".story, .picture, .logs table") ?? []),
+  ];
+  const boxes = parts.map((part) => part.getBoundingClientRect());
+  if (boxes.some(({ top, bottom }) => top < 0 || bottom > innerHeight)) parts[0]?.scrollIntoView();
 }
 
 export function PlayButton({ player, texts, update }: Controls) {

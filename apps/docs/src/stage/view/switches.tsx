@@ -2,11 +2,18 @@
 import { protections } from "../../cluster/cluster.ts";
 import { acting, type Controls } from "./controls.ts";
 
+const conceptOf = {
+  preVote: "PreVote",
+  leaderLease: "leader lease",
+  checkQuorum: "CheckQuorum",
+} as const;
+
 export function Switches(controls: Controls) {
   const { player, texts } = controls;
+  const explained = protections.filter((name) => player.known.includes(conceptOf[name]));
   return (
     <div class="switches" role="group" aria-label={texts.protections}>
-      {protections.map((protection) => {
+      {explained.map((protection) => {
         const isOn = player.cluster.protection[protection];
         return (
           <button

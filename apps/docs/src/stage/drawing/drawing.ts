@@ -1,0 +1,116 @@
+// The picture of a moment as plain data. The page shows it as buttons, and docs/raft.md as SVG.
+import type { NodeId, Role } from "@quorate/core";
+import type { Node } from "../../cluster/cluster.ts";
+import type { Driver } from "../../cluster/driver.ts";
+import { type Arrow, arrowsOf } from "./arrows.ts";
+import { boxOfClient, distance, dotOf, freePlace, NODE_RADIUS, placeOf } from "./geometry.ts";
+import type { Box, Point } from "./geometry.ts";
+import type { Moment } from "./moment.ts";
+import { columnsOf } from "./words.ts";
+
+/** Labels have a monospaced font, so that their size is known without a browser. */
+const COLUMN_WIDTH = 6.4;
+export const LINE_HEIGHT = 12;
+/** Further from its arrow, a label would seem to belong to another. It loses lines instead. */
+const MAX_LABEL_DISTANCE = 85;
+
+export interface DrawnNode extends Point {
+  readonly id: NodeId;
+  readonly role: Role | "stopped";
+  readonly lines: readonly string[];
+  readonly badge: string | undefined;
+  readonly hasLease: boolean;
+  /** The share of the longest election timeout that is left. */
+  readonly timerShare: number;
+}
+
+export interface DrawnLink {
+  readonly ids: readonly [NodeId, NodeId];
+  readonly from: Point;
+  readonly to: Point;
+  readonly dot: Point;
+  readonly isCut: boolean;
+}
+
+export interface Label extends Arrow {
+  readonly box: Box;
+}
+
+export function drawingOf(moment: Moment) {
+  const client = boxOfClient(moment.cluster);
+  const nodes = moment.cluster.nodes.map((node) => drawNode(node, moment));
+  const links = nodes.flatMap((from, at) => {
+    return nodes.slice(at + 1).map((to) => drawLink(from, to, moment));
+  });
+  const arrows = arrowsOf(moment);
+  const taken = [
+    client,
+    ...nodes.flatMap(boxesOf),
+    ...links.filter(({ isCut }) => isCut || nodes.length <= 3).map(({ dot }) => square(dot, 12)),
+    ...arrows.map(({ middle }) => square(middle, 10)),
+  ];
+  const labels: Label[] = [];
+  for (const arrow of arrows) {
+    const label = placeLabel(arrow, [...taken, ...labels.map(({ box }) => box)]);
+    if (label !== undefined) labels.push(label);
+  }
+  return { client, nodes, links, arrows, labels };
+}
+
+function drawNode({ id, driver, disk }: Node, moment: Moment): DrawnNode {
+  const { cluster, now, known, texts } = moment;
+  const role = driver?.raft.status().role ?? "stopped";
+  const isNamed = role === "stopped" || known.includes(role === "leader" ? "leader" : "follower");
+  const hasTimer = driver !== undefined && role !== "leader" && known.includes("timer");
+  const term = known.includes("term") ? [texts.term(disk.hardState.term)] : [];
+  return {
+    ...placeOf(cluster, id),
+    id,
+    role: isNamed ? role : "follower",
+    lines: [isNamed ? texts.roles[role] : texts.node, ...term],
+    badge: driver && badgeOf(driver, moment),
+    hasLease: known.includes("leader lease") && driver?.isBoundByLease === true,
+    timerShare: hasTimer ? (driver.timerMs - (now - cluster.now)) / driver.maxTimeoutMs : 0,
+  };
+}
+
+/** Returns the node's vote while an election is open, and otherwise its value of `x`. */
+function badgeOf({ raft, service }: Driver, { known, texts }: Moment): string {
+  const { id, role, votedFor, leaderId } = raft.status();
+  const isElectionOpen = role === "follower" && leaderId === undefined;
+  const isVoter = isElectionOpen && votedFor !== undefined && votedFor !== id;
+  if (isVoter && known.includes("RequestVote")) return texts.votedFor(votedFor);
+  return `x = ${service.state.x}`;
+}
+
+function drawLink(from: DrawnNode, to: DrawnNode, { cluster }: Moment): DrawnLink {
+  const ids = [from.id, to.id] as const;
+  return { ids, from, to, dot: dotOf(from, to), isCut: cluster.network.isCut(...ids) };
+}
+
+function boxesOf({ x, y, badge = "", hasLease }: DrawnNode): readonly Box[] {
+  const lease = hasLease ? [{ x, y: y - NODE_RADIUS, width: 44, height: 18 }] : [];
+  return [
+    square({ x, y }, 2 * NODE_RADIUS),
+    boxAround({ x, y: y + NODE_RADIUS }, [badge]),
+    ...lease,
+  ];
+}
+
+function placeLabel(arrow: Arrow, taken: readonly Box[]): Label | undefined {
+  const { beside, lines } = arrow;
+  const box = freePlace(boxAround(beside, lines), taken);
+  const isNear = box !== undefined && distance(box, beside) <= MAX_LABEL_DISTANCE;
+  const canShrink = arrow.packet !== undefined && lines.length > 1;
+  if (!isNear && canShrink) return placeLabel({ ...arrow, lines: lines.slice(0, -1) }, taken);
+  return box && { ...arrow, box };
+}
+
+export function boxAround({ x, y }: Point, lines: readonly string[]): Box {
+  const width = Math.ceil(COLUMN_WIDTH * Math.max(...lines.map(columnsOf))) + 8;
+  return { x, y, width, height: LINE_HEIGHT * lines.length + 6 };
+}
+
+function square({ x, y }: Point, side: number): Box {
+  return { x, y, width: side, height: side };
+}

@@ -1,0 +1,85 @@
+// Where things are in the picture. One unit is about one pixel on a small phone.
+import type { NodeId } from "@quorate/core";
+import type { Cluster } from "../../cluster/cluster.ts";
+
+export const WIDTH = 330;
+export const HEIGHT = 260;
+export const NODE_RADIUS = 32;
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** A rectangle around its centre. */
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** By the size of the cluster: the place of the client, and then those of the nodes, clockwise. */
+const layouts = [
+  { x: [50, 270], y: [130, 130] },
+  { x: [30, 230, 230], y: [42, 42, 216] },
+  { x: [30, 205, 288, 100], y: [42, 42, 216, 216] },
+  { x: [30, 110, 288, 288, 110], y: [130, 42, 42, 216, 216] },
+  { x: [30, 185, 292, 236, 112, 38], y: [32, 42, 125, 218, 218, 132] },
+  { x: [30, 160, 250, 295, 250, 160, 115], y: [42, 42, 42, 130, 218, 218, 130] },
+];
+
+export function placeOf({ nodes }: Cluster, id: NodeId): Point {
+  return placeIn(nodes.length, 1 + nodes.findIndex((node) => node.id === id));
+}
+
+export function boxOfClient({ nodes }: Cluster): Box {
+  return { ...placeIn(nodes.length, 0), width: 54, height: 40 };
+}
+
+export function between(from: Point, to: Point, share: number): Point {
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+export function distance(from: Point, to: Point): number {
+  return Math.sqrt((to.x - from.x) ** 2 + (to.y - from.y) ** 2);
+}
+
+/** Returns the way from rim to rim. It keeps to one side, so that two directions can pass. */
+export function lane(from: Point, to: Point, offset: number): readonly [Point, Point] {
+  const length = distance(from, to);
+  const aside = ({ x, y }: Point) => ({
+    x: x + (offset * (to.y - from.y)) / length,
+    y: y - (offset * (to.x - from.x)) / length,
+  });
+  const rim = (NODE_RADIUS + 7) / length;
+  return [aside(between(from, to, rim)), aside(between(from, to, 1 - rim))];
+}
+
+/** Returns the place of a link's dot. Long links may cross halfway, so their dots are off it. */
+export function dotOf(one: Point, other: Point): Point {
+  return between(one, other, distance(one, other) > 170 ? 0.4 : 0.5);
+}
+
+/** Returns the place nearest to `wanted` that covers nothing, or undefined in a full picture. */
+export function freePlace(wanted: Box, taken: readonly Box[]): Box | undefined {
+  const { width, height } = wanted;
+  let best: Box | undefined;
+  for (let y = height / 2; y <= HEIGHT - height / 2; y += 4) {
+    for (let x = width / 2; x <= WIDTH - width / 2; x += 4) {
+      const box = { x, y, width, height };
+      const isNearer = best === undefined || distance(box, wanted) < distance(best, wanted);
+      if (isNearer && !taken.some((other) => touches(box, other))) best = box;
+    }
+  }
+  return best;
+}
+
+function touches(one: Box, other: Box): boolean {
+  const gapX = Math.abs(one.x - other.x) - (one.width + other.width) / 2;
+  const gapY = Math.abs(one.y - other.y) - (one.height + other.height) / 2;
+  return gapX < 2 && gapY < 2;
+}
+
+function placeIn(size: number, at: number): Point {
+  const layout = layouts[size - 1];
+  return { x: layout?.x[at] ?? 0, y: layout?.y[at] ?? 0 };
+}

@@ -1,0 +1,43 @@
+// Chooses the messages that a picture shows. All of them together would bury the one that matters.
+import type { Message } from "@quorate/core";
+import { kindOf, type Packet } from "../../cluster/packet.ts";
+import type { Moment } from "./moment.ts";
+
+export function shownPackets(moment: Moment): readonly Packet[] {
+  const packets = moment.cluster.network.packets.filter((packet) => {
+    return isExplained(packet.message, moment) && !distracts(packet, moment);
+  });
+  return packets.filter(({ message }) => !isEscort(message, packets, moment));
+}
+
+/** False for a message that would mean nothing to the reader yet. */
+function isExplained(message: Message, { known, cluster }: Moment): boolean {
+  const { type } = message;
+  if (type.startsWith("preVote")) return known.includes("PreVote");
+  if (type.startsWith("vote")) return known.includes("RequestVote");
+  if (type.startsWith("heartbeat")) return known.includes("AppendEntries");
+  if (known.includes("log")) return true;
+  if (type === "appendRequest") return message.entries.some(({ kind }) => kind === "command");
+  if (type !== "appendResponse") return true;
+  const { disk } = cluster.node(message.from);
+  return message.accepted && disk.entryAt(message.matchIndex)?.kind === "command";
+}
+
+/** A caption is not about a message that has yet to leave, or a heartbeat that no fact names. */
+function distracts({ message, sentAt }: Packet, { step, cluster }: Moment): boolean {
+  if (step === undefined) return false;
+  const kind = kindOf(message);
+  const isNamed = [...step.until, ...step.expect].some((fact) => fact.includes(`sends ${kind} to`));
+  return sentAt === cluster.now || (kind.startsWith("heartbeat") && !isNamed);
+}
+
+/** True for a probe, or in a large cluster a heartbeat, that shares its link with entries. */
+function isEscort(message: Message, packets: readonly Packet[], { cluster }: Moment): boolean {
+  const isProbe = message.type === "appendRequest" && message.entries.length === 0;
+  const isCrowding = message.type === "heartbeatRequest" && cluster.nodes.length > 3;
+  if (!isProbe && !isCrowding) return false;
+  return packets.some(({ message: other }) => {
+    const hasEntries = other.type === "appendRequest" && other.entries.length > 0;
+    return hasEntries && other.from === message.from && other.to === message.to;
+  });
+}

@@ -1,0 +1,54 @@
+// A step back in a run that no story describes. The core cannot run backwards, but the same
+// actions always give the same run, so the run is repeated up to an earlier time.
+import { type Action, perform } from "../cluster/action.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { LATENCY_MS } from "../cluster/network.ts";
+
+export class FreeRun {
+  readonly #startedAt: number;
+  readonly #actions: { readonly at: number; readonly action: Action }[] = [];
+  #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#startedAt = cluster.now;
+    this.#leaveStory();
+  }
+
+  get isAtStart(): boolean {
+    return this.#actions.length === 0 && this.#cluster.now === this.#startedAt;
+  }
+
+  act(action: Action): void {
+    this.#actions.push({ at: this.#cluster.now, action });
+    perform(this.#cluster, action);
+  }
+
+  /**
+   * Goes back by the time of one message, or to just before the reader's last action.
+   * `fresh` is the cluster at the start of the step in which the reader took over.
+   */
+  rewindOn(fresh: Cluster): void {
+    const earlier = this.#cluster.now - LATENCY_MS;
+    const lastAt = this.#actions.at(-1)?.at ?? this.#startedAt;
+    if (lastAt > earlier) this.#actions.pop();
+    this.#cluster = fresh;
+    this.#runTo(this.#startedAt);
+    this.#leaveStory();
+    for (const { at, action } of this.#actions) {
+      this.#runTo(at);
+      perform(fresh, action);
+    }
+    this.#runTo(Math.max(earlier, lastAt));
+  }
+
+  #leaveStory(): void {
+    this.#cluster.timeouts.favoured = undefined;
+    // The captions have told the earlier events.
+    this.#cluster.events = [];
+  }
+
+  #runTo(time: number): void {
+    while (this.#cluster.now < time) this.#cluster.tick();
+  }
+}
