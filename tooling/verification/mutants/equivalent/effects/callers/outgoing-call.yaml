@@ -5,4 +5,4 @@
 - reason: >-
     Only the signal calls `handleEvent`, so there is a signal.
   mutants:
-    - "this.reject(aborted(⟦this.#signal?.reason → this.#signal.reason⟧, this.outcome));"
+    - "this.reject(aborted(⟦this.#signal?.reason → this.#signal.reason⟧, this.withdraw()));"

@@ -1,7 +1,7 @@
 - reason: >-
     All keys are strings, so a search for the key `undefined` finds nothing.
   mutants:
-    - "const keyed = ⟦key === undefined → false⟧ ? undefined : this.#findKey(key, elapsedMs);"
+    - "const keyed = ⟦key === undefined → false⟧ ? undefined : this.#findKey(key);"
 - reason: >-
     `lookUp` gets this far only if `#lookUpId` has just found the same session.
   mutants:
