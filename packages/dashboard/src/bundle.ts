@@ -15,10 +15,12 @@ const { output } = await build({
 });
 
 const CSS_COMMENT = /\/\*[^]*?\*\/\s*/g;
+const CSS_LAYOUT = /(?<=[{};,:])\s*\n\s*| (?=\{)/g;
 const license = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */`;
 
 export const script: string = license + output[0].code;
-export const style: string = ["views/views", "page/page", "page/data/data"]
+export const style: string = ["views/brand", "views/views", "page/page", "page/data/data"]
   .map((name) => read(`src/${name}.css`))
   .join("")
-  .replaceAll(CSS_COMMENT, "");
+  .replaceAll(CSS_COMMENT, "")
+  .replaceAll(CSS_LAYOUT, "");

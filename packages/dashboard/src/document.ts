@@ -2,10 +2,7 @@
 // can send it to a caller without a token, even as the body of a 401 response.
 
 import { createHash } from "node:crypto";
-
-const icon =
-  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32">' +
-  '<path d="M16 1 29 8.5v15L16 31 3 23.5v-15z" fill="#14897f"/></svg>';
+import { markUrl } from "./mark.ts";
 
 /**
  * Returns the cluster page of a node, with its security headers. The page requests the routes
@@ -40,7 +37,7 @@ async function createResponse(source: "node" | "demo"): Promise<Response> {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Quorate</title>
-<link rel="icon" href="data:image/svg+xml,${encodeURIComponent(icon)}">
+<link rel="icon" href="${markUrl()}">
 <style>${style}</style>
 <body data-source="${source}">
 <noscript>This page needs JavaScript. The command "quorate status" shows the same facts.</noscript>

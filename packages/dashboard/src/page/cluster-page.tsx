@@ -8,6 +8,7 @@ import { translated } from "../language.ts";
 import type { Action, ArchiveProgress, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
 import { formatCount, formatDuration, formatId, formatNumber } from "../format.ts";
+import { Brand } from "./brand.tsx";
 import { DataPage } from "./data/data-page.tsx";
 import { type Navigation, Tabs, useNavigation } from "./data/tabs.tsx";
 import { LanguageSwitch } from "./language-switch.tsx";
@@ -197,7 +198,7 @@ function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
   const state = stateOf({ picture, failure });
   return (
     <header class="row">
-      <b>Quorate</b>
+      <Brand />
       <span class="soft push">{picture.title}</span>
       {navigation && <Tabs {...navigation} />}
       <span class={failure === undefined ? "good" : "bad"}>

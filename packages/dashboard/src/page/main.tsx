@@ -4,6 +4,7 @@
 import { type ComponentChild, render } from "preact";
 import { language, translated } from "../language.ts";
 import type { Picture } from "../picture.ts";
+import { Brand } from "./brand.tsx";
 import { ClusterPage } from "./cluster-page.tsx";
 import { withTranslatedPhrases } from "./demo-phrases.ts";
 import { LanguageSwitch, startLanguage } from "./language-switch.tsx";
@@ -82,7 +83,7 @@ function TokenForm() {
   return (
     <main class="entrance">
       <form onSubmit={submit}>
-        <b class="good">Quorate</b>
+        <Brand />
         <h1>{texts().enterToken}</h1>
         <p class="soft">
           {isDemo ? texts().demoToken : texts().nodeToken} {texts().storage}

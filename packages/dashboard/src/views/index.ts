@@ -3,3 +3,4 @@
 
 export { Lanes } from "./lanes.tsx";
 export { Ring, type RingLink, type RingNode } from "./ring.tsx";
+export { markSvg } from "../mark.ts";

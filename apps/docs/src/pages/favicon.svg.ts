@@ -1,0 +1,4 @@
+// The site has the mark of the cluster page.
+import { markSvg } from "@quorate/dashboard/views";
+
+export const GET = () => new Response(markSvg, { headers: { "content-type": "image/svg+xml" } });

@@ -1,0 +1,13 @@
+// Quorate's mark, for the cluster page and the site: three of five nodes are a quorum.
+
+export const markSvg: string =
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32" ' +
+  'fill="#0f8b7e" stroke="#0f8b7e" stroke-width="2">' +
+  '<circle cx="16" cy="6" r="4"/>' +
+  '<circle cx="26.5" cy="13.6" r="4"/><circle cx="5.5" cy="13.6" r="4"/>' +
+  '<circle cx="9.5" cy="26" r="3.6" fill="none"/><circle cx="22.5" cy="26" r="3.6" fill="none"/>' +
+  "</svg>";
+
+export function markUrl(): string {
+  return `data:image/svg+xml,${encodeURIComponent(markSvg)}`;
+}
