@@ -3,7 +3,7 @@ import type { Node } from "oxc-parser";
 import { resolve } from "./modules.ts";
 import { nameOf, nodesIn, type Source, stringOf } from "./syntax.ts";
 
-/** One place that creates an error. In its texts, `…` stands for a value. */
+/** One place that creates an error. In its texts, `‹name›` stands for a value. */
 export interface Occurrence {
   readonly code: string;
   readonly path: string;
@@ -75,16 +75,29 @@ function valueOf(node: Node | undefined, nodes: readonly Node[]): Node | undefin
 }
 
 /** Returns undefined if a text consists of values, because it would tell the reader nothing. */
-function wordsOf(node: Node | undefined): string | undefined {
-  const text = node === undefined ? "" : patternOf(node).replaceAll(/…+/g, "…");
+export function wordsOf(node: Node | undefined): string | undefined {
+  const text = node === undefined ? "" : patternOf(node);
   return /[a-z]+ [a-z]+/i.test(text) ? text : undefined;
 }
 
 function patternOf(node: Node): string {
   if (node.type === "Literal") return String(node.value);
   if (node.type === "TemplateLiteral") {
-    return node.quasis.map(({ value }) => value.cooked).join("…");
+    const values = node.expressions.map(patternOf);
+    return node.quasis.map(({ value }, at) => `${value.cooked}${values[at] ?? ""}`).join("");
   }
   const isJoined = node.type === "BinaryExpression" && node.operator === "+";
-  return isJoined ? patternOf(node.left) + patternOf(node.right) : "…";
+  return isJoined ? patternOf(node.left) + patternOf(node.right) : `‹${labelOf(node)}›`;
+}
+
+/** Names a value after its variable: `peer` for `printable(this.peer)`. */
+function labelOf(node: Node | undefined): string {
+  if (node?.type === "Identifier" || node?.type === "PrivateIdentifier") return node.name;
+  if (node?.type === "MemberExpression") return labelOf(node.property);
+  if (node?.type === "ChainExpression") return labelOf(node.expression);
+  if (node?.type === "LogicalExpression") return labelOf(node.left);
+  if (node?.type !== "CallExpression") return "value";
+  const { callee } = node;
+  const isJoin = callee.type === "MemberExpression" && nameOf(callee.property) === "join";
+  return labelOf(isJoin ? callee.object : node.arguments[0]);
 }

@@ -11,6 +11,8 @@ import {
   describeProblem,
   problemCodes,
 } from "@quorate/server/src/http/responses/problem-catalogue.ts";
+import * as v from "valibot";
+import { parse } from "yaml";
 import { allDocuments } from "../documents/pages.ts";
 import { readText } from "../site/repository.ts";
 import { type Occurrence, occurrencesIn } from "./error-messages.ts";
@@ -46,6 +48,12 @@ const libraryCodes = Object.entries(library).flatMap(([code, { reasons = {} }]) 
 ]);
 /** Every code, and every `code/reason` that has an entry of its own. */
 const listed = [...new Set([...libraryCodes, ...problemCodes, ...catalogueCodes])];
+
+/** One whole message for each code. */
+export const errorExamples = v.parse(
+  v.record(v.string(), v.string()),
+  parse(readText("apps/docs/src/reference/error-examples.yaml")),
+);
 
 let entries: readonly ErrorEntry[] | undefined;
 

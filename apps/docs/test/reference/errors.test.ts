@@ -1,11 +1,32 @@
 // Every error code of the sources has an explanation.
 import { expect, test } from "vitest";
-import { occurrencesIn } from "../../src/reference/error-messages.ts";
-import { errorEntries } from "../../src/reference/errors.ts";
-import { parse, sourcesWith } from "../../src/reference/syntax.ts";
+import { occurrencesIn, wordsOf } from "../../src/reference/error-messages.ts";
+import { errorEntries, errorExamples } from "../../src/reference/errors.ts";
+import { nodesIn, parse, sourceAt, sourcesWith } from "../../src/reference/syntax.ts";
 
 const entries = errorEntries();
 const entryOf = (code: string) => entries.find((entry) => entry.code === code);
+
+/** The files that compose a message apart from its code, where `occurrencesIn` finds nothing. */
+const composedIn: Readonly<Record<string, string>> = {
+  QUORATE_CLOCK_AHEAD: "packages/state/src/definition/rejection.ts",
+  QUORATE_JOB_BLOCKED: "packages/locks/src/jobs/runner.ts",
+  QUORATE_SIMULATION_FAILED: "packages/simulator/src/run/failure.ts",
+  QUORATE_TRANSFER_ABORTED: "packages/raft/src/driver/changes.ts",
+};
+
+function messagesOf(code: string): string[] {
+  const path = composedIn[code];
+  if (path === undefined) return entryOf(code)?.occurrences.map(({ message }) => message) ?? [];
+  return nodesIn(sourceAt(path).program).flatMap((node) => wordsOf(node) ?? []);
+}
+
+/** Matches the first line of a message, with any values. */
+function matcherOf(message: string): RegExp {
+  const [firstLine = ""] = message.split("\n");
+  const escaped = firstLine.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+  return new RegExp(`^${escaped.replaceAll(/‹\w+›/g, ".*")}$`);
+}
 
 test("every code that a source names has a page", () => {
   // Variables of the environment have the same prefix.
@@ -28,6 +49,15 @@ test("every code has a title and a remedy", () => {
   expect(entries.filter(({ title, hint }) => title === "" || hint === "")).toEqual([]);
 });
 
+test("every code has an example, and every example has a code", () => {
+  expect(new Set(Object.keys(errorExamples))).toEqual(new Set(entries.map(({ code }) => code)));
+});
+
+test.each(Object.entries(errorExamples))("the sources have the example of %s", (code, example) => {
+  expect(example).not.toMatch(/[…‹]/);
+  expect(messagesOf(code).filter((message) => matcherOf(message).test(example))).not.toEqual([]);
+});
+
 test("an entry joins the library, HTTP and the command line", () => {
   expect(entryOf("QUORATE_NO_LEADER")).toMatchObject({ retryable: true, status: 503, exitCode: 3 });
   expect(entryOf("QUORATE_CLOSED")?.topic).toBe("Arguments and options");
@@ -36,7 +66,8 @@ test("an entry joins the library, HTTP and the command line", () => {
 });
 
 test.each([
-  ['fail({ code: "QUORATE_A", message: `${id} has ` + "no vote" })', ["… has no vote"]],
+  ['fail({ code: "QUORATE_A", message: `${id} has ` + "no vote" })', ["‹id› has no vote"]],
+  ['fail("QUORATE_A", `${show(a.peer)} is not ${ids.join()}`)', ["‹peer› is not ‹ids›"]],
   ['{ const message = "it is late"; fail("QUORATE_A", message); }', ["it is late"]],
   ['{ const message = "it is late"; } (message) => fail("QUORATE_A", message);', []],
   ['function late(text) { return fail("QUORATE_A", text); } late("it is late");', ["it is late"]],
