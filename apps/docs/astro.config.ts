@@ -35,6 +35,7 @@ export default defineConfig({
       customCss: ["./src/site/theme.css"],
       components: {
         Header: "./src/site/Header.astro",
+        Hero: "./src/site/Hero.astro",
         FallbackContentNotice: "./src/site/FallbackContentNotice.astro",
       },
       expressiveCode: {

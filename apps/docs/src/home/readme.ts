@@ -1,13 +1,43 @@
-// The home page shows snippets of the README of `quorate`, which the release rehearsal runs.
-import { fromMarkdown } from "mdast-util-from-markdown";
+// Reads the parts of the README that the home page shows too, so that both say the same.
+import { micromark } from "micromark";
+import { addressOf, linksIn, replaceLinks } from "../documents/links.ts";
+import { fileFor } from "../documents/pages.ts";
+import type { Locale } from "../site/addresses.ts";
 import { readText } from "../site/repository.ts";
 
-const readme = "packages/quorate/README.md";
+/** Paragraphs and cells are HTML. The first row is the head of the table. */
+interface Section {
+  readonly title: string;
+  readonly paragraphs: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  /** The lines of the first block of code, without comments. */
+  readonly commands: readonly string[];
+}
 
-/** Returns the first block of code in the README that begins with these characters. */
-export function firstCodeBlock(beginning: string): string {
-  for (const node of fromMarkdown(readText(readme)).children) {
-    if (node.type === "code" && node.value.startsWith(beginning)) return node.value;
-  }
-  throw new Error(`the home page needs a block of ${readme} that begins with "${beginning}"`);
+/** Returns the section with an English heading, or the one at its position in the translation. */
+export function readmeSection(heading: string, locale: Locale): Section {
+  const position = sectionsOf("README.md").findIndex((text) => text.startsWith(`${heading}\n`));
+  const file = fileFor("README.md", locale);
+  const text = sectionsOf(file)[position];
+  if (text === undefined) throw new Error(`the home page needs "## ${heading}" in ${file}`);
+
+  const linked = replaceLinks(text, linksIn(text, file), (target) => addressOf(target, locale));
+  const [title = "", ...blocks] = linked.trim().split("\n\n");
+  const linesOf = (start: string) => blocks.find((each) => each.startsWith(start))?.split("\n");
+  const table = linesOf("|")?.toSpliced(1, 1) ?? [];
+  const code = linesOf("```")?.slice(1, -1) ?? [];
+  return {
+    title,
+    paragraphs: blocks.filter((block) => !/^(\||```)/.test(block)).map(inlineHtml),
+    rows: table.map((line) => line.split("|").slice(1, -1).map(inlineHtml)),
+    commands: code.map((line) => line.replace(/ +#.*/, "")),
+  };
+}
+
+function sectionsOf(file: string): string[] {
+  return readText(file).split(/^## /m);
+}
+
+function inlineHtml(markdown: string): string {
+  return micromark(markdown.trim()).replaceAll(/<\/?p>/g, "");
 }

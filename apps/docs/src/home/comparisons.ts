@@ -1,0 +1,63 @@
+// Reads the figures that `bench --readme` has published. They alone decide where Quorate is ahead.
+import * as v from "valibot";
+import { readText } from "../site/repository.ts";
+
+const publishedFile = "tooling/bench/published.json";
+
+/** The rows of the home page: the title of each figure, and its Chinese translation. */
+const shownTitles = {
+  "Durable writes, 256 in flight on 4 connections": "持久化写入，4 个连接、256 并发",
+  "Linearizable reads, 256 in flight": "线性一致读，256 并发",
+  "Failover: busy leader killed": "故障转移：终止繁忙的领导者",
+  "Server CPU for a write, 4 connections": "每次写入的服务端 CPU，4 个连接",
+  "Write p50, cold": "写入延迟 p50，未预热",
+  "Peak memory of a node, 256 in flight": "节点内存峰值，256 并发",
+  "Writes beside Redis, 4 connections": "写入对比 Redis，4 个连接",
+  "Web mix, 48 callers": "Web 混合负载，48 个调用方",
+  "Reads, 1 caller at the leader": "读取，领导者上 1 个调用方",
+  "TPC-B interactive, 12 callers": "TPC-B 交互式事务，12 个调用方",
+};
+
+const figureSchema = v.object({
+  title: v.string(),
+  unit: v.string(),
+  value: v.number(),
+  other: v.optional(v.object({ label: v.string(), value: v.number() })),
+  ratio: v.optional(v.number()),
+});
+const runsSchema = v.array(v.object({ figures: v.array(figureSchema) }));
+
+export interface Comparison {
+  readonly title: string;
+  readonly unit: string;
+  /** Quorate is first. */
+  readonly bars: readonly { readonly label: string; readonly value: number }[];
+  /** True if more is better. */
+  readonly isRate: boolean;
+  readonly isAhead: boolean;
+}
+
+/** Returns every published comparison with another system. */
+export function allComparisons(): Comparison[] {
+  const runs = v.parse(runsSchema, JSON.parse(readText(publishedFile)));
+  return runs.flatMap(({ figures }) => figures).flatMap((figure) => compare(figure) ?? []);
+}
+
+export function shownComparisons(): (Comparison & { readonly chineseTitle: string })[] {
+  const all = allComparisons();
+  return Object.entries(shownTitles).map(([title, chineseTitle]) => {
+    const found = all.find((each) => each.title === title);
+    if (found === undefined) throw new Error(`the home page needs "${title}" in ${publishedFile}`);
+    return { ...found, chineseTitle };
+  });
+}
+
+/** Returns undefined for a figure that involves no other system. */
+export function compare(figure: v.InferOutput<typeof figureSchema>): Comparison | undefined {
+  const { title, unit, value, other, ratio = 1 } = figure;
+  if (other === undefined || !/^(etcd|Redis|PostgreSQL)/.test(other.label)) return undefined;
+  const isRate = unit.endsWith("/s");
+  // The ratio is a median of its own. In a close result, it can contradict the two values.
+  const isAhead = [ratio, value / other.value].every((each) => (isRate ? each > 1 : each < 1));
+  return { title, unit, bars: [{ label: "Quorate", value }, other], isRate, isAhead };
+}

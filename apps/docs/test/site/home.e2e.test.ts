@@ -1,0 +1,30 @@
+// The home page is accessible, and no program widens it.
+import { expect } from "vitest";
+import { browserTest, openPage, violationsIn } from "./browser.ts";
+
+// The tests of the stage run axe on each language at the other width.
+const visits = [
+  ["/", 360, "light"],
+  ["/zh-cn/", 1440, "dark"],
+] as const;
+
+for (const [path, width, colorScheme] of visits) {
+  browserTest(`${path} is accessible at ${width} px, ${colorScheme}`, async () => {
+    const page = await openPage(path, { width, colorScheme, reducedMotion: "reduce" });
+    await page.getByRole("tab").last().click();
+    expect(await violationsIn(page)).toEqual([]);
+  });
+
+  browserTest(`${path} fits a phone and a desktop with each of its programs`, async () => {
+    const page = await openPage(path, { reducedMotion: "reduce" });
+    const calls = ["openDatabase(", ".acquire(", "defineState(", "RaftNode.start("];
+    for (const [position, call] of calls.entries()) {
+      await page.getByRole("tab").nth(position).click();
+      expect(await page.getByRole("tabpanel").innerText()).toContain(call);
+      for (const pixels of [360, 1440]) {
+        await page.setViewportSize({ width: pixels, height: 900 });
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(pixels);
+      }
+    }
+  });
+}
