@@ -152,7 +152,7 @@ function barsOf({ title, unit, value, other }: Figure): string {
     const text = `<text x="${width + 6}" y="${y + 11}">${label}</text>`;
     return `<rect y="${y}" width="${width}" height="14" rx="2" fill="${fill}"/>${text}`;
   };
-  const ours = bar(8, "#0969da", { label: "Quorate", value });
+  const ours = bar(8, "#0b655e", { label: "Quorate", value });
   const theirs = other === undefined ? "" : bar(25, "#afb8c1", other);
   return `<text font-weight="700">${title}</text>${ours}${theirs}`;
 }
