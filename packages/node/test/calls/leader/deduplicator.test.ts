@@ -62,6 +62,12 @@ describe("a call with a request id", () => {
     });
   });
 
+  test("is new without a key, even if keys have been deleted since it began", () => {
+    const { cache, lookUp } = started();
+    cache.keys.completeSinceMs = 1000;
+    expect(lookUp(requestIdOf(1))).toEqual(isNew);
+  });
+
   test("is rejected if another request has its number", () => {
     const { deduplicator, lookUp } = started();
     deduplicator.saveById(requestIdOf(1), cachedResult(1));

@@ -6,3 +6,7 @@
     Only the signal calls `handleEvent`, so there is a signal.
   mutants:
     - "this.reject(aborted(⟦this.#signal?.reason → this.#signal.reason⟧, this.withdraw()));"
+- reason: >-
+    Other tasks have no `isRetry`, and the default for `undefined` is false.
+  mutants:
+    - 'this.attempts = new Attempts(⟦task.type === "call" → true⟧ && task.isRetry);'
