@@ -11,7 +11,7 @@ export const STILL_MS = 900;
 /** Returns the real milliseconds that show one millisecond of the cluster. */
 export function slowdown({ network }: Cluster): number {
   const isRoutine = network.packets.every(({ message }) => kindOf(message).startsWith("heartbeat"));
-  return isRoutine ? 22 : 70;
+  return isRoutine ? 22 : 55;
 }
 
 /** Returns the milliseconds that a reader needs for a caption and a look at the picture. */

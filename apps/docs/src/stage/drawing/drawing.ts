@@ -85,7 +85,7 @@ function badgeOf({ raft, service }: Driver, { known, texts }: Moment): string {
 
 function drawLink(from: DrawnNode, to: DrawnNode, { cluster }: Moment): DrawnLink {
   const ids = [from.id, to.id] as const;
-  return { ids, from, to, dot: dotOf(from, to), isCut: cluster.network.isCut(...ids) };
+  return { ids, from, to, dot: dotOf(cluster, from, to), isCut: cluster.network.isCut(...ids) };
 }
 
 function boxesOf({ x, y, badge = "", hasLease }: DrawnNode): readonly Box[] {

@@ -54,9 +54,10 @@ export function lane(from: Point, to: Point, offset: number): readonly [Point, P
   return [aside(between(from, to, rim)), aside(between(from, to, 1 - rim))];
 }
 
-/** Returns the place of a link's dot. Long links may cross halfway, so their dots are off it. */
-export function dotOf(one: Point, other: Point): Point {
-  return between(one, other, distance(one, other) > 170 ? 0.4 : 0.5);
+/** Returns the place of a link's dot. In a cluster of even size, long links cross halfway. */
+export function dotOf({ nodes }: Cluster, one: Point, other: Point): Point {
+  const mayCross = nodes.length % 2 === 0 && distance(one, other) >= 180;
+  return between(one, other, mayCross ? 0.4 : 0.5);
 }
 
 /** Returns the place nearest to `wanted` that covers nothing, or undefined in a full picture. */

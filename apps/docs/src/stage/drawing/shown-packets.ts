@@ -23,21 +23,25 @@ function isExplained(message: Message, { known, cluster }: Moment): boolean {
   return message.accepted && disk.entryAt(message.matchIndex)?.kind === "command";
 }
 
-/** A caption is not about a message that has yet to leave, or a heartbeat that no fact names. */
+/** A caption is not about a message that has yet to leave, or routine that no fact names. */
 function distracts({ message, sentAt }: Packet, { step, cluster }: Moment): boolean {
   if (step === undefined) return false;
   const kind = kindOf(message);
   const isNamed = [...step.until, ...step.expect].some((fact) => fact.includes(`sends ${kind} to`));
-  return sentAt === cluster.now || (kind.startsWith("heartbeat") && !isNamed);
+  const isRoutine = kind.startsWith("heartbeat") || kind === "acknowledgement" || isProbe(message);
+  return sentAt === cluster.now || (isRoutine && !isNamed);
 }
 
 /** True for a probe, or in a large cluster a heartbeat, that shares its link with entries. */
 function isEscort(message: Message, packets: readonly Packet[], { cluster }: Moment): boolean {
-  const isProbe = message.type === "appendRequest" && message.entries.length === 0;
   const isCrowding = message.type === "heartbeatRequest" && cluster.nodes.length > 3;
-  if (!isProbe && !isCrowding) return false;
+  if (!isProbe(message) && !isCrowding) return false;
   return packets.some(({ message: other }) => {
     const hasEntries = other.type === "appendRequest" && other.entries.length > 0;
     return hasEntries && other.from === message.from && other.to === message.to;
   });
+}
+
+function isProbe(message: Message): boolean {
+  return message.type === "appendRequest" && message.entries.length === 0;
 }
