@@ -29,10 +29,10 @@ for (const paths of kinds) {
 }
 
 browserTest("a guide without translation says so, and its links stay in Chinese", async () => {
-  const page = await openPage("/zh-cn/guides/operate/backup/");
+  const page = await openPage("/zh-cn/guides/operate/disks/");
   const main = page.getByRole("main");
   expect(await main.getAttribute("lang")).toBe("en");
   expect(await main.innerText()).toContain("本页暂无中文版");
-  const link = main.getByRole("link", { name: "quorate recover" }).first();
+  const link = main.getByRole("link", { name: "recover" }).first();
   expect(await link.getAttribute("href")).toMatch(/^\/zh-cn\/guides\/operate\/recover\//);
 });

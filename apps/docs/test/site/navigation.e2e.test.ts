@@ -2,14 +2,24 @@
 import { expect } from "vitest";
 import { browserTest, openPage } from "./browser.ts";
 
-const titles = ["Back up and restore a cluster", "Rotate a secret", "Deploy on Kubernetes"];
+const english = ["Back up and restore a cluster", "Rotate a secret", "Deploy on Kubernetes"];
 const readers = [
-  { home: "/", guides: "Guides", links: ["restore a backup", ...titles.slice(1)] },
-  { home: "/zh-cn/", guides: "指南", links: ["恢复备份", "轮换密钥", "在 Kubernetes 上部署"] },
+  {
+    home: "/",
+    guides: "Guides",
+    links: ["restore a backup", ...english.slice(1)],
+    titles: english,
+  },
+  {
+    home: "/zh-cn/",
+    guides: "指南",
+    links: ["恢复备份", "轮换密钥", "在 Kubernetes 上部署"],
+    titles: ["备份与恢复集群", "Rotate a secret", "在 Kubernetes 上部署"],
+  },
 ];
 
 for (const width of [1440, 360]) {
-  for (const { home, guides, links } of readers) {
+  for (const { home, guides, links, titles } of readers) {
     browserTest(`two clicks lead from ${home} to each urgent guide at ${width} px`, async () => {
       const page = await openPage(home, { width, reducedMotion: "reduce" });
       await page.getByRole("banner").getByRole("link", { name: guides }).click();
