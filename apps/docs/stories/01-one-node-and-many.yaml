@@ -43,8 +43,10 @@ scenes:
     steps:
       - expect: [s1 has x = 0, s2 has x = 0, s3 has x = 0]
         introduces: [leader]
-        en: Three nodes each keep a copy of x. One of them, the leader s1, accepts the writes.
-        zh: 三个节点各保存一份 x。其中的领导者 s1 负责接收写入。
+        en: >-
+          Three nodes form a cluster, and each keeps a copy of x. One of them, the leader s1,
+          accepts the writes.
+        zh: 三个节点组成一个集群，各保存一份 x。其中的领导者 s1 负责接收写入。
       - do: [cut s1 s3, x = 4 at s1]
         until: s1 sends append to s2
         expect: call 1 is waiting
@@ -77,6 +79,6 @@ scenes:
       - until: call 3 returns 4
         expect: [s1 has x = 4, s2 has x = 4, s3 has x = 4]
         en: >-
-          s3 catches up, and only then returns 4: that is strong consistency. All copies become
-          equal when writes pause: that is eventual consistency.
-        zh: s3 补上漏掉的写入之后才回答 4，这是强一致性。写入停止后，所有副本终会相同，这是最终一致性。
+          s3 catches up, and only then returns 4: strong consistency, which Raft gives you. Stale
+          reads get only eventual consistency: the copies agree once writes pause.
+        zh: s3 补上漏掉的写入后才回答 4：这就是 Raft 提供的强一致性。陈旧读只有最终一致性：写入停止后，副本终会相同。

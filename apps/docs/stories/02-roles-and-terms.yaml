@@ -28,8 +28,8 @@ scenes:
         picture: request-vote
         en: >-
           The timer of s1 runs out first. s1 becomes a candidate and opens a numbered election: term
-          1. It sends RequestVote, the first of the two messages in the Raft paper.
-        zh: s1 的计时器最先走完。它成为候选人，发起一次带编号的选举：任期 1。它发出 RequestVote（请求投票），这是 Raft 论文中两种消息的第一种。
+          1. It sends RequestVote, the first of Raft's two basic messages.
+        zh: s1 的计时器最先走完。它成为候选人，发起一次带编号的选举：任期 1。它发出 RequestVote（请求投票），这是 Raft 两种基本消息的第一种。
       - until: s1 sends heartbeat to s2
         expect: [s1 is leader, s2 is in term 1, s3 is in term 1]
         en: >-
@@ -44,8 +44,10 @@ scenes:
       - do: [stop s3, fire s2]
         until: s2 sends vote request to s1
         expect: [s1 is leader, s2 is in term 2]
-        en: s3 is stopped in term 1. The timer of s2 fires, and s2 requests votes for term 2.
-        zh: s3 停在任期 1。s2 的计时器触发，它为任期 2 请求投票。
+        en: >-
+          We stop s3 in term 1. The leader is healthy, but we force an election: we fire the timer
+          of s2 early. s2 requests votes for term 2.
+        zh: 我们让 s3 停在任期 1。领导者一切正常，但我们提前触发 s2 的计时器，强制选举。s2 为任期 2 请求投票。
       - until: s1 sends vote to s2
         expect: [s1 is follower, s1 is in term 2]
         en: s1 sees a term above its own. Even a leader then adopts that term as a follower.
@@ -58,16 +60,16 @@ scenes:
       - do: fire s1
         until: s2 has committed 3
         expect: [s1 is leader, s1 is in term 3]
-        en: After one more election, s1 leads term 3. s3 has missed both elections.
-        zh: 又经过一次选举，s1 成为任期 3 的领导者。这两次选举 s3 都错过了。
+        en: We force one more election, and s1 leads term 3. s3 has missed both elections.
+        zh: 我们再强制一次选举，s1 成为任期 3 的领导者。这两次选举 s3 都错过了。
       - do: [cut s1 s3, start s3, fire s3]
         until: s2 rejects s3 because olderTerm
         expect: s3 is in term 2
         picture: old-term
         en: >-
-          s3 returns and requests votes for term 2, which is over. s2 rejects the lower term, and
-          its rejection carries term 3.
-        zh: s3 重新启动，为早已结束的任期 2 请求投票。s2 拒绝了这个较低的任期，并在回复中带上任期 3。
+          s3 returns, with its link to s1 cut. It requests votes for term 2, which is over. s2
+          rejects the lower term, and its rejection carries term 3.
+        zh: s3 重启，但它到 s1 的链路断了。它为早已结束的任期 2 请求投票。s2 拒绝这个较低的任期，并在回复中带上任期 3。
       - until: s3 is in term 3
         expect: [s3 is follower, s1 is leader]
         en: >-

@@ -39,9 +39,9 @@ scenes:
         introduces: [AppendEntries]
         picture: heartbeats
         en: >-
-          Two votes of three are a majority, so s1 leads. It sends AppendEntries, the second message
-          of the paper, which carries writes. An empty one is a heartbeat: "I am here."
-        zh: 三票中得到两票就是多数派，s1 成为领导者。它发出论文中的第二种消息 AppendEntries（追加条目），用来传递写入。不带内容的就是心跳：“我还在。”
+          Its own vote and one more are a majority, so s1 leads. It sends AppendEntries, the second
+          basic message, which carries writes. An empty one is a heartbeat: "I am here."
+        zh: 自己的一票再加一票就是多数派，s1 成为领导者。它发出第二种基本消息 AppendEntries（追加条目），用来传递写入。不带内容的就是心跳：“我还在。”
       - wait: 140
         until: s1 sends heartbeat to s2
         expect: [s2 follows s1, s3 follows s1, s2 is in term 1]
@@ -79,13 +79,15 @@ scenes:
         expect: [s1 is preCandidate, s1 is in term 0]
         introduces: [PreVote]
         en: >-
-          PreVote is an optional trial run: s1 first asks whether it would win. Its term stays 0
-          while it asks.
-        zh: PreVote（预投票）是一次可选的试探：s1 先询问自己能否当选。询问期间，它的任期仍然是 0。
+          PreVote is an optional addition to the two basic messages. s1 first asks: "Would I win
+          term 1?" Its own term stays 0 while it asks.
+        zh: PreVote（预投票）是两种基本消息之外的可选扩展。s1 先问：“我能赢得任期 1 吗？”询问期间，它自己的任期仍是 0。
       - until: s1 sends vote request to s2
         expect: s1 is in term 1
         en: A majority would vote for s1. Only now does s1 increment its term and request votes.
         zh: 多数派表示愿意投票。到这时 s1 才把任期加一，正式请求投票。
       - until: s2 follows s1
-        en: The rest is an ordinary election. Chapter 11 shows the failure that PreVote prevents.
-        zh: 后面就是普通的选举。第 11 章会展示 PreVote 防止了什么故障。
+        en: >-
+          The rest is an ordinary election. With PreVote, a node that cannot win keeps its term, so
+          it disturbs no healthy leader. Chapter 11 shows this.
+        zh: 后面就是普通的选举。有了 PreVote，赢不了的节点不会增加任期，也就不会打扰正常的领导者。详见第 11 章。

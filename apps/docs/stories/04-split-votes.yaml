@@ -20,15 +20,17 @@ scenes:
       - do: [fire s1, fire s3, drop s1 to s4, drop s3 to s2]
         until: s1 sends vote request to s2
         expect: [s1 is candidate, s3 is candidate]
-        en: s1 and s3 time out together. Both campaign for term 1, and two requests are lost.
-        zh: s1 和 s3 同时超时，都参加任期 1 的选举，其中两条请求丢失了。
+        en: >-
+          s1 and s3 time out together, and campaign for term 1. Two requests are lost: from s1 to
+          s4, and from s3 to s2.
+        zh: s1 和 s3 同时超时，都参加任期 1 的选举。s1 发给 s4、s3 发给 s2 的请求丢失了。
       - wait: 30
         expect: [no node leads, s2 voted for s1, s4 voted for s3]
         picture: tie
         en: >-
-          s2 votes for s1, and s4 votes for s3. Each candidate has two votes, but a majority of four
-          is three. Term 1 has no leader.
-        zh: s2 投给了 s1，s4 投给了 s3。两个候选人各得两票，而四个节点的多数派是三票。任期 1 没有领导者。
+          s2 votes for s1, and s4 for s3. Counting its own, each candidate has two votes, but a
+          majority of four is three. Term 1 has no leader.
+        zh: s2 投给了 s1，s4 投给了 s3。算上自己的一票，两个候选人各得两票，而四个节点的多数派是三票。任期 1 没有领导者。
       - until: s1 follows s3
         expect: [s3 is leader, s3 is in term 2]
         en: Each node has drawn a new random timeout. s3 starts first this time, and wins term 2.
@@ -41,9 +43,9 @@ scenes:
         until: s3 sends vote to s1
         expect: s3 voted for s1
         en: >-
-          The request of s1 reaches s3 first, so s1 gets the vote. s3 writes term and vote to its
-          disk before it responds.
-        zh: s1 的请求先到达 s3，先到先得。s3 在回复之前，先把任期和投票写入磁盘。
+          The link between s1 and s2 is cut. s1 is the first to ask s3, so it gets the vote. s3
+          writes term and vote to its disk before it responds.
+        zh: s1 和 s2 之间的链路断了。s1 的请求先到达 s3，先到先得。s3 在回复之前，先把任期和投票写入磁盘。
       - do: [drop s3 to s1, stop s3, start s3, fire s2]
         until: s2 sends vote request to s3
         expect: [s2 is in term 1, s3 voted for s1]
@@ -60,7 +62,7 @@ scenes:
     leader: s1
     steps:
       - do: x = 4 at s1
-        until: call 1 returns 4
+        until: [call 1 returns 4, s2 has x = 4]
         en: An even number of nodes works. A majority of two is two, and both store the write.
         zh: 偶数个节点也能工作。两个节点的多数派是两个，两者都保存了这次写入。
       - do: [stop s2, x = 7 at s1]

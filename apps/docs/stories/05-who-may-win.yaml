@@ -22,9 +22,9 @@ scenes:
         expect: s3 stores empty
         introduces: [log]
         en: >-
-          Each node keeps its writes in a log: a row of entries, numbered by index. A new leader
-          first adds an empty entry. x = 4 is at index 2 on s1 and s2, but s3 lacks it.
-        zh: 每个节点把写入记在日志里：表中每格是一条，编号叫索引。新领导者会先追加一条空日志。x = 4 在 s1 和 s2 的索引 2 上，s3 却没有。
+          Each node keeps its writes in a log: entries numbered by index. A leader marks its new
+          term with an empty entry. x = 4 is at index 2, but a cut link keeps it from s3.
+        zh: 每个节点把写入记在日志里：每格一条，编号叫索引。领导者用一条空日志标记新任期的开始。x = 4 在索引 2 上，但链路断了，s3 没有收到。
       - do: [stop s1, mend s1 s3, fire s3, favour s2]
         until: s3 sends vote request to s2
         expect: s3 is in term 2
@@ -45,9 +45,9 @@ scenes:
         zh: s2 超时后参选，s3 把票投给了它。只有持有 x = 4 的节点才可能当选。
       - until: s3 has x = 4
         en: >-
-          x = 4 has survived. A confirmed write is on a majority, and a winner needs a majority. Any
-          two majorities share a node.
-        zh: x = 4 保住了。已确认的写入在多数派上，当选也需要多数派，而任意两个多数派至少有一个共同的节点。
+          x = 4 has survived. A client gets its OK only when a majority has the write, and a winner
+          needs a majority. Any two majorities share a node.
+        zh: x = 4 保住了。写入到达多数派，客户端才会得到成功应答；当选也需要多数派，而任意两个多数派必有共同的节点。
   - title: { en: Term before length, zh: 先比任期，再比长度 }
     scenarios: S11
     nodes: 3
@@ -57,16 +57,19 @@ scenes:
       - { do: [stop s1, stop s2, favour s3], wait: 20 }
     steps:
       - do: [reconnect s1, start s1]
-        expect: [s1 stores empty; x = 1; x = 2, s3 stores empty; empty]
+        expect: [s1 stores empty; x = 1; x = 2, s3 stores empty; empty, s1 has x = 0]
         en: >-
-          s1 has the longest log, but it ends in term 1, with writes that reached no other node. The
-          log of s3 is shorter and ends in term 2.
-        zh: s1 的日志最长，但末尾属于任期 1，那些写入没有到达其他节点。s3 的日志较短，末尾属于任期 2。
+          s1 has the longest log, but it ends in term 1. Its two writes reached no majority, so x is
+          still 0. The log of s3 is shorter and ends in term 2.
+        zh: s1 的日志最长，但末尾属于任期 1。那两次写入没有到达多数派，所以 x 仍是 0。s3 的日志较短，末尾属于任期 2。
       - do: [fire s1, drop s1 to s2, drop s1 to s3, fire s1]
         until: s3 rejects s1 because logBehind
+        expect: s1 is in term 3
         picture: term-before-length
-        en: s3 rejects s1. The later last term counts as more up to date, whatever the lengths are.
-        zh: s3 拒绝了 s1。不论长短，最后一条日志的任期较高的一方，日志较新。
+        en: >-
+          The requests of s1 for term 2 are lost, so it tries term 3. s3 rejects it: the log whose
+          last entry has the later term is more up to date, even if shorter.
+        zh: s1 在任期 2 的请求丢失了，于是在任期 3 再次参选。s3 拒绝了它：不论长短，最后一条的任期较高的日志才算较新。
       - until: s3 is leader
         expect: s1 voted for s3
         en: s1 votes for s3 by the same rule. The length decides only between equal last terms.

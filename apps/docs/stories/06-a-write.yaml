@@ -23,9 +23,9 @@ scenes:
         introduces: [commit]
         picture: append-entries
         en: >-
-          The client writes x = 4 and waits. The leader adds an entry to its log and sends it in
-          AppendEntries. The entry is dashed: not yet safe, or "committed". x is still 0.
-        zh: 客户端写入 x = 4，然后等待。领导者把它追加到日志，并用 AppendEntries 发给跟随者。虚线框表示它还不安全，即尚未“提交”：x 仍然是 0。
+          The client writes x = 4 and waits. The leader adds an entry to its log and sends it out.
+          An entry is dashed until it is safe, which is called "committed". x is still 0.
+        zh: 客户端写入 x = 4，然后等待。领导者把它追加到日志并发给跟随者。日志安全了才叫“已提交”，在此之前画成虚线框。x 仍然是 0。
       - until: s2 sends acknowledgement to s1
         expect: [s2 stores empty; x = 4, s2 has x = 0, call 1 is waiting]
         en: >-
@@ -36,22 +36,29 @@ scenes:
         expect: [s1 has x = 4, s2 has x = 0]
         picture: response
         en: >-
-          With the first acknowledgement, s1 knows that a majority has the entry: it is committed.
-          s1 applies it to x. Only now does the client get its response.
-        zh: 收到第一个确认，s1 就知道多数派已保存了这条日志：它提交了。s1 把它应用到 x。直到这时，客户端才得到应答。
+          One acknowledgement and the leader's own copy make a majority: the entry is committed. s1
+          applies it to x. Only now does the client get its response.
+        zh: 一个确认加上领导者自己的副本，就是多数派：这条日志提交了。s1 把它应用到 x。直到这时，客户端才得到应答。
       - until: [s2 has x = 4, s3 has x = 4]
-        en: The followers apply the entry when the leader tells them that it is committed.
-        zh: 跟随者从领导者那里得知它已提交之后，才应用这条日志。
+        en: >-
+          The next AppendEntries, here a heartbeat, has told the followers that the entry is
+          committed. Now they apply it too.
+        zh: 下一条 AppendEntries（这里是心跳）告诉跟随者这条日志已提交，它们这才应用它。
   - title: { en: No gaps, zh: 不留空洞 }
     scenarios: S18
     nodes: 3
     leader: s1
+    # Otherwise a heartbeat would reveal the gap before x = 7 does.
+    prepare:
+      - { wait: 25 }
     steps:
       - do: [x = 4 at s1, drop s1 to s3]
-        until: s2 stores empty; x = 4
+        until: [s2 stores empty; x = 4, call 1 returns 4]
         expect: s3 stores empty
-        en: s2 stores x = 4. The same message to s3 is lost.
-        zh: s2 保存了 x = 4。发给 s3 的同一条消息丢失了。
+        en: >-
+          s2 stores x = 4, but the message to s3 is lost. s1 and s2 are a majority, so the client
+          gets its response.
+        zh: s2 保存了 x = 4，但发给 s3 的消息丢失了。s1 和 s2 构成多数派，所以客户端得到了应答。
       - do: x = 7 at s1
         until: s1 sends append to s3
         introduces: [prevLogIndex]

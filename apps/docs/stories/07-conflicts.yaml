@@ -37,9 +37,9 @@ scenes:
         expect: s3 is leader
         picture: conflict
         en: >-
-          One link of s1 returns, and s3 wins term 3. s3 offers s1 a new entry, with prevLogIndex 3
-          and prevLogTerm 2.
-        zh: s1 的一条链路恢复，s3 赢得任期 3。s3 发给 s1 一条新日志，prevLogIndex 是 3，prevLogTerm 是 2。
+          One link of s1 returns. We force an election, and s3 wins term 3. It offers s1 a new
+          entry, with prevLogIndex 3 and prevLogTerm 2.
+        zh: s1 的一条链路恢复。我们强制一次选举，s3 赢得任期 3。它发给 s1 一条新日志，prevLogIndex 是 3，prevLogTerm 是 2。
       - until: s1 sends rejection to s3
         expect: s1 stores empty; x = 4; x = 5
         en: s1 has an entry at index 3, but of term 1. The terms differ, so s1 rejects the offer.
@@ -48,8 +48,8 @@ scenes:
         expect: [s1 stores empty; empty; x = 7; empty, call 1 is lost, call 2 is lost]
         en: >-
           The logs match at index 1, so s1 replaces all later entries. Its two writes were never
-          confirmed, and their client now learns that they are lost.
-        zh: 两份日志在索引 1 处匹配，于是 s1 替换了之后的所有日志。那两次写入从未被确认，客户端现在得知它们已丢失。
+          committed, and their client now learns that they are lost.
+        zh: 两份日志在索引 1 处匹配，于是 s1 替换了之后的所有日志。那两次写入从未提交，客户端现在得知它们已丢失。
   - title: { en: Far behind, zh: 落后很多 }
     scenarios: S22
     nodes: 3
@@ -62,9 +62,9 @@ scenes:
       - do: start s3
         until: s3 sends rejection to s1
         en: >-
-          s3 returns and rejects the leader's probe. The rejection names the last entry that may
-          match, so the leader need not go back one entry at a time.
-        zh: s3 恢复后拒绝了领导者的探测。拒绝中指明了最后一条可能匹配的日志，领导者不必逐条回退。
+          s3 returns and rejects a probe: an AppendEntries that only compares logs. s3 names the
+          last entry that may match, so s1 need not go back one at a time.
+        zh: s3 恢复后拒绝了探测，即只用来比对日志的 AppendEntries。它指明最后一条可能匹配的日志，s1 不必逐条回退。
       - until: s3 has x = 4
         en: One batch brings all missing entries. A longer gap would need no further probes.
         zh: 一批消息就补齐了所有缺失的日志。即使落后更多，也不需要更多的探测。

@@ -21,9 +21,9 @@ scenes:
         until: s1 has committed 2
         expect: [s2 stores empty; x = 4, s2 has committed 1]
         en: >-
-          s1 has committed x = 4, so its commit index is 2. s2 stores the entry too, but cannot know
-          that a majority does.
-        zh: s1 提交了 x = 4，它的提交索引变为 2。s2 也保存了这条日志，但无从知道多数派是否保存了它。
+          The link to s3 is cut. s1 has committed up to x = 4, so its commit index is 2. s2 stores
+          that entry too, but does not know that it is committed.
+        zh: 通往 s3 的链路断了。s1 已提交到 x = 4，所以它的提交索引是 2。s2 也保存了这条日志，但还不知道它已提交。
       - wait: 7
         until: s1 sends heartbeat to s2
         introduces: [leaderCommit]
@@ -40,9 +40,9 @@ scenes:
         until: s1 sends heartbeat to s3
         expect: s3 has committed 1
         en: >-
-          The heartbeat to s3 says only leaderCommit 1. A follower commits no further than its log
-          is known to match the leader's.
-        zh: 发给 s3 的心跳中，leaderCommit 只有 1。跟随者的提交索引不会超过已确认与领导者一致的位置。
+          The link returns. The heartbeat to s3 says only leaderCommit 1: a follower commits no
+          further than its log is known to match the leader's.
+        zh: 链路恢复。发给 s3 的心跳中，leaderCommit 只有 1：跟随者的提交索引不会超过已确认与领导者一致的位置。
       - until: s3 has x = 4
         en: s3 receives the entry, and the commit index with it.
         zh: s3 收到这条日志，同时也收到了提交索引。
@@ -59,21 +59,24 @@ scenes:
       - do: [stop s1, fire s5]
         until: s5 is leader
         expect: s5 stores empty; empty
-        en: s1 stops. s5 wins term 2 with the votes of s3 and s4, and appends its own entry 2.
-        zh: s1 宕机。s5 靠 s3 和 s4 的选票赢得任期 2，并在索引 2 追加了自己的日志。
+        en: >-
+          s1 stops. s5 wins term 2 with its own vote and those of s3 and s4, and appends an empty
+          entry at index 2.
+        zh: s1 宕机。s5 靠自己、s3 和 s4 的选票赢得任期 2，并在索引 2 追加了一条空日志。
       - do: [drop s5 to s2, drop s5 to s3, drop s5 to s4, stop s5, start s1, fire s1, fire s1]
         until: s1 is leader
         expect: s1 is in term 3
-        en: s5 stops before its entry arrives anywhere. s1 returns and wins term 3.
-        zh: s5 的日志还没送到任何节点，它就宕机了。s1 恢复，并赢得任期 3。
+        en: >-
+          s5 stops before its entry arrives anywhere. s1 returns, fails in term 2, and wins term 3.
+        zh: s5 的日志还没送到任何节点，它就宕机了。s1 恢复，在任期 2 落选，随后赢得任期 3。
       - do: cut s1 s4
         wait: 60
         expect: [s3 stores empty; x = 4, s1 has x = 0]
         picture: old-entry
         en: >-
-          s1 copies x = 4 to s3. Three of five nodes now have it. Yet s1 does not commit it, because
-          the entry is of an earlier term.
-        zh: s1 把 x = 4 复制到 s3。现在五个节点中有三个保存了它。但 s1 并不提交，因为这条日志属于较早的任期。
+          Cut off from s4, s1 copies x = 4 to s3. Three of five nodes have it. Yet s1 does not
+          commit it: the entry is of an earlier term.
+        zh: s1 与 s4 断开，把 x = 4 复制到 s3。五个节点中已有三个保存了它，但 s1 并不提交：它属于较早的任期。
       - do: [drop s1 to s3, stop s1, mend s1 s4, start s5, fire s5, fire s5]
         until: [s2 stores empty; empty; empty, s3 stores empty; empty; empty]
         expect: s5 is leader

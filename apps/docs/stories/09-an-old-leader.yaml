@@ -59,8 +59,10 @@ scenes:
       - do: [cut s2 s3, fire s2, drop s2 to s1]
         until: s1 sends heartbeat to s2
         expect: [s2 is candidate, s2 is in term 2, s1 is leader]
-        en: Later s2 campaigns for term 2, and its requests are lost. s1 sends its next heartbeat.
-        zh: 后来 s2 参加任期 2 的选举，但请求都丢失了。s1 照常发出下一个心跳。
+        en: >-
+          We cut s2 off from s3 and force it to campaign for term 2. Its request to s1 is lost, and
+          s1 sends its next heartbeat.
+        zh: 我们切断 s2 到 s3 的链路，并强制 s2 参加任期 2 的选举。它发给 s1 的请求丢失了，s1 照常发出心跳。
       - until: s1 is follower
         expect: [s2 is candidate, s1 is in term 2]
         en: s2 does not follow a leader of a lower term. It responds with term 2, and s1 steps down.

@@ -52,9 +52,9 @@ scenes:
         zh: 一次强一致读到达领导者。s1 记下当前的提交索引，并发出心跳，确认自己仍是领导者。这种方法叫 ReadIndex。
       - until: call 1 returns 0
         en: >-
-          A majority has responded, so s1 serves the read. A lease read would skip this round, but
-          it depends on the speed of the clocks.
-        zh: 多数派已经响应，s1 这才回答。租约读可以省去这一轮心跳，但它依赖各节点时钟的快慢。
+          Counting s1 itself, a majority has confirmed, so s1 serves the read. A "lease read" would
+          skip this round, and trust the speed of the clocks instead.
+        zh: 算上 s1 自己，多数派已经确认，s1 这才回答。“租约读”可以省去这一轮心跳，但它依赖各节点时钟的快慢。
       - do: isolate s1
         until: s2 has committed 2
         expect: s1 is leader

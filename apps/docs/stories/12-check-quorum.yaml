@@ -71,8 +71,8 @@ scenes:
         zh: 最后一次心跳过去 150 毫秒，s2 上的租约过期，它又可以投票了。在此之前，s3 每次参选都失败，任期也随之增加。
       - until: s3 is leader
         expect: [s2 voted for s3, s4 voted for s3]
-        en: In its next election, s3 gets the votes of s2 and s4, and wins.
-        zh: 在下一次选举中，s3 得到 s2 和 s4 的选票，成功当选。
+        en: In its next election, s3 wins with its own vote and those of s2 and s4.
+        zh: 在下一次选举中，s3 靠自己、s2 和 s4 的选票当选。
       - do: x = 7 at s3
         until: [call 1 returns 7, s2 has x = 7]
         en: >-

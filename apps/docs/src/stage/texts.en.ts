@@ -17,8 +17,8 @@ export const english = {
   restartAll: "Restart stopped nodes",
 
   cluster: "The cluster",
-  legend: "Click the client, a node or a message to look inside and take over.",
-  linkLegend: "A dot cuts its link.",
+  legend: "Click the client, a node or a message to inspect or control it.",
+  linkLegend: "Click a dot to cut a link.",
   node: "node",
   roles: {
     follower: "follower",
@@ -28,6 +28,8 @@ export const english = {
     stopped: "stopped",
   },
   term: (term: number) => `term ${term}`,
+  ownTerm: (term: number) => `my term: ${term}`,
+  askedTerm: (term: number) => `for term ${term}?`,
   votedFor: (id: string) => `vote: ${id}`,
   lease: "lease",
   stopNode: "Stop this node",
@@ -71,7 +73,7 @@ export const english = {
     "pre-vote": "would vote",
     "vote request": "RequestVote",
     vote: "vote",
-    denial: "no",
+    denial: "rejected",
     heartbeat: "AppendEntries",
     "heartbeat response": "alive",
     append: "AppendEntries",
@@ -84,7 +86,7 @@ export const english = {
   rejections: {
     olderTerm: "old term",
     logBehind: "log behind",
-    alreadyVoted: "voted",
+    alreadyVoted: "already voted",
     hearsLeader: "has a leader",
   },
   probe: "probe",

@@ -18,7 +18,7 @@ export const chinese: typeof english = {
   restartAll: "重启已停止的节点",
 
   cluster: "集群",
-  legend: "点击客户端、节点或消息，可以查看详情并接手操作。",
+  legend: "点击客户端、节点或消息，可以查看详情或操作它。",
   linkLegend: "点击圆点可切断链路。",
   node: "节点",
   roles: {
@@ -29,6 +29,8 @@ export const chinese: typeof english = {
     stopped: "已停止",
   },
   term: (term) => `任期 ${term}`,
+  ownTerm: (term) => `我在任期 ${term}`,
+  askedTerm: (term) => `试探任期 ${term}`,
   votedFor: (id) => `投给了 ${id}`,
   lease: "租约",
   stopNode: "停止这个节点",

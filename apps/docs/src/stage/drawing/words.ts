@@ -14,7 +14,7 @@ export function titleOf(message: Message, { known, texts }: Moment): string {
 export function detailsOf(message: Message, moment: Moment): readonly string[] {
   const { known, texts } = moment;
   if ("reason" in message && message.reason !== undefined) {
-    return [texts.rejections[message.reason], texts.term(message.term)];
+    return [`(${texts.rejections[message.reason]})`, texts.ownTerm(message.term)];
   }
   if (message.type === "heartbeatRequest") {
     const commit = known.includes("leaderCommit") ? [`leaderCommit ${message.commitIndex}`] : [];
@@ -31,8 +31,9 @@ export function detailsOf(message: Message, moment: Moment): readonly string[] {
     const { term, lastLogIndex, lastLogTerm } = message;
     return [texts.term(term), `lastLogIndex ${lastLogIndex}`, `lastLogTerm ${lastLogTerm}`];
   }
-  if (message.type === "preVoteRequest") return [texts.term(message.campaignTerm)];
-  const showsTerm = ["vote request", "vote", "rejection"].includes(kindOf(message));
+  if (message.type === "preVoteRequest") return [texts.askedTerm(message.campaignTerm)];
+  if (kindOf(message) === "rejection") return [texts.ownTerm(message.term)];
+  const showsTerm = ["vote request", "vote"].includes(kindOf(message));
   return showsTerm ? [texts.term(message.term)] : [];
 }
 

@@ -29,7 +29,13 @@ export function Caption(controls: Controls) {
       <small>
         {texts.stepOf(Math.max(shown, 0) + 1, scene.steps.length)} · {scene.title}
       </small>
-      <p>{scene.steps[shown]?.caption ?? `${scene.title}…`}</p>
+      <p>{withWholeFormulas(scene.steps[shown]?.caption ?? `${scene.title}…`)}</p>
     </div>
   );
+}
+
+/** A line break inside "x = 0" would make it read as two things. */
+function withWholeFormulas(caption: string) {
+  const parts = caption.split(/(x \+?= \d+)/);
+  return parts.map((part, at) => (at % 2 === 0 ? part : <span class="formula">{part}</span>));
 }
