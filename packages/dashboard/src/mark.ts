@@ -1,5 +1,6 @@
 // Quorate's mark, for the cluster page and the site: three of five nodes are a quorum.
 
+/** The mark as a complete SVG document, 32 units wide and high. */
 export const markSvg: string =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32" ' +
   'fill="#0f8b7e" stroke="#0f8b7e" stroke-width="2">' +

@@ -1,8 +1,9 @@
 // The mark and the name, as in the header of the site.
 
+import type { JSX } from "preact";
 import { markUrl } from "../mark.ts";
 
-export function Brand() {
+export function Brand(): JSX.Element {
   return (
     <b class="brand">
       <img src={markUrl()} alt="" width="24" height="24" />
