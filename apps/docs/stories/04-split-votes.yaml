@@ -8,8 +8,10 @@ rule:
     a cluster of any size.
   zh: 每个节点在一个任期内只投一票，所以一个任期至多有一个领导者；无论集群多大，随机的选举超时都能打破平局。
 exercise:
-  en: Press Pause, fire the timers of all nodes, and press Play. How many terms does the tie last?
-  zh: 先暂停，触发所有节点的计时器，再继续播放。平局会持续几个任期？
+  en: >-
+    While the cluster runs, press Pause. Fire the timers of all nodes, and press Play.
+    How many terms does the tie last?
+  zh: 在集群运行时暂停，触发所有节点的计时器，再继续播放。平局会持续几个任期？
 source: { path: packages/core/src/rules/election.ts, name: onVoteRequest }
 scenes:
   - title: { en: A tie, zh: 平局 }

@@ -147,3 +147,12 @@ test("whatever the reader does, no error occurs and committed entries agree", ()
   });
   fc.assert(property, { seed: 1, numRuns: 200 });
 });
+
+test("a look at a message does not hold back the reader's next action", () => {
+  const player = playerAt(6, 1, 1);
+  player.waitForReader();
+
+  act(player, "stop s1");
+
+  expect(player.isPlaying).toBe(true);
+});

@@ -8,7 +8,7 @@ const publishedFile = "tooling/bench/published.json";
 const shownTitles = {
   "Durable writes, 256 in flight on 4 connections": "持久化写入，4 个连接、256 并发",
   "Linearizable reads, 256 in flight": "线性一致读，256 并发",
-  "Failover: busy leader killed": "故障转移：终止繁忙的领导者",
+  "Failover: busy leader silent": "故障转移：繁忙的领导者失联",
   "Server CPU for a write, 4 connections": "每次写入的服务端 CPU，4 个连接",
   "Write p50, cold": "写入延迟 p50，未预热",
   "Peak memory of a node, 256 in flight": "节点内存峰值，256 并发",

@@ -43,8 +43,8 @@ export class Player {
   isPlaying: boolean;
   speed = 1;
   inspected: Subject | undefined;
-  /** True after Pause. Otherwise an action starts the time, so that the reader sees its effect. */
-  #isHeld = false;
+  /** Except after Pause, an action starts the time, so that the reader sees its effect. */
+  #heldBy: "pause" | "message" | undefined;
   /** Real time that has passed but is not yet shown. */
   #pendingMs = 0;
 
@@ -88,7 +88,7 @@ export class Player {
   /** Lets real time pass. Returns true if the picture has changed. */
   advance(realMs: number): boolean {
     const { phase } = this;
-    const isRunning = this.isPlaying || (phase.name === "moving" && !this.#isHeld);
+    const isRunning = this.isPlaying || (phase.name === "moving" && this.#heldBy === undefined);
     if (!isRunning) return false;
     this.#pendingMs += realMs * this.speed;
     if (phase.name === "reading") return this.#read();
@@ -97,27 +97,27 @@ export class Player {
 
   togglePlay(): void {
     this.isPlaying = !this.isPlaying;
-    this.#isHeld = !this.isPlaying;
+    this.#heldBy = this.isPlaying ? undefined : "pause";
     if (this.isPlaying && this.phase.name === "reading") this.#continueScene();
   }
 
-  /** Stops the time, wherever the story is. */
-  hold(): void {
+  /** Stops the time while the reader looks at a message, which would otherwise move on. */
+  waitForReader(): void {
     this.isPlaying = false;
-    this.#isHeld = true;
+    this.#heldBy ??= "message";
   }
 
   /** Opens a subject, or closes it. The story waits meanwhile, and so does an open message. */
   inspect(subject: Subject | undefined): void {
     this.inspected = subject;
-    if (subject?.kind === "packet") this.hold();
+    if (subject?.kind === "packet") this.waitForReader();
     else if (subject !== undefined && this.phase.name !== "free") this.isPlaying = false;
   }
 
   /** Goes on to the next caption, or without a story to the next event. */
   next(): void {
     this.isPlaying = false;
-    this.#isHeld = this.phase.name === "free";
+    this.#heldBy = this.phase.name === "free" ? "pause" : undefined;
     if (this.phase.name === "moving") this.#finish(this.phase.move);
     else if (this.phase.name === "free") this.#runToNextPicture();
     else if (this.isAtEndOfScene && this.nextScene !== undefined) this.#enter(this.nextScene, 0);
@@ -128,7 +128,8 @@ export class Player {
   stepBack(): void {
     const { phase } = this;
     if (phase.name !== "free" || phase.run.isAtStart) return this.back();
-    this.hold();
+    this.isPlaying = false;
+    this.#heldBy = "pause";
     this.#pendingMs = 0;
     this.cluster = clusterBefore(this.scene, this.position);
     beginMove(this.cluster, this.step);
@@ -159,7 +160,7 @@ export class Player {
   act(action: Action): void {
     this.#setFree().act(action);
     // A reader who drops one message often wants to drop another before the time goes on.
-    if (!this.#isHeld && action.type !== "drop") this.isPlaying = true;
+    if (this.#heldBy !== "pause" && action.type !== "drop") this.isPlaying = true;
   }
 
   #enter(scene: Scene, position: number): void {
@@ -167,7 +168,7 @@ export class Player {
     this.scene = scene;
     this.position = position;
     this.cluster = clusterBefore(scene, position);
-    this.#isHeld = false;
+    this.#heldBy = undefined;
     this.#beginStep();
   }
 

@@ -12,7 +12,7 @@ export const english = {
   nextEvent: "Step",
   stepOf: (position: number, count: number) => `Step ${position} of ${count}`,
   yourTurn: "Your turn",
-  freeHint: "Click a node to stop it, or the client to send a write.",
+  freeHint: "Click a node or the client, and choose an action.",
   kill: "Kill the leader",
   restartAll: "Restart stopped nodes",
 

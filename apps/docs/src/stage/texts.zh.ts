@@ -13,7 +13,7 @@ export const chinese: typeof english = {
   nextEvent: "单步",
   stepOf: (position, count) => `第 ${position} 步，共 ${count} 步`,
   yourTurn: "轮到你了",
-  freeHint: "点击节点可以停止它，点击客户端可以发送写入。",
+  freeHint: "点击节点或客户端，再选择操作。",
   kill: "停掉领导者",
   restartAll: "重启已停止的节点",
 

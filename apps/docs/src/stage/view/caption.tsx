@@ -1,5 +1,5 @@
 // The words beside the picture: the caption of the story, or the latest events of a free run.
-import { type Controls, momentOf } from "./controls.ts";
+import { type Controls, focusPlayButton, momentOf } from "./controls.ts";
 import { narrate } from "./narrate.ts";
 
 const SHOWN_EVENTS = 3;
@@ -9,12 +9,20 @@ export function Caption(controls: Controls) {
   const { phase, position, scene } = player;
   if (phase.name === "free") {
     const news = narrate(momentOf(controls)).slice(-SHOWN_EVENTS);
+    const resume = (button: Element) => {
+      focusPlayButton(button);
+      update(() => player.back());
+    };
     // A screen reader could not keep up with the events of a running cluster.
     return (
       <div class="caption" aria-live={player.isPlaying ? "off" : "polite"}>
         <small>
           {texts.yourTurn}{" "}
-          <button type="button" class="resume" onClick={() => update(() => player.back())}>
+          <button
+            type="button"
+            class="resume"
+            onClick={({ currentTarget }) => resume(currentTarget)}
+          >
             {texts.backToStory}
           </button>
         </small>

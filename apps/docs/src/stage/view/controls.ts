@@ -20,3 +20,8 @@ export function momentOf({ player, texts }: Controls): Moment {
   const { cluster, now, known, phase } = player;
   return { cluster, now, known, texts, step: phase.name === "reading" ? player.step : undefined };
 }
+
+/** Call it before `leaving` disappears. The focus would otherwise fall to the top of the page. */
+export function focusPlayButton(leaving: Element | null): void {
+  leaving?.closest(".stage")?.querySelector<HTMLElement>(".play")?.focus();
+}

@@ -6,7 +6,7 @@ import { type Field, fieldsOfMessage, fieldsOfNode } from "../drawing/fields.ts"
 import { titleOf } from "../drawing/words.ts";
 import type { Subject } from "../player.ts";
 import { Client } from "./client.tsx";
-import { acting, type Controls, momentOf } from "./controls.ts";
+import { acting, type Controls, focusPlayButton, momentOf } from "./controls.ts";
 
 export function Inspector({ subject, ...controls }: Controls & { subject: Subject }) {
   const { player, texts, update } = controls;
@@ -17,7 +17,9 @@ export function Inspector({ subject, ...controls }: Controls & { subject: Subjec
     panel.current?.focus({ preventScroll: true });
   }, [subject]);
   const close = () => {
-    if (opener.current instanceof HTMLElement) opener.current.focus();
+    // A message may have arrived, or may have been dropped.
+    if (opener.current instanceof HTMLElement && opener.current.isConnected) opener.current.focus();
+    else focusPlayButton(panel.current);
     update(() => player.inspect(undefined));
   };
   return (

@@ -92,7 +92,8 @@ function ArrowLabel({ label, player, update, onChoose }: Props & { label: Label 
     );
   }
   // The message would arrive and take the keyboard's focus with it.
-  const hold = (button: Element) => button.matches(":focus-visible") && update(() => player.hold());
+  const hold = (button: Element) =>
+    button.matches(":focus-visible") && update(() => player.waitForReader());
   return (
     <button
       type="button"
