@@ -23,5 +23,5 @@ export function momentOf({ player, texts }: Controls): Moment {
 
 /** Call it before `leaving` disappears. The focus would otherwise fall to the top of the page. */
 export function focusPlayButton(leaving: Element | null): void {
-  leaving?.closest(".stage")?.querySelector<HTMLElement>(".play")?.focus();
+  leaving?.closest(".stage, .showcase")?.querySelector<HTMLElement>(".play")?.focus();
 }
