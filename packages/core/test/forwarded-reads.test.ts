@@ -180,6 +180,14 @@ describe("at the leader", () => {
     });
   });
 
+  test("stepping down rejects no local read in the place of a follower's request", () => {
+    const server = leader();
+    server.tell({ ...request, term: 0 });
+    server.raft.tick(server.now + 1000);
+    expect(server.raft.status().role).toBe("follower");
+    expect(server.ready().rejectedReads).toEqual([]);
+  });
+
   test("a server that does not lead responds without an index", () => {
     const server = follower();
     expect(server.tell(request)).toMatchObject([

@@ -34,6 +34,17 @@ describe("a leader", () => {
     expect(result).toEqual({ handled: false, reason: "malformed" });
   });
 
+  test("that is idle starts the round for a read without waiting for a tick", () => {
+    const server = leading({ timing: { adaptive: true }, protection: { checkQuorum: false } });
+    tickAfter(server, 600);
+    server.ready();
+    server.raft.readIndex();
+    expect(server.messages()).toMatchObject([
+      { type: "heartbeatRequest", to: "n2", round: 3 },
+      { type: "heartbeatRequest", to: "n3", round: 3 },
+    ]);
+  });
+
   test("ignores the closed connection of a stranger", () => {
     const { raft, now } = leading();
     const before = raft.status();
