@@ -62,7 +62,9 @@ function defineRestore(cli: Cli, command: Command): void {
 async function restoreCluster(cli: Cli, location: string, flags: Flags): Promise<void> {
   const node = await firstNodeOf(flags);
   const directory = directoryOf(flags);
-  const { restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
+  const { rejectUsed, restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
+  // The listing of an archive can take minutes, so a wrong target is reported first.
+  await rejectUsed(resolve(directory));
   const source = await openSource(cli, location, flags);
   const cluster = flags.cluster ?? source?.cluster ?? DEFAULT_CLUSTER;
   const initialVoter = { ...node, cluster, type: flags.storageType };
@@ -74,13 +76,14 @@ async function restoreCluster(cli: Cli, location: string, flags: Flags): Promise
 }
 
 async function restoreFile(cli: Cli, location: string, flags: Flags & { to: string }) {
-  const { exportDatabase } = await import("../offline/export-database.ts");
+  const { exportDatabase, rejectExisting } = await import("../offline/export-database.ts");
   const { originOfSource } = await import("../offline/new-cluster.ts");
+  const file = resolve(flags.to);
+  rejectExisting(file);
   const source = await openSource(cli, location, flags);
   if (source === undefined) {
     throw new UsageError(`${location} is an ordinary SQLite file already`, "Open it, or copy it.");
   }
-  const file = resolve(flags.to);
   const sizeBytes = await exportDatabase(file, source);
   const from = originOfSource(source);
   const text =

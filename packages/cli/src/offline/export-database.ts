@@ -9,9 +9,11 @@ import { PageFile } from "./replay/page-file.ts";
 import { replay } from "./replay/replay.ts";
 import type { Source } from "./source.ts";
 
-/** Creates `file`, and resolves with its size in bytes. A failure leaves no file behind. */
+/**
+ * Creates `file`, which has passed `rejectExisting`, and resolves with its size in bytes. A failure
+ * leaves no file behind.
+ */
 export async function exportDatabase(file: string, source: Source): Promise<number> {
-  rejectExisting(file);
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
   await using scratch = await createScratch(`${file}.partial-`);
   const partial = join(scratch.path, "database");
@@ -35,7 +37,7 @@ async function writePages(path: string, source: Source): Promise<number> {
 }
 
 /** SQLite would apply an old journal to the new file, and corrupt it. */
-function rejectExisting(file: string): void {
+export function rejectExisting(file: string): void {
   for (const path of [file, `${file}-wal`, `${file}-journal`]) {
     if (lstatSync(path, { throwIfNoEntry: false }) === undefined) continue;
     throw new QuorateError({

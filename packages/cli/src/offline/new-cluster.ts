@@ -193,7 +193,7 @@ function originOf({ clusterId, identity, configuration, last }: ClusterData): Or
 }
 
 /** Rejects unless the directory is missing or empty. */
-async function rejectUsed(directory: string): Promise<void> {
+export async function rejectUsed(directory: string): Promise<void> {
   const names = await readdir(directory).catch((error: unknown) => {
     if (codeOf(error) === "ENOENT") return [];
     // The path is a file, which counts as a used directory.
