@@ -1,7 +1,7 @@
 // A replay without a node passes on the same effects as a follower would apply.
 
-import type { Entry } from "@quorate/contracts";
-import { expect, test } from "vitest";
+import type { Engine, Entry } from "@quorate/contracts";
+import { expect, test, vi } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
 import { replayDatabase } from "../../../src/calls/committed/database-replay.ts";
 import { CacheChanges } from "../../../src/calls/format/cache-changes.ts";
@@ -62,4 +62,13 @@ test("the log completes a batch that begins in the snapshot", async () => {
   expect(await effectsOf(fragments.slice(-1), [...takeSnapshot(state), ...engines])).toEqual([
     7, 1,
   ]);
+});
+
+test("a configuration has no effect, even with the bytes of a batch", async () => {
+  const entries = batch(1, { after: 0 }).map(
+    (data, at): Entry => ({ index: at + 1, term: 0, kind: "configuration", data }),
+  );
+  const engine = { apply: vi.fn<Engine["apply"]>(), restore: vi.fn<Engine["restore"]>() };
+  await replayDatabase({ snapshot: undefined, entries: () => streamOf([entries]) }, engine);
+  expect(engine.apply).not.toHaveBeenCalled();
 });

@@ -104,8 +104,13 @@ test("a retry that overtakes the report of its previous leader is not rejected a
   await first.send(add(1), retry);
   await log.commit();
   log.proposals.length = 0;
+  // The time before the election does not count.
+  await log.clock.run(CLEARING_MS);
   const second = await log.addLeader();
-  expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_BUSY" });
+  expect(await second.call(add(1), retry)).toMatchObject({
+    code: "QUORATE_BUSY",
+    message: expect.stringContaining("the previous leader has begun the call"),
+  });
   expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ value: 1 });
 });
 
