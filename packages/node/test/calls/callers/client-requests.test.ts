@@ -90,3 +90,15 @@ test.each([
   submit(undefined, request).submission.onFailure(noLeader);
   expect([...operation.errors]).toEqual([["QUORATE_NO_LEADER", writes]]);
 });
+
+test("a client that leaves cancels its call, but not the end of its session", async () => {
+  const { clock, submit } = started();
+  const options = { timeoutMs: 100, hasLeft: () => true };
+  const closing = submit(options, { type: "closeSession", session: 1, secret: "s" });
+  expect(closing.submission.isCancelled).toBe(false);
+  const { end, submission } = submit(options);
+  expect(submission.isCancelled).toBe(true);
+  submission.onDropped?.();
+  await clock.run(0);
+  expect(end).toMatchObject({ error: { outcome: "none" } });
+});

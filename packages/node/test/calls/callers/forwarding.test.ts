@@ -10,9 +10,11 @@ import {
   type MessageLimits,
   messageLimits,
 } from "../../../src/calls/callers/forwarding.ts";
+import { decodeKeepAlive, KEEP_ALIVE_MS } from "../../../src/calls/callers/keep-alives.ts";
 import { RemoteCallers } from "../../../src/calls/callers/remote-callers.ts";
 import type { EncodedResult, Submission } from "../../../src/calls/submission.ts";
 import { callTypes } from "../../../src/peer-calls.ts";
+import { RecordedSubmission } from "../../support/leader-parts.ts";
 import { committed, done, noLeader, silence, task } from "../../support/scripted-caller.ts";
 
 /** A follower and its leader `b`, whose submissions wait until the test ends them. */
@@ -25,13 +27,18 @@ class Link {
     term: 2,
   }));
   readonly callers = new RemoteCallers(this.clock);
+  readonly keepAlives: unknown[] = [];
   leadingTerm = 2;
   /** Replaces the response of the leader. */
   respond: (() => Promise<Uint8Array>) | undefined;
-  readonly #forwarder: Forwarder;
+  readonly forwarder: Forwarder;
 
   constructor(limits: MessageLimits = { payloadBytes: 1000, requests: 10 }) {
     const call = (to: string, data: Uint8Array, { timeoutMs }: { timeoutMs?: number }) => {
+      if (data[0] === callTypes.keepAlive) {
+        this.keepAlives.push({ to, ...decodeKeepAlive(data) });
+        return Promise.resolve(new Uint8Array(0));
+      }
       const submissions: Submission[] = [];
       this.messages.push({ to, timeoutMs, submissions });
       const submit = (submission: Submission) => void submissions.push(submission);
@@ -46,13 +53,13 @@ class Link {
       return this.respond?.() ?? handleForwarded(data, leader);
     };
     const { clock, findLeader } = this;
-    this.#forwarder = new Forwarder({ id: "a", peers: { call }, clock, limits, findLeader });
+    this.forwarder = new Forwarder({ id: "a", peers: { call }, clock, limits, findLeader });
   }
 
   /** Submits a request on the follower, and returns the list of everything that happens to it. */
   submit(request: Request = task, fields: Partial<ForwardedSubmission> = {}): unknown[] {
     const events: unknown[] = [];
-    this.#forwarder.submit({
+    this.forwarder.submit({
       request,
       isCancelled: false,
       timeoutMs: 500,
@@ -240,4 +247,43 @@ test.each([
   const events = link.submit();
   await link.clock.run(0);
   expect(events).toMatchObject([{ failure }]);
+});
+
+const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
+
+test("keep-alives list the sessions that wait, and end with the response", async () => {
+  const link = new Link();
+  link.submit({ ...task, requestId });
+  link.submit();
+  const request = { ...task, requestId: { ...requestId, session: 2 } };
+  const fields = { timeoutMs: 500, onNoResponse() {} };
+  const givenUp = Object.assign(new RecordedSubmission(request), fields);
+  link.forwarder.submit(givenUp);
+  await link.clock.run(0);
+  givenUp.isCancelled = true;
+  await link.clock.run(KEEP_ALIVE_MS);
+  expect(link.keepAlives).toEqual([{ to: "b", sessions: new Set([1]), cancelled: [] }]);
+  for (const submission of link.messages[0]?.submissions ?? []) submission.onFailure(noLeader);
+  await link.clock.run(3 * KEEP_ALIVE_MS);
+  expect(link.clock.dueTimesMs).toEqual([]);
+});
+
+test.each([
+  ["with a leader", 1, () => {}],
+  ["without a leader", 0, (link: Link) => void link.findLeader.mockReturnValue(noLeader)],
+  ["that is closed", 0, (link: Link) => link.forwarder.close()],
+])("a follower %s sends %i messages for a cancellation", async (_, count, prepare) => {
+  const link = new Link();
+  prepare(link);
+  link.forwarder.cancel(requestId);
+  await link.clock.run(0);
+  expect(link.keepAlives).toHaveLength(count);
+});
+
+test("the leader cancels the requests of a follower that disconnects", async () => {
+  const link = new Link();
+  link.submit();
+  await link.clock.run(0);
+  link.callers.onDisconnected("a");
+  expect(link.messages[0]?.submissions).toMatchObject([{ isCancelled: true }]);
 });

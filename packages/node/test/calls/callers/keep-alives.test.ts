@@ -79,3 +79,57 @@ test("a follower without waiting calls sends nothing", async () => {
   await clock.run(1000);
   expect(send).not.toHaveBeenCalled();
 });
+
+test("a follower reports each cancellation at once, until it is closed", async () => {
+  const { clock, follower, send } = linked();
+  for (const sequence of [1, 2, 3]) {
+    follower.cancel({ session: 1, sequence });
+    if (sequence === 3) follower.close();
+    await clock.run(1);
+  }
+  const reported = send.mock.calls.map(([message]) => decodeKeepAlive(message).cancelled);
+  expect(reported).toEqual([[{ session: 1, sequence: 1 }], [{ session: 1, sequence: 2 }]]);
+});
+
+test("a follower keeps at most 10,000 cancellations", async () => {
+  const { clock, sessions, send } = linked();
+  const waitingSessions = () => sessions;
+  const follower = new KeepAlives({ clock, payloadBytes: 1e6, waitingSessions, send });
+  for (let sequence = 1; sequence <= 10_001; sequence++) follower.cancel({ session: 1, sequence });
+  await clock.run(1);
+  const counts = send.mock.calls.map(([message]) => decodeKeepAlive(message).cancelled.length);
+  expect(counts).toEqual([10_000]);
+});
+
+test("a closed leader cancels no calls", async () => {
+  const { clock, leader, forward } = linked();
+  const call = forward({ session: 2 });
+  leader.close();
+  await clock.run(2000);
+  expect(call.isCancelled).toBe(false);
+});
+
+test("a request without an id never expires, and the timer ends with the last message", async () => {
+  const { clock, leader } = linked();
+  const requests = [new RemoteRequest(task, () => {})];
+  leader.add(requests, "a");
+  await clock.run(2000);
+  expect(requests).toMatchObject([{ isCancelled: false }]);
+  leader.delete(requests);
+  const schedule = vi.spyOn(clock, "schedule");
+  await clock.run(2000);
+  expect(schedule).not.toHaveBeenCalled();
+});
+
+test("the first of a result and a cancellation decides the reply", () => {
+  const { forward, replies } = linked();
+  const result = { index: 1, term: 1, completion: new Uint8Array(0), replayed: false };
+  const completed = forward({ sequence: 1 });
+  completed.onResult(result);
+  completed.cancel();
+  expect(completed.isCancelled).toBe(false);
+  const cancelled = forward({ sequence: 2 });
+  cancelled.cancel();
+  cancelled.onResult(result);
+  expect(replies).toMatchObject([result, { message: expect.stringContaining("lost contact") }]);
+});

@@ -31,3 +31,23 @@ test("a later attempt takes over the waiting request, and the earlier attempt en
     "a later attempt of the call waits in its place; the outcome is unknown",
   ]);
 });
+
+test("a removed call frees its room, and never runs", () => {
+  const blocked = new BlockedCalls(engines);
+  const call = new RecordedSubmission();
+  blocked.add(call);
+  expect([blocked.remove(call), blocked.remove(call)]).toEqual([true, false]);
+  expect([blocked.take(), blocked.sizeBytes]).toEqual([undefined, 0]);
+});
+
+test("a sweep frees the room of cancelled calls, at most every 10 ms", () => {
+  const blocked = new BlockedCalls(engines);
+  const call = new RecordedSubmission();
+  blocked.add(call);
+  blocked.sweep(0);
+  call.isCancelled = true;
+  blocked.sweep(9);
+  expect([blocked.size, blocked.sizeBytes]).toEqual([0, 513]);
+  blocked.sweep(10);
+  expect([blocked.take(), blocked.sizeBytes]).toEqual([undefined, 0]);
+});

@@ -1,5 +1,5 @@
 // How many retries a leader starts together, and what their callers learn.
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { busy } from "@quorate/raft/internal";
 import { clearingStart, StartQueue } from "../../../src/calls/poison-guard/start-queue.ts";
 import { callOf, RecordedSubmission } from "../../support/leader-parts.ts";
@@ -101,4 +101,14 @@ test("the caller of a retry can give up", () => {
   const retry = clearingStart(submission);
   submission.isCancelled = true;
   expect(retry.isCancelled).toBe(true);
+});
+
+test("cancelled retries are dropped without a start", () => {
+  const queue = new StartQueue();
+  const onDropped = vi.fn<() => void>();
+  const silent = Object.assign(new RecordedSubmission(), { isCancelled: true });
+  const notified = Object.assign(new RecordedSubmission(), { isCancelled: true, onDropped });
+  for (const call of [silent, clearingStart(silent), clearingStart(notified)]) queue.add(call, 0);
+  expect(startAndConfirm(queue, 0)).toBe(0);
+  expect(onDropped).toHaveBeenCalledOnce();
 });

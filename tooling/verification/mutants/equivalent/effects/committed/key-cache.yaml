@@ -14,3 +14,6 @@
     - "if (⟦2 * queue.oldest <= queue.keys.length → 2 * queue.oldest < queue.keys.length⟧) return;"
     - "if (⟦2 * queue.oldest <= queue.keys.length → 2 * queue.oldest > queue.keys.length⟧) return;"
     - "if (⟦2 * queue.oldest → 2 / queue.oldest⟧ <= queue.keys.length) return;"
+- reason: Without a key, `storedUntilMs` returns Infinity, so the loop ends too.
+  mutants:
+    - "if (⟦kept === undefined → false⟧ || elapsedMs <= storedUntilMs(kept)) break;"
