@@ -1,6 +1,7 @@
 // The queue behaves like an array. A withdrawn call that stayed in it would run despite `none`.
 import { expect, test } from "vitest";
 import { sizeOf, type Submission, SubmissionQueue } from "../../src/calls/submission.ts";
+import { callOf, RecordedSubmission } from "../support/leader-parts.ts";
 import { seededRandom } from "../support/seeded-random.ts";
 
 test("removals keep the order and the size of the other submissions", () => {
@@ -30,4 +31,9 @@ test("removals keep the order and the size of the other submissions", () => {
     expect([queue.size, queue.sizeBytes]).toEqual([model.length, model.length * sizeOf(fresh)]);
   }
   expect(queue.takeAll()).toEqual(model);
+});
+
+test("trace contexts add to the size of a submission", () => {
+  const traced = new RecordedSubmission(callOf(1, { traceparents: [undefined] }));
+  expect(sizeOf(traced)).toBeGreaterThan(sizeOf(new RecordedSubmission()));
 });

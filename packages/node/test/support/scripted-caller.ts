@@ -53,6 +53,8 @@ export class ScriptedCaller {
   readonly attempts: ForwardedSubmission[] = [];
   /** The results that have reached the member through the log, by sequence number. */
   readonly logged = new Map<number | undefined, EncodedResult>();
+  /** The request ids that the leader was asked to drop. */
+  readonly cancelled: unknown[] = [];
   readonly calls: OwnCalls;
   readonly #sent = new Set<ForwardedSubmission>();
   #sessions = 0;
@@ -71,7 +73,7 @@ export class ScriptedCaller {
       forwarder: {
         submit: (attempt) => void this.attempts.push(attempt),
         withdraw: (attempt) => !this.#sent.has(attempt),
-        cancel: () => {},
+        cancel: (call) => void this.cancelled.push(call),
       },
       clock: this.clock,
       operation: this.operation,

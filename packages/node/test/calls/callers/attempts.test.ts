@@ -308,3 +308,21 @@ test("the metrics count each call of a bundle, and no request about a session", 
   expect(member.operation.durationsMs.sum).toBe(4 * 100);
   expect([...member.operation.errors]).toEqual([["FATAL", 5]]);
 });
+
+test("a call that times out after it was sent is cancelled on the leader", async () => {
+  const { member, clock } = await calling({ timeoutMs: 100 });
+  member.run();
+  await clock.run(100);
+  expect(member.cancelled).toMatchObject([{ session: 1, sequence: 1 }]);
+});
+
+test("a call that times out in a queue names the likely causes", async () => {
+  const { clock, end } = await calling({ timeoutMs: 100 });
+  await clock.run(100);
+  expect(end).toMatchObject({ error: { hint: expect.stringContaining("a long transaction") } });
+});
+
+test("a call without a key carries no start time", async () => {
+  const { member } = await calling();
+  expect(member.take().request).not.toMatchObject({ beganMs: expect.any(Number) });
+});

@@ -287,3 +287,12 @@ test("the leader cancels the requests of a follower that disconnects", async () 
   link.callers.onDisconnected("a");
   expect(link.messages[0]?.submissions).toMatchObject([{ isCancelled: true }]);
 });
+
+test("trace contexts count towards the size of a message", async () => {
+  const link = new Link({ payloadBytes: 100, requests: 10 });
+  const traced = { ...task, traceparents: [`00-${"1".repeat(32)}-${"2".repeat(16)}-01`] };
+  link.submit(traced);
+  link.submit(traced);
+  await link.clock.run(0);
+  expect(link.messages).toHaveLength(2);
+});

@@ -6,6 +6,7 @@ import {
   FRAGMENT_HEADER_BYTES,
   isSameName,
   type LayerEntry,
+  restoreCommand,
 } from "../../../src/calls/format/entries.ts";
 import { encoded, fragmentOf } from "../../support/batch-parts.ts";
 
@@ -57,4 +58,8 @@ test.each([
   [2, 4, false],
 ])("term %i and counter %i name the batch 3 of term 2: %s", (term, counter, isSame) => {
   expect(isSameName({ term, counter }, name)).toBe(isSame);
+});
+
+test("the error for an invalid time of a restore names the argument", () => {
+  expect(() => restoreCommand(-1)).toThrow("restoredAt");
 });

@@ -28,3 +28,6 @@
     A task about a session has no `holdsLock`. The condition narrows the type.
   mutants:
     - 'return ⟦task.type === "call" → true⟧ && task.holdsLock === true;'
+- reason: Only a call has a key.
+  mutants:
+    - 'const hasKey = ⟦task.type === "call" → true⟧ && task.key !== undefined;'
