@@ -3,7 +3,13 @@ import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { NodeMonitor } from "@quorate/raft";
 import { dispatchCall, stopped } from "@quorate/raft/internal";
-import { bytesOf, Decoder, decodeResult, encodeRequest } from "@quorate/state/internal";
+import {
+  bytesOf,
+  Decoder,
+  decodeResult,
+  encodeRequest,
+  type Request,
+} from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
@@ -47,6 +53,22 @@ function started({ maxUncommittedBytes = MIB, ending = new AbortController() } =
   const log = connect.mock.lastCall?.[0] as Log;
   const { errors } = measurements.operations.write;
   return { clock, layer, status, raft, calls, log, errors, ending };
+}
+
+/** Returns the message in which `b` forwards a request in term 2. */
+function forwarded(request: Request): Uint8Array {
+  const encoded = encodeRequest(request);
+  return bytesOf((writer) => {
+    writer.values(callTypes.forwarded, 2, "b");
+    writer.block(encoded);
+  });
+}
+
+function throwFailureIn(response: Uint8Array | undefined): void {
+  if (response === undefined) return;
+  const reader = new Decoder(response);
+  reader.byte(); // the kind of the reply
+  decodeResult(reader.block());
 }
 
 test("the layer reaches the node through its log, whose proposals have no timeout", () => {
@@ -161,14 +183,8 @@ test("a former leader rejects a forwarded request, and names the leader", async 
   layer.setRole(status.term);
   layer.setRole(undefined);
   status.leaderId = "b";
-  const request = encodeRequest(opening);
-  const message = bytesOf((writer) => {
-    writer.values(callTypes.forwarded, status.term, "b");
-    writer.block(request);
-  });
-  const response = new Decoder(await calls.onForwarded(message));
-  response.byte(); // the kind of the reply
-  expect(() => decodeResult(response.block())).toThrow("a is not the leader of term 2; b is");
+  const response = await calls.onForwarded(forwarded(opening));
+  expect(() => throwFailureIn(response)).toThrow("a is not the leader of term 2; b is");
 });
 
 test("a malformed message gets an empty response", async () => {
@@ -202,4 +218,54 @@ test("a node that has ended during its start takes no call", async () => {
   const end = endOf(calls.call(task, {}));
   await clock.run(0);
   expect(end).toEqual({ error: stopped("a", "none") });
+});
+
+test("the traces of a bundle count towards its size", async () => {
+  const { clock, calls } = started();
+  const bundle = { ...task, body: new Uint8Array(MIB), isBundle: true, traceparents: ["trace"] };
+  const end = endOf(calls.call(bundle, {}));
+  await clock.run(0);
+  expect(end.error).toMatchObject({ code: "QUORATE_TOO_LARGE" });
+});
+
+/** Returns a leader on which call 3 of session 1 waits. The member `b` has forwarded it. */
+async function withForwardedCall() {
+  const node = started();
+  node.layer.setRole(node.status.term);
+  const requestId = { session: 1, secret: "s", sequence: 3, acknowledgedBelow: 1 };
+  const response = endOf(node.calls.onForwarded(forwarded({ ...task, requestId })));
+  await node.clock.run(0);
+  expect(response).toEqual({});
+  return { ...node, response };
+}
+
+test("a forwarded call ends when a keep-alive cancels it", async () => {
+  const { clock, calls, response } = await withForwardedCall();
+  calls.onKeepAlive(bytesOf((writer) => writer.values(callTypes.keepAlive, 0, 1, 3)));
+  await clock.run(0);
+  expect(() => throwFailureIn(response.result)).toThrow("lost contact with the caller");
+});
+
+test("a forwarded call ends when its follower disconnects", async () => {
+  const { clock, calls, response } = await withForwardedCall();
+  calls.onPeerDisconnected("b");
+  await clock.run(0);
+  expect(() => throwFailureIn(response.result)).toThrow("lost contact with the caller");
+});
+
+test("a leader that closes while a forwarded call waits leaves no timer", async () => {
+  const { clock, ending } = await withForwardedCall();
+  ending.abort();
+  await clock.run(0);
+  expect(clock.dueTimesMs).toEqual([]);
+});
+
+test("a follower that closes while it waits for its leader leaves no timer", async () => {
+  const { clock, calls, status, ending } = started();
+  status.leaderId = "b";
+  endOf(calls.call(task, {}));
+  await clock.run(0);
+  ending.abort();
+  await clock.run(0);
+  expect(clock.dueTimesMs).toEqual([]);
 });

@@ -2,18 +2,19 @@
 import { VirtualClock } from "@quorate/memory";
 import type { CallOptions } from "@quorate/raft";
 import { Operation, stopped } from "@quorate/raft/internal";
-import type { Request } from "@quorate/state/internal";
-import { expect, test, vi } from "vitest";
+import { encodeBody, type Request } from "@quorate/state/internal";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ClientRequests } from "../../../src/calls/callers/client-requests.ts";
 import type { Submission } from "../../../src/calls/submission.ts";
 import { committed, done, endOf, noLeader, task } from "../../support/scripted-caller.ts";
 
-function started() {
+function started(leadingTerm?: number) {
   const clock = new VirtualClock();
   const operation = new Operation(clock);
   const submissions: Submission[] = [];
   const begun = new Set<Submission>();
   const layer = {
+    leadingTerm,
     submit: (submission: Submission) => void submissions.push(submission),
     withdraw: (submission: Submission) => !begun.has(submission),
   };
@@ -101,4 +102,37 @@ test("a client that leaves cancels its call, but not the end of its session", as
   submission.onDropped?.();
   await clock.run(0);
   expect(end).toMatchObject({ error: { outcome: "none" } });
+});
+
+/** Registers a stand-in for an SDK of OpenTelemetry. Returns the names of the spans that end. */
+function recordSpans(): readonly string[] {
+  const ended: string[] = [];
+  const startSpan = (name: string) => ({
+    spanContext: () => ({ traceFlags: 0 }),
+    setAttributes() {},
+    setStatus() {},
+    end: () => ended.push(name),
+  });
+  const registrations = Symbol.for("opentelemetry.js.api.1");
+  Reflect.set(globalThis, registrations, { trace: { getTracer: () => ({ startSpan }) } });
+  onTestFinished(() => void Reflect.deleteProperty(globalThis, registrations));
+  return ended;
+}
+
+const tracedCall = { ...task, body: encodeBody({ path: "bank.add" }), traceparents: ["trace"] };
+
+test("a leader ends the span of a traced call with its result", async () => {
+  const spans = recordSpans();
+  const { clock, submit } = started(2);
+  submit(undefined, tracedCall).submission.onResult(committed(done));
+  await clock.run(0);
+  expect(spans).toEqual(["bank.add"]);
+});
+
+test("a follower records no span for the call that it turns away", async () => {
+  const spans = recordSpans();
+  const { clock, submit } = started();
+  submit(undefined, tracedCall).submission.onFailure(noLeader);
+  await clock.run(0);
+  expect(spans).toEqual([]);
 });

@@ -169,6 +169,17 @@ describe("the waiting requests", () => {
     expect(leader.layer.blockedCalls).toBe(8);
   });
 
+  test("take the room of a blocked call whose caller has given up", async () => {
+    const { log, leader, engine, queue } = await running();
+    engine.isLocked = true;
+    const abandoned = queue(largeCall());
+    times(7, () => queue(largeCall()));
+    await log.clock.run(0);
+    abandoned.isCancelled = true;
+    expect(await leader.submit(largeCall())).toEqual({});
+    expect(leader.layer.blockedCalls).toBe(8);
+  });
+
   test("do not run if their caller has given up", async () => {
     const { log, engine, queue } = await running();
     queue(callOf(1)).isCancelled = true;
@@ -316,4 +327,20 @@ describe("an idle leader", () => {
     }
     expect(loggedMs).toEqual([11_000, 12_000, 12_000, 14_000]);
   });
+});
+
+test("the pause for a large batch ends when that batch is lost", async () => {
+  const { log, leader, engine } = await running();
+  engine.section = new Uint8Array(2 * 1024 * 1024 + 1);
+  await leader.submit(callOf(1));
+  await log.reject("none");
+  expect(leader.pausesMs).toEqual([2000, 0]);
+});
+
+test("a former leader cannot withdraw a proposed call, which may still commit", async () => {
+  const { log, leader, queue } = await running();
+  const submission = queue(callOf(1));
+  await log.clock.run(0);
+  leader.layer.setRole(undefined);
+  expect(leader.layer.withdraw(submission)).toBe(false);
 });

@@ -277,3 +277,33 @@ describe("a retry", () => {
     expect(sealCompletions()).toEqual([rejectedWith("QUORATE_POISON_COMMAND", message)]);
   });
 });
+
+test("a bundle does not begin again if its duplicate is in the same batch", () => {
+  const { pipeline, run } = started();
+  run({ ...bundle, requestId });
+  pipeline.continueBundle(0);
+  pipeline.continueBundle(0);
+  run({ ...bundle, requestId });
+  expect(pipeline.isInBundle).toBe(false);
+});
+
+test("a bundle ends before its first call if other work has made the batch large", () => {
+  const { pipeline, tables, engine, run } = started();
+  run(bundle);
+  tables.unsealedBytes = 2048 * KiB;
+  pipeline.continueBundle(0);
+  expect(pipeline.isInBundle).toBe(false);
+  expect(engine.runs).toEqual([]);
+});
+
+test("a call that needs several batches outlasts a bundle of another engine", () => {
+  const { pipeline, engine, run, seal } = started();
+  const submission = new RecordedSubmission();
+  engine.hasBacklog = true;
+  pipeline.run(submission, 0);
+  run({ ...bundle, engine: TABLES, body: bundleOf(5) });
+  pipeline.continueBundle(0);
+  expect(seal().callers).toHaveLength(1);
+  engine.hasBacklog = false;
+  expect(seal().callers).toMatchObject([{ submission }]);
+});

@@ -20,7 +20,7 @@ const dropped = {
 };
 
 /** Sends `batch` with one caller. Half of `maxUncommittedBytes` may be in flight. */
-function sent(windowBytes = 1000) {
+function sent(windowBytes = 1000, fragmentBytes = 100) {
   const proposals: PromiseWithResolvers<void>[] = [];
   const log: Log = {
     propose() {
@@ -32,7 +32,7 @@ function sent(windowBytes = 1000) {
     expectPause: () => {},
     notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "not leading" }),
     fail: () => {},
-    maxCommandBytes: 100 + FRAGMENT_HEADER_BYTES,
+    maxCommandBytes: fragmentBytes + FRAGMENT_HEADER_BYTES,
     maxUncommittedBytes: 2 * windowBytes,
   };
   const submission = new RecordedSubmission();
@@ -57,6 +57,13 @@ describe("the fragments in flight", () => {
   ])("%s", (_rule, windowBytes, expected) => {
     expect(sent(windowBytes).proposals).toHaveLength(expected);
   });
+});
+
+test("a batch with a value of 512 KiB needs only one entry", () => {
+  const { proposals, proposer } = sent(Infinity, Infinity);
+  const earlier = proposals.length;
+  proposer.send(batchOf({ sections: [new Uint8Array(512 * 1024)] }));
+  expect(proposals).toHaveLength(earlier + 1);
 });
 
 describe("the callers of a batch", () => {

@@ -9,3 +9,7 @@
   mutants:
     - "if (⟦message.length > 0 → true⟧) yield message;"
     - "if (⟦message.length > 0 → message.length >= 0⟧) yield message;"
+- reason: >-
+    `decodeResult` throws only a `QuorateError`, which `failureOf` returns unchanged.
+  mutants:
+    - 'return failureOf(error, ⟦"QUORATE_INTERNAL" → ""⟧);'

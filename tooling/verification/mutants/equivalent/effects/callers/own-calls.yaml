@@ -31,3 +31,8 @@
 - reason: Only a call has a key.
   mutants:
     - 'const hasKey = ⟦task.type === "call" → true⟧ && task.key !== undefined;'
+- reason: >-
+    `onGivenUp` follows only an unknown outcome, which needs an attempt of a call. Such an attempt
+    has a number, and `dropNumber` forgets both together. The condition narrows the type.
+  mutants:
+    - "if (⟦requestId !== undefined → true⟧) this.#dependencies.forwarder.cancel(requestId);"

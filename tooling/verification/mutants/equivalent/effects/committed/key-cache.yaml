@@ -17,3 +17,10 @@
 - reason: Without a key, `storedUntilMs` returns Infinity, so the loop ends too.
   mutants:
     - "if (⟦kept === undefined → false⟧ || elapsedMs <= storedUntilMs(kept)) break;"
+- reason: >-
+    No caller passes undefined. `#expireIn` checks that first, and `nextExpiryMs` finds a key in
+    each queue, because `expire` removes the empty ones.
+  mutants:
+    - >-
+      return ⟦kept === undefined → false⟧ ? Infinity :
+      kept.keptUntilMs + Math.floor(kept.windowMs / 2);

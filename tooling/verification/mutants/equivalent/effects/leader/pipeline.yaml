@@ -13,3 +13,7 @@
     one.
   mutants:
     - "if (isByKey && requestId !== undefined && ⟦key !== undefined → true⟧) {"
+- reason: >-
+    The next line records the only run. From then on, neither list has a next body.
+  mutants:
+    - "const running = new RunningCall(call, ⟦[request.body] → []⟧);"
