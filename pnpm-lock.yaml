@@ -373,6 +373,9 @@ importers:
       '@libsql/client':
         specifier: 'catalog:'
         version: 0.18.0
+      '@quorate/archive-s3':
+        specifier: workspace:^
+        version: link:../../packages/archive-s3
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli

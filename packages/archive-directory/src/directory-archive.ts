@@ -76,7 +76,8 @@ async function* readChunks(path: string, signal: AbortSignal | undefined) {
     // Most objects are small, and a restore reads many thousands of them.
     for (let lengthBytes = FIRST_CHUNK_BYTES; ; ) {
       const chunk = Buffer.alloc(lengthBytes);
-      const { bytesRead } = await inTurn(() => file.read(chunk), signal);
+      // Without a length, the file handles of Yarn's Plug'n'Play read nothing.
+      const { bytesRead } = await inTurn(() => file.read(chunk, 0, chunk.length, null), signal);
       if (bytesRead === 0) return;
       yield chunk.subarray(0, bytesRead);
       if (bytesRead === lengthBytes) lengthBytes = CHUNK_BYTES;

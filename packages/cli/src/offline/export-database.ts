@@ -26,9 +26,9 @@ export async function exportDatabase(file: string, source: Source): Promise<numb
 }
 
 async function writePages(path: string, source: Source): Promise<number> {
-  await using pages = await PageFile.create(path, source.signal);
+  using pages = await PageFile.create(path, source.signal);
   const hasDatabase = await replay(source, pages);
-  if (hasDatabase) return await pages.finish();
+  if (hasDatabase) return pages.finish();
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message: `the cluster ${source.cluster} has no SQLite database at index ${source.last.index}`,

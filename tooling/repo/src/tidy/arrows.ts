@@ -124,6 +124,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "apps/demo": {
     mayImport: [
+      "archive-s3",
       "contracts",
       "cli",
       "client",

@@ -1,8 +1,8 @@
 // An ordinary SQLite file that receives pages and their changes. Every page must match the checksum
 // that the leader has computed.
 
-import { readSync, writeSync } from "node:fs";
-import { type FileHandle, open, readFile, writeFile } from "node:fs/promises";
+import { closeSync, fsyncSync, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
+import { readFile, writeFile } from "node:fs/promises";
 import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
 import {
   applyDifference,
@@ -16,8 +16,9 @@ import {
 /** "Database File Format", section 1.3.3. */
 const JOURNAL_MODE_OFFSET = 18;
 
-export class PageFile implements AsyncDisposable {
-  readonly #file: FileHandle;
+export class PageFile implements Disposable {
+  /** A descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
+  readonly #file: number;
   readonly #path: string;
   readonly #signal: AbortSignal | undefined;
   readonly #page = new Uint8Array(PAGE_BYTES);
@@ -26,10 +27,10 @@ export class PageFile implements AsyncDisposable {
   /** `path` must be in a scratch directory, because further files appear beside it. */
   static async create(path: string, signal: AbortSignal | undefined): Promise<PageFile> {
     await writeFile(path, emptyDatabase(), { mode: 0o600 });
-    return new PageFile(await open(path, "r+"), path, signal);
+    return new PageFile(openSync(path, "r+"), path, signal);
   }
 
-  constructor(file: FileHandle, path: string, signal: AbortSignal | undefined) {
+  constructor(file: number, path: string, signal: AbortSignal | undefined) {
     this.#file = file;
     this.#path = path;
     this.#signal = signal;
@@ -58,27 +59,27 @@ export class PageFile implements AsyncDisposable {
     }
     this.#patch(part);
     const { pageCount } = part.summary;
-    if (pageCount !== this.#pageCount) await this.#file.truncate(pageCount * PAGE_BYTES);
+    if (pageCount !== this.#pageCount) ftruncateSync(this.#file, pageCount * PAGE_BYTES);
     this.#pageCount = pageCount;
   }
 
-  /** Makes the file durable, and resolves with its size in bytes. */
-  async finish(): Promise<number> {
+  /** Makes the file durable, and returns its size in bytes. */
+  finish(): number {
     // A database in WAL mode cannot be opened in a read-only directory.
-    await this.#file.write(Uint8Array.of(1, 1), { position: JOURNAL_MODE_OFFSET });
-    await this.#file.sync();
+    writeSync(this.#file, Uint8Array.of(1, 1), 0, 2, JOURNAL_MODE_OFFSET);
+    fsyncSync(this.#file);
     return this.#pageCount * PAGE_BYTES;
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.#file.close();
+  [Symbol.dispose](): void {
+    closeSync(this.#file);
   }
 
   #patch({ pages }: Part): void {
     for (const changed of pages) {
       // The previous version of a page beyond the end of the file consists of zeros.
       const page = this.#page.fill(0);
-      readSync(this.#file.fd, page, { position: (changed.pageNumber - 1) * PAGE_BYTES });
+      readSync(this.#file, page, 0, PAGE_BYTES, (changed.pageNumber - 1) * PAGE_BYTES);
       applyDifference(page, changed);
       this.#write(page, changed);
     }
@@ -92,7 +93,7 @@ export class PageFile implements AsyncDisposable {
     const position = (pageNumber - 1) * PAGE_BYTES;
     // A disk that is nearly full accepts only a part of a write.
     for (let done = 0; done < PAGE_BYTES; ) {
-      done += writeSync(this.#file.fd, page, done, PAGE_BYTES - done, position + done);
+      done += writeSync(this.#file, page, done, PAGE_BYTES - done, position + done);
     }
   }
 }
