@@ -1,8 +1,8 @@
 // The part of `recover` for a cluster of `openDatabase`. The snapshot of a
 // node only names the files of its database, so a new directory needs a copy of them too.
 
-import { existsSync } from "node:fs";
-import { cp, open } from "node:fs/promises";
+import { closeSync, existsSync, fsyncSync, openSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
@@ -36,8 +36,7 @@ export async function copyDatabase(
   for (const file of report.files) {
     const target = join(folder, basename(file));
     await cp(file, target);
-    await using copy = await open(target, "r+");
-    await copy.sync();
+    syncFile(target);
   }
   syncDirectory(folder);
   syncDirectory(to);
@@ -53,6 +52,16 @@ async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
     return inspectDatabase(data, { index: snapshot.index, start });
   }
   return undefined;
+}
+
+/** Uses a descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
+function syncFile(path: string): void {
+  const descriptor = openSync(path, "r+");
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 function checkIntact({ corruption }: DatabaseReport): void {

@@ -4,7 +4,7 @@
 // import may need the functions and extensions of the application's option `setup`.
 
 import { createReadStream, realpathSync, statSync } from "node:fs";
-import { open, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
@@ -17,9 +17,8 @@ const SQLITE_ERROR = 1;
 
 export async function isSqliteFile(path: string): Promise<boolean> {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  await using file = await open(path);
-  const { buffer } = await file.read(Buffer.alloc(MAGIC.length));
-  return buffer.toString("latin1") === MAGIC;
+  const start = await createReadStream(path, { end: MAGIC.length - 1 }).toArray();
+  return Buffer.concat(start).toString("latin1") === MAGIC;
 }
 
 /** Returns the size of an intact file. Throws `QUORATE_SNAPSHOT_CORRUPT` for a corrupted file. */
