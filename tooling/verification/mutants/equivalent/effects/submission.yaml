@@ -11,12 +11,12 @@
     Rebuilding the stacks keeps the submissions and their order. When it happens changes only the
     use of time and memory.
   mutants:
-    - 'const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → true⟧;'
-    - 'const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → false⟧;'
-    - 'const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → 2 * this.size <= this.#arrived.length + this.#next.length⟧;'
-    - 'const isMostlyRemoved = ⟦2 * this.size → 2 / this.size⟧ < this.#arrived.length + this.#next.length;'
-    - 'const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → 2 * this.size >= this.#arrived.length + this.#next.length⟧;'
-    - 'const isMostlyRemoved = 2 * this.size < ⟦this.#arrived.length + this.#next.length → this.#arrived.length - this.#next.length⟧;'
-    - 'if (⟦isMostlyRemoved → true⟧) this.putBack(this.takeAll());'
-    - 'if (⟦isMostlyRemoved → false⟧) this.putBack(this.takeAll());'
-    - 'if (isMostlyRemoved) ⟦this.putBack(this.takeAll()); → ;⟧'
+    - "const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → true⟧;"
+    - "const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → false⟧;"
+    - "const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → 2 * this.size <= this.#arrived.length + this.#next.length⟧;"
+    - "const isMostlyRemoved = ⟦2 * this.size → 2 / this.size⟧ < this.#arrived.length + this.#next.length;"
+    - "const isMostlyRemoved = ⟦2 * this.size < this.#arrived.length + this.#next.length → 2 * this.size >= this.#arrived.length + this.#next.length⟧;"
+    - "const isMostlyRemoved = 2 * this.size < ⟦this.#arrived.length + this.#next.length → this.#arrived.length - this.#next.length⟧;"
+    - "if (⟦isMostlyRemoved → true⟧) this.putBack(this.takeAll());"
+    - "if (⟦isMostlyRemoved → false⟧) this.putBack(this.takeAll());"
+    - "if (isMostlyRemoved) ⟦this.putBack(this.takeAll()); → ;⟧"
