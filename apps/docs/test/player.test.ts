@@ -127,7 +127,7 @@ const sentence = fc
   .filter(([form, one, other]) => one !== other && !form.startsWith("switch"))
   .map(([form, one, other]) => form.replace("NODE", one).replace("NODE", other))
   .map((form) => form.replace("NUMBER", "1"));
-const button = fc.constantFrom("next", "back", "stepBack", "togglePlay", "hold");
+const button = fc.constantFrom("next", "back", "stepBack", "togglePlay", "waitForReader");
 const gesture = fc.oneof(
   { weight: 8, arbitrary: sentence.map((each) => (player: Player) => act(player, each)) },
   { weight: 5, arbitrary: fc.constant((player: Player) => watch(player, 2)) },
