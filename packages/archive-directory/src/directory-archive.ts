@@ -2,8 +2,9 @@
 
 import { open, unlink } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { Archive } from "@quorate/contracts";
+import { type Archive, codeOf } from "@quorate/contracts";
 import {
+  archiveFailed,
   archiveFolder,
   archiveKey,
   check,
@@ -11,7 +12,7 @@ import {
   portable,
   schema,
 } from "@quorate/contracts/adapter-kit";
-import { failedTo, ignoreAbsence } from "./failure.ts";
+import { failedTo, ignoreAbsenceIn } from "./failure.ts";
 import { inTurn } from "./in-turn.ts";
 import { listFiles } from "./list-files.ts";
 import { putFile } from "./put-file.ts";
@@ -26,8 +27,8 @@ const pathSchema = schema.is(
 );
 
 /**
- * Returns an archive in the directory `path`, which the first upload creates. All nodes must see
- * the same directory, because each leader continues the uploads of the previous leader.
+ * Returns an archive in the directory `path`, which must exist. All nodes must see the same
+ * directory, because each leader continues the uploads of the previous leader.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, a URL, or not a string.
  * @example
@@ -48,7 +49,11 @@ export function directoryArchive(path: string): Archive {
         yield* readChunks(join(root, key), signal);
       } catch (error) {
         signal?.throwIfAborted();
-        failedTo({ archive: root, action: "get", key })(error);
+        const call = { archive: root, action: "get", key } as const;
+        if (codeOf(error) !== "EISDIR") {
+          await inTurn(() => ignoreAbsenceIn(root)(error).catch(failedTo(call)), signal);
+        }
+        throw archiveFailed({ ...call, reason: "missing" });
       }
     },
     async *list(folder, { after = "", signal } = {}) {
@@ -63,7 +68,7 @@ export function directoryArchive(path: string): Archive {
     async delete(key, { signal } = {}) {
       checkArgument(archiveKey, "key", key);
       const fail = failedTo({ archive: root, action: "delete", key });
-      await inTurn(() => unlink(join(root, key)).catch(ignoreAbsence).catch(fail), signal);
+      await inTurn(() => unlink(join(root, key)).catch(ignoreAbsenceIn(root)).catch(fail), signal);
     },
   };
   const origin = { meta: import.meta, file: "directory-archive", export: "directoryArchive" };

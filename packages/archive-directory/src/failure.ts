@@ -1,5 +1,6 @@
 // Translates the errors of the file system into the errors of an archive.
 
+import { stat } from "node:fs/promises";
 import { codeOf } from "@quorate/contracts";
 import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
 
@@ -9,6 +10,7 @@ const moveFile = "a file is in the place of a directory: move it, or correct the
 
 /** The remedies of the failures that only an operator can end. */
 const remedies: Readonly<Record<string, string>> = {
+  ENOENT: "mount the share of the archive, or create its directory if the archive is new",
   EACCES: grantAccess,
   EPERM: grantAccess,
   ERR_ACCESS_DENIED: "add the directory to --allow-fs-read and --allow-fs-write",
@@ -24,19 +26,21 @@ export function failedTo(
   call: Pick<ArchiveFailure, "archive" | "action" | "key">,
 ): (cause: unknown) => never {
   return (cause) => {
-    const code = codeOf(cause) ?? "";
-    if (call.action === "get" && (code === "ENOENT" || code === "EISDIR")) {
-      throw archiveFailed({ ...call, reason: "missing" });
-    }
-    const remedy = remedies[code];
+    const remedy = remedies[codeOf(cause) ?? ""];
     const reason = remedy === undefined ? "unreachable" : "denied";
     const hint = remedy ?? "check the disk or the network share that contains the directory";
     throw archiveFailed({ ...call, reason, cause, hint });
   };
 }
 
-/** A handler for a rejection, which throws the error unless a file or folder does not exist. */
-export function ignoreAbsence(error: unknown): undefined {
-  if (codeOf(error) === "ENOENT") return undefined;
-  throw error;
+/**
+ * Returns a handler for a rejection, which throws the error unless a file or folder does not exist.
+ * It also throws if `root` is gone: a share that is not mounted is not an empty archive.
+ */
+export function ignoreAbsenceIn(root: string): (error: unknown) => Promise<undefined> {
+  return async (error) => {
+    if (codeOf(error) !== "ENOENT") throw error;
+    await stat(root);
+    return undefined;
+  };
 }

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import type { ArchiveObject } from "@quorate/contracts";
 import { archiveKey } from "@quorate/contracts/adapter-kit";
-import { ignoreAbsence } from "./failure.ts";
+import { ignoreAbsenceIn } from "./failure.ts";
 import { inTurn } from "./in-turn.ts";
 
 type Listing = {
@@ -28,7 +28,7 @@ export async function* listFiles(listing: Listing, folder: string): AsyncIterabl
       continue;
     }
     // Another process may have deleted the file meanwhile.
-    const file = await inTurn(() => stat(join(root, key)).catch(ignoreAbsence), signal);
+    const file = await inTurn(() => stat(join(root, key)).catch(ignoreAbsenceIn(root)), signal);
     if (file?.isFile() === true) yield { key, sizeBytes: file.size };
   }
 }
@@ -49,7 +49,7 @@ async function keysIn(listing: Listing, folder: string): Promise<string[]> {
 }
 
 async function* entriesOf({ root, signal }: Listing, folder: string) {
-  const open = () => opendir(join(root, folder), { bufferSize: 1024 }).catch(ignoreAbsence);
+  const open = () => opendir(join(root, folder), { bufferSize: 1024 }).catch(ignoreAbsenceIn(root));
   const directory = await inTurn(open, signal);
   if (directory === undefined) return;
   try {

@@ -24,7 +24,7 @@ const SYNC_EVERY_BYTES = 16 * 2 ** 20;
 
 /** Other users of the machine must not read the data of a cluster. */
 const PRIVATE_FILE = 0o600;
-const PRIVATE_FOLDERS = { recursive: true, mode: 0o700 } as const;
+const PRIVATE_FOLDER = 0o700;
 
 /** Takes a descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
 const sync = promisify(fsync);
@@ -34,7 +34,7 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   const fail = failedTo({ archive: root, action: "put", key });
   const temporary = join(root, UNFINISHED_FOLDER, randomUUID());
   const step = <Result>(work: () => Promise<Result>) => inTurn(() => work().catch(fail), signal);
-  await step(() => makeRoot(root));
+  await step(() => makeFolders({ root, folder: dirname(temporary) }));
   const file = await step(() => open(temporary, "ax", PRIVATE_FILE));
   try {
     await step(() => removeAbandoned(temporary).catch(() => undefined));
@@ -57,9 +57,16 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   }
 }
 
-async function makeRoot(root: string): Promise<void> {
-  const firstMade = await mkdir(join(root, UNFINISHED_FOLDER), PRIVATE_FOLDERS);
-  if (firstMade !== undefined) await syncFolders({ from: root, upTo: dirname(firstMade) });
+/**
+ * Creates a folder and its parents, but never `root`. A share that is not mounted would otherwise
+ * become a directory on the local disk, which looks healthy and is lost with its machine.
+ */
+async function makeFolders({ root, folder }: { root: string; folder: string }): Promise<void> {
+  if (folder === root) return;
+  await makeFolders({ root, folder: dirname(folder) });
+  await mkdir(folder, PRIVATE_FOLDER).catch((error: unknown) => {
+    if (codeOf(error) !== "EEXIST") throw error;
+  });
 }
 
 /**
@@ -77,7 +84,7 @@ async function removeAbandoned(newFile: string): Promise<void> {
 
 async function publish(move: { root: string; temporary: string; path: string }): Promise<void> {
   const folder = dirname(move.path);
-  await mkdir(folder, PRIVATE_FOLDERS);
+  await makeFolders({ root: move.root, folder });
   await rename(move.temporary, move.path);
   // This includes folders that existed, because their creator may have crashed before its sync.
   await syncFolders({ from: folder, upTo: move.root });

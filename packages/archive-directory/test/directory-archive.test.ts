@@ -3,7 +3,9 @@
 import { execFileSync } from "node:child_process";
 import {
   closeSync,
+  existsSync,
   mkdirSync,
+  mkdtempSync,
   openSync,
   readdirSync,
   statSync,
@@ -22,7 +24,7 @@ import { directoryArchive } from "../src/index.ts";
 const folder = temporaryFolder("archive");
 afterAll(() => folder[Symbol.dispose]());
 
-const newLocation = () => join(folder.path, crypto.randomUUID(), "archive");
+const newLocation = () => mkdtempSync(join(folder.path, "archive-"));
 const put = (root: string, key: string) =>
   directoryArchive(root).put(key, Readable.from([Buffer.from("x")]), { sizeBytes: 1 });
 const list = (root: string) =>
@@ -40,10 +42,24 @@ archiveConformance(
   },
 );
 
+test.each<[string, (root: string) => Promise<unknown>]>([
+  ["put", (root) => put(root, "a/b")],
+  ["list", list],
+  ["get", (root) => Readable.from(directoryArchive(root).get("a")).toArray()],
+  ["delete", (root) => directoryArchive(root).delete("a")],
+])("%s reports a share that is not mounted, and creates no directory", async (_, call) => {
+  const root = join(newLocation(), "shop");
+  const failure = { details: { reason: "denied" }, hint: expect.stringContaining("mount") };
+  await expect(call(root)).rejects.toMatchObject(failure);
+  expect(existsSync(root)).toBe(false);
+});
+
 test("only the owner can read the files and folders", async () => {
   const root = newLocation();
   await put(root, "a/b");
-  const modes = ["", "a", "a/b"].map((path) => statSync(join(root, path)).mode & 0o777);
+  const modes = [".quorate-unfinished", "a", "a/b"].map(
+    (path) => statSync(join(root, path)).mode & 0o777,
+  );
   expect(modes).toEqual([0o700, 0o700, 0o600]);
 });
 
@@ -82,7 +98,6 @@ test("a URL is not taken for a relative path", () => {
 test("a large folder is listed in order", async () => {
   const root = newLocation();
   const keys = Array.from({ length: 5100 }, (_, number) => String(number));
-  mkdirSync(root, { recursive: true });
   for (const key of keys) writeFileSync(join(root, key), "");
   expect(await list(root)).toEqual(keys.toSorted());
 });

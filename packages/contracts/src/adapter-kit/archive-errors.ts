@@ -34,7 +34,9 @@ export function archiveFailed(failure: ArchiveFailure): QuorateError {
   checkArgument(object({ archive: text, key: string, reason: reasons }), "failure", failure);
   const { archive, action, key, reason, cause, hint } = failure;
   const why = reason === "missing" ? "there is no such object" : messageOf(cause ?? reason);
-  const message = `cannot ${action} ${key || "the objects"} in the archive ${archive}: ${why}`;
+  // The folder of a listing may not exist, and an operator would search for it.
+  const subject = action === "list" ? "the objects" : key;
+  const message = `cannot ${action} ${subject} in the archive ${archive}: ${why}`;
   const details = { archive, key };
   return new QuorateError({
     code: "QUORATE_ARCHIVE_FAILED",

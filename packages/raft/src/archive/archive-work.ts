@@ -146,6 +146,7 @@ export class ArchiveWork {
     const archive = new BoundedArchive(this.#parts.archive, { clock: loop.clock, signal });
     while (!signal.aborted) {
       try {
+        // No object is in this folder, so the listing is short.
         for await (const _ of archive.list("access-check/")) break;
         reports.end("access");
         return;

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { serve } from "@quorate/server";
 import { start } from "quorate";
 import { expect, it } from "vitest";
+import { temporaryDirectory } from "../support/directories.ts";
 import { quorate } from "./commands.ts";
 import { state } from "./notes.ts";
 import {
@@ -23,7 +24,7 @@ it.each(histories)("restores whole transactions at every index of $name", async 
 });
 
 it("has the last write before close, and marks a database that is only in the log", async () => {
-  const archive = newPath();
+  const archive = temporaryDirectory();
   const db = await open({ archive });
   await db.migrate([CREATE, FILL]);
   await db.close();
@@ -42,7 +43,7 @@ it("restores from a snapshot in the archive, or from a backup", async () => {
   await quorate(["snapshot", "save", backup], service);
   const data = newPath();
   await quorate(["restore", backup, "--data", data]);
-  const archive = newPath();
+  const archive = temporaryDirectory();
   const db = await open({ data, archive, state });
   await db.execute(FILL);
   await db.close();
@@ -53,7 +54,7 @@ it("restores from a snapshot in the archive, or from a backup", async () => {
 });
 
 it("writes the same bytes as db.backup, without the functions of the application", async () => {
-  const archive = newPath();
+  const archive = temporaryDirectory();
   const db = await open({
     archive,
     setup: (connection) => connection.function("own", { deterministic: true }, (item) => item),

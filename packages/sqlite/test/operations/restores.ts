@@ -43,7 +43,7 @@ export async function clusterAt(source: string, flags: readonly string[] = []): 
   const data = newPath();
   const { stderr } = await quorate(["restore", source, ...flags, "--data", data]);
   if (!existsSync(data)) return describeFailure(stderr);
-  const archive = newPath();
+  const archive = temporaryDirectory();
   const db = await open({ data, archive, ...small });
   await db.execute("create table later as select randomblob(20000)");
   const content = await db
@@ -89,7 +89,7 @@ export const histories = [
 
 /** Restores every index of a history. Returns each content that differs from the previous. */
 export async function contentsOf(history: (typeof histories)[number], restore: typeof fileAt) {
-  const archive = newPath();
+  const archive = temporaryDirectory();
   const lastIndex = await history.write(archive);
   const contents: unknown[] = [];
   for (let index = 1; index <= lastIndex; index += 1) {
