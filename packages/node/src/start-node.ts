@@ -25,6 +25,7 @@ import { isIdleEntry } from "./calls/format/idle-entry.ts";
 import { type EphemeralNodeOptions, isEphemeral, resolveEphemeral } from "./ephemeral.ts";
 import { checkStartOptions, nodeOptions, type StartNodeOptions } from "./options.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
+import { reportConditionEnds } from "./state/condition-ends.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import type { Publish } from "./state/node-parts.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
@@ -140,6 +141,7 @@ async function assembleNode<S extends State>(given: AnyOptions<S>): Promise<Stat
     publish,
   });
   await attachDatabase(stateNode, options);
+  reportConditionEnds(stateNode, onEvent);
   started.resolve(stateNode);
   return stateNode;
 }

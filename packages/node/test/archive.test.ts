@@ -1,7 +1,7 @@
-// An idle leader logs its time while sessions exist. Those entries cause no upload.
+// The archive of a node with a state: its idle entries, and the events of an outage.
 import { memoryArchive } from "@quorate/memory";
-import { readArchive } from "@quorate/raft";
-import { expect, test } from "vitest";
+import { type NodeEvent, readArchive } from "@quorate/raft";
+import { expect, test, vi } from "vitest";
 import { Cluster, counters, hit } from "./support/state-cluster.ts";
 
 test("an idle cluster uploads nothing, and its next write takes the idle entries along", async () => {
@@ -24,4 +24,24 @@ test("an idle cluster uploads nothing, and its next write takes the idle entries
   await cluster.clock.run(1000);
 
   expect((await readArchive(archive)).last.index).toBe(node.raft.currentStatus().commitIndex);
+});
+
+test("a node reports once that its archive works again", async () => {
+  const archive = memoryArchive();
+  const list = vi.spyOn(archive, "list").mockImplementation(() => {
+    throw new Error("refused");
+  });
+  const events: NodeEvent[] = [];
+  const onEvent = (event: NodeEvent) => event.type.startsWith("condition") && events.push(event);
+  const cluster = new Cluster();
+  await using node = await cluster.start("a", counters, { archive, onEvent, members: { a: "a" } });
+  await cluster.clock.run(10_000);
+  const detail = `cannot list the objects in the archive ${archive.name}: refused`;
+  expect(events.splice(0)).toMatchObject([{ type: "condition", detail }]);
+
+  list.mockRestore();
+  await cluster.clock.run(10_000);
+
+  expect(events).toEqual([{ type: "conditionEnded", code: "QUORATE_ARCHIVE_FAILED" }]);
+  expect(node.monitor.history.after().at(-1)?.text).toContain("QUORATE_ARCHIVE_FAILED has ended");
 });

@@ -232,6 +232,7 @@ export class RemoteRaft implements StateRaft {
         this.#activeTime.onContact();
         this.#setup.monitor.adopt(report.readings);
         this.#mirror.update(report);
+        this.#setup.monitor.afterTurn?.(report.atMs);
       },
       event: ({ event, atMs }) => this.#onEvent(event, atMs),
       election: (election) => this.#setup.monitor.record(election),

@@ -83,6 +83,7 @@ export function toDo(hint: string): string {
 /** The default of `onEvent`. A node must not stop, or fill its disk, without any output. */
 export function printEvent(event: NodeEvent): void {
   if (event.type === "condition" || event.type === "incident") printCondition(event);
+  if (event.type === "conditionEnded") console.warn(`${event.code} has ended on this node.`);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
   if (event.type === "peerRejected" && fullCodeOf(event) !== "QUORATE_NODE_MISMATCH/peer") {
     printCondition({ ...event, detail: `rejected ${event.peer}: ${event.detail}` });

@@ -166,6 +166,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
     this.#expireCalls(now);
     this.#slowness?.check(now);
+    this.#options.monitor?.afterTurn?.(now);
     const snapshotsDueMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
     this.#turns.scheduleAt(Math.min(this.#nextDeadline(), snapshotsDueMs));
   }

@@ -227,6 +227,11 @@ const kinds: {
     describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
   },
   condition: { level: "warn", sampling: "always", describe: coded },
+  conditionEnded: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `${event.code} has ended on this node`,
+  },
   incident: { level: "warn", sampling: "always", describe: coded },
   failed: {
     level: "error",

@@ -91,6 +91,12 @@ export class NodeMonitor {
    * @internal
    */
   observeWrite = <Result>(writing: Promise<Result>): Promise<Result> => writing;
+  /**
+   * Called after each turn of the node, or after each report of its worker.
+   *
+   * @internal
+   */
+  afterTurn: ((nowMs: number) => void) | undefined;
   /** @internal */
   readonly wallClock: () => number;
   /** @internal */
