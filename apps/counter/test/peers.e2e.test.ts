@@ -145,7 +145,7 @@ test("nodes bootstrap a cluster, replace a lost disk, and grow from a restored b
   expect(
     voters.filter(({ id }) => initialVoters.some((initialVoter) => initialVoter.id === id)),
   ).toHaveLength(2);
-  await site.quorate("snapshot backup ~/backups");
+  await site.quorate("backup ~/backups");
   await site.quorate("snapshot save ~/saved");
   const shown = await site.quorate("doctor --bundle ~/bundle", /./);
   expect(shown + site.read("~/bundle") + instances.log).not.toContain(SECRET.slice(0, 12));
@@ -153,7 +153,7 @@ test("nodes bootstrap a cluster, replace a lost disk, and grow from a restored b
   await instances.stop(places, "SIGKILL");
   expect(await site.quorate("log verify ~/n2")).not.toContain("error");
   expect(await site.quorate("recover --data ~/n2 --into ~/recovered --yes")).toContain("peers");
-  await site.quorate("snapshot restore ~/saved --data ~/new-n1");
+  await site.quorate("restore ~/saved --data ~/new-n1");
   for (const place of places) instances.start(place, `--data ~/new-${place}`);
   await instances.settled();
   expect(await site.quorate("counter get hits")).toBe("3\n");

@@ -2,7 +2,7 @@
 
 import { type Archive, codeOf, messageOf } from "@quorate/contracts";
 import type { ArchivedCluster } from "@quorate/raft";
-import type { Cli } from "../program/cli.ts";
+import { type Cli, UsageError } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { addOutputOption } from "../program/options.ts";
 import { progressPrinter } from "../program/progress.ts";
@@ -19,14 +19,26 @@ export function addArchiveCommands(cli: Cli): void {
   const parent = cli.program.command("archive").description("list and verify an archive");
   const define = (name: string) =>
     addOutputOption(parent.command(name))
-      .argument("<url>", "s3://BUCKET/PREFIX, or a directory")
+      .argument("[url]", "s3://BUCKET/PREFIX, or a directory (default: QUORATE_ARCHIVE)")
       .option("--cluster-id <id>", "only this cluster of the archive");
   define("list")
     .description("print the periods that can be restored")
-    .action((url: string, flags: Flags) => list(cli, url, flags));
+    .action((url: string | undefined, flags: Flags) =>
+      list(cli, url ?? defaultArchive(cli), flags),
+    );
   define("verify")
     .description("download and check every object, and rehearse a restore without writing it")
-    .action((url: string, flags: Flags) => verify(cli, url, flags));
+    .action((url: string | undefined, flags: Flags) =>
+      verify(cli, url ?? defaultArchive(cli), flags),
+    );
+}
+
+/** Returns the archive that `start` and `openDatabase` would use in this environment. */
+export function defaultArchive({ variables }: Cli): string {
+  const location = variables["QUORATE_ARCHIVE"];
+  if (location) return location;
+  const hint = "Pass its URL or path as the argument, or set QUORATE_ARCHIVE.";
+  throw new UsageError("no archive or backup is named", hint);
 }
 
 async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> {

@@ -67,6 +67,14 @@ export async function firstNodeOf(flags: NodeFlags): Promise<Pick<InitialVoter, 
   return { id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
+/** Call it before the data is copied, which can take hours and would have to be repeated. */
+export function noteRandomId(cli: Cli, { id }: NodeFlags): void {
+  if (id !== undefined) return;
+  cli.io.stderr(
+    'The node gets a random id. If you use named "members", run this command with --id instead.\n',
+  );
+}
+
 /** Prints the result and the next steps. A test compares the steps with the guide. */
 export function report(
   cli: Cli,
@@ -89,7 +97,6 @@ export function report(
     '  3. Start one node with this directory, and with "peers" or your broker.',
     "     To keep its configuration, move the directory into the place of its old one.",
     "  4. Start the others with empty directories. They join by themselves.",
-    '     If you use named "members", repeat this command with --id.',
   ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,

@@ -11,6 +11,7 @@ import {
   directoryOf,
   firstNodeOf,
   type NodeFlags,
+  noteRandomId,
   report,
 } from "./first-node.ts";
 
@@ -34,6 +35,7 @@ async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
   const initialVoter = { ...node, cluster: flags.cluster ?? origin.cluster };
   cli.learnNames(origin.names);
   cli.io.stderr(cli.forPeople(describeRisks(origin, initialVoter)));
+  noteRandomId(cli, flags);
   if (flags.yes !== true) {
     cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
     cli.exitCode = exitCodes.usage;

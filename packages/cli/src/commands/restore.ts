@@ -4,7 +4,7 @@
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
-import { type Command, Option } from "commander";
+import { Option } from "commander";
 import { isUrl } from "quorate/internal";
 import { storageTypes } from "../config/schema.ts";
 import type { Source } from "../offline/source.ts";
@@ -14,12 +14,14 @@ import { progressPrinter } from "../program/progress.ts";
 import { bytesText } from "../program/table.ts";
 import { parseTime, pointText } from "../program/time.ts";
 import type { StorageType } from "../service/compose.ts";
+import { defaultArchive } from "./archive.ts";
 import {
   addInitialVoterOptions,
   dataOption,
   directoryOf,
   firstNodeOf,
   type NodeFlags,
+  noteRandomId,
   report,
 } from "./first-node.ts";
 
@@ -33,18 +35,16 @@ type Flags = NodeFlags & {
 
 const flagsOfNode = ["data", "storageType", "id", "cluster", "peer", "http", "client"];
 
-export function addRestoreCommand(cli: Cli, snapshot: Command): void {
-  defineRestore(cli, cli.program.command("restore"));
-  // Users of etcd look for it beside `snapshot save`.
-  defineRestore(cli, snapshot.command("restore", { hidden: true }));
-}
-
-function defineRestore(cli: Cli, command: Command): void {
+export function addRestoreCommand(cli: Cli): void {
   const at = new Option("--at <time>", "time in the archive, such as 2027-01-15T09:41Z");
   const to = new Option("--to <file>", "write an ordinary SQLite file instead of a new cluster");
   const storageType = new Option("--storage-type <type>", "storage of the new node");
-  command
-    .argument("<source>", "an archive, or a file of backup, snapshot save or db.backup")
+  const command = cli.program
+    .command("restore")
+    .argument(
+      "[source]",
+      "an archive, or a file of backup, snapshot save or db.backup (default: QUORATE_ARCHIVE)",
+    )
     .description("create the first node of a new cluster from an archive or a backup")
     .addOption(at.argParser(parseTime).conflicts("index"))
     .option("--index <index>", "last entry to restore (default: the archive's end)", wholeNumber(1))
@@ -52,11 +52,12 @@ function defineRestore(cli: Cli, command: Command): void {
     .addOption(dataOption(cli, "directory to create; it must be missing or empty"))
     .addOption(to.conflicts(flagsOfNode))
     .addOption(storageType.choices(storageTypes).default("file"));
-  addInitialVoterOptions(command).action((location: string, flags: Flags) =>
-    flags.to === undefined
+  addInitialVoterOptions(command).action((source: string | undefined, flags: Flags) => {
+    const location = source ?? defaultArchive(cli);
+    return flags.to === undefined
       ? restoreCluster(cli, location, flags)
-      : restoreFile(cli, location, { ...flags, to: flags.to }),
-  );
+      : restoreFile(cli, location, { ...flags, to: flags.to });
+  });
 }
 
 async function restoreCluster(cli: Cli, location: string, flags: Flags): Promise<void> {
@@ -66,6 +67,7 @@ async function restoreCluster(cli: Cli, location: string, flags: Flags): Promise
   // The listing of an archive can take minutes, so a wrong target is reported first.
   await rejectUsed(resolve(directory));
   const source = await openSource(cli, location, flags);
+  noteRandomId(cli, flags);
   const cluster = flags.cluster ?? source?.cluster ?? DEFAULT_CLUSTER;
   const initialVoter = { ...node, cluster, type: flags.storageType };
   const created =

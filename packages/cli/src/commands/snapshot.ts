@@ -47,13 +47,7 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
       cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");
     });
 
-  defineBackup(cli, cli.program.command("backup"));
-  // Users of etcd look for it beside `snapshot save`.
-  defineBackup(cli, snapshot.command("backup", { hidden: true }));
-}
-
-function defineBackup(cli: Cli, command: Command): void {
-  addClusterOptions(command)
+  addClusterOptions(cli.program.command("backup"))
     .argument("<directory>")
     .description(
       "save the state to a new file in the directory, verify it, then delete expired backups",

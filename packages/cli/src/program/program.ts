@@ -92,7 +92,7 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
   addArchiveCommands(cli);
-  addRestoreCommand(cli, snapshot);
+  addRestoreCommand(cli);
   addRecoverCommand(cli);
   addTlsCommands(cli);
   addTokenCommands(cli);

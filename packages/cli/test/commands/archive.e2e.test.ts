@@ -29,6 +29,7 @@ const restore = (name: string, ...flags: string[]) =>
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "quorate-archive-"));
+  mkdirSync(at("archive"));
 });
 afterEach(() => {
   vi.restoreAllMocks();
@@ -103,8 +104,13 @@ test("verify passes an intact archive, and a corrupted object fails it and the r
   expect(readdirSync(root)).toEqual(["archive", "old"]);
 });
 
+test("a restore without --id names that flag before it writes the data", async () => {
+  await write("old", "a");
+  expect((await restore("new")).stderr).toMatch(/--id.*Checking the new directory/s);
+  expect((await restore("named", "--id", "n1")).stderr).not.toContain("--id");
+});
+
 test("an empty archive has an empty list, and fails the verification", async () => {
-  mkdirSync(at("archive"));
   expect(await listed()).toEqual([]);
   expect(await quorate("archive", "verify", at("archive"))).toMatchObject({ exitCode: 1 });
 });

@@ -37,14 +37,7 @@ async function backUp(nodes: Nodes, ...flags: readonly string[]) {
   const directory = mkdtempSync(join(tmpdir(), "quorate-backups-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   for (const name of [...old, ...foreign]) writeFileSync(join(directory, name), "");
-  const argv = [
-    "snapshot",
-    "backup",
-    directory,
-    "--endpoints",
-    "127.0.0.1:1,127.0.0.1:8101",
-    ...flags,
-  ];
+  const argv = ["backup", directory, "--endpoints", "127.0.0.1:1,127.0.0.1:8101", ...flags];
   return { ...(await run(argv, nodes)), left: readdirSync(directory).toSorted() };
 }
 

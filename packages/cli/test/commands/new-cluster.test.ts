@@ -1,4 +1,4 @@
-// `restore` checks the addresses that it would store in the log of the new cluster.
+// `restore` checks its source, and the addresses that it would store in the log of the new cluster.
 
 import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
@@ -17,3 +17,14 @@ test.each([
   expect(stderr).toContain(`${flag} "${address}" is not an address`);
   expect(exitCode).toBe(2);
 });
+
+test.each(["restore --data missing", "archive list", "archive verify"])(
+  "%s reads QUORATE_ARCHIVE unless it has an argument",
+  async (line) => {
+    const argv = line.split(" ");
+    const env = { QUORATE_ARCHIVE: "/missing/variable" };
+    expect((await run(argv, {}, { env })).stderr).toContain("/missing/variable");
+    expect((await run([...argv, "/missing/own"], {}, { env })).stderr).toContain("/missing/own");
+    expect((await run(argv, {})).stderr).toContain("set QUORATE_ARCHIVE");
+  },
+);
