@@ -57,9 +57,6 @@ catalogs:
     '@opentelemetry/sdk-trace':
       specifier: 3.1.2
       version: 3.1.2
-    '@preact/signals':
-      specifier: 2.11.4
-      version: 2.11.4
     '@prometheus-io/client':
       specifier: 0.16.1
       version: 0.16.1
@@ -435,9 +432,6 @@ importers:
       '@astrojs/starlight':
         specifier: 'catalog:'
         version: 0.43.1(astro@7.5.1(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))(supports-color@9.4.0)(typescript@7.0.2)
-      '@preact/signals':
-        specifier: 'catalog:'
-        version: 2.11.4(preact@11.2.0)
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli
@@ -1612,6 +1606,9 @@ importers:
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../../packages/sqlite
       '@quorate/state':
         specifier: workspace:^
         version: link:../../packages/state
@@ -3681,14 +3678,6 @@ packages:
   '@pnpm/deps.graph-sequencer@1100.0.1':
     resolution: {integrity: sha512-pOr5+q1fLYKwFN3LAJuGZEnfXDcQ73zqgDHMtGy+K+uIoUqyY+6MeDCWFwfu+4EFuq76I5EPFofoNAI+Bmmq4A==}
     engines: {node: '>=22.13'}
-
-  '@preact/signals-core@1.14.5':
-    resolution: {integrity: sha512-vcRv7Ityz5JVmeiVqIluLFzT/PDS/AlhHUpw3/aUWqcVUs6bDGIPXE/6RSC4evBNWYvnniozg5Syfj33al3gkg==}
-
-  '@preact/signals@2.11.4':
-    resolution: {integrity: sha512-Rb+5RPo9gWSaHtzJeauhHxiC8KP/IF2DEPkHPEOGOnuy2wnJzRqyeLRankUCYd6ADqtxS6GnWGv6Ie343d8aYw==}
-    peerDependencies:
-      preact: '>= 10.25.0 || >=11.0.0-0'
 
   '@prometheus-io/client@0.16.1':
     resolution: {integrity: sha512-XkFPsGFGoSs/UMg/vh0QLDpanl/tsrOV5PLHdpGe8Ho+ir/Llhytr15j6y8ZwLrpIGzK9gTVVpIalA6C4UjUZw==}
@@ -8861,13 +8850,6 @@ snapshots:
     optional: true
 
   '@pnpm/deps.graph-sequencer@1100.0.1': {}
-
-  '@preact/signals-core@1.14.5': {}
-
-  '@preact/signals@2.11.4(preact@11.2.0)':
-    dependencies:
-      '@preact/signals-core': 1.14.5
-      preact: 11.2.0
 
   '@prometheus-io/client@0.16.1':
     dependencies:

@@ -1,8 +1,16 @@
 // Writes the files that a user names on the command line. Such a path may be a device, a pipe or a
 // symbolic link, and none of these may be replaced by a regular file.
 
-import { closeSync, fstatSync, fsyncSync, openSync, type Stats, statSync } from "node:fs";
-import { chmod, chown, mkdtemp, readlink, rename, rm, writeFile } from "node:fs/promises";
+import {
+  closeSync,
+  createReadStream,
+  fstatSync,
+  fsyncSync,
+  openSync,
+  type Stats,
+  statSync,
+} from "node:fs";
+import { chmod, chown, mkdtemp, open, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { codeOf } from "@quorate/contracts";
 import { withPath } from "./system-errors.ts";
@@ -21,7 +29,7 @@ const MAX_LINKS = 40;
 export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found !== undefined && (!found.isFile() || isStandardOutput(path))) {
-    await writeFile(path, content, { flag: "a" }).catch((error: unknown) => {
+    await writeChunks(path, content, { flag: "a", mode }).catch((error: unknown) => {
       throw withPath(error, path);
     });
     return;
@@ -29,15 +37,20 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
   const target = await followLinks(path);
   const partial = `${target}.${process.pid}.partial`;
   try {
-    // A write stream would open the file in the background. If the content failed at once, the
-    // file could then appear after its removal below.
-    await writeFile(partial, content, { mode, flush: true });
+    await writeChunks(partial, content, { flag: "w", mode });
     if (found !== undefined) await copyAccess(found, partial);
     await rename(partial, target);
   } catch (error) {
     await rm(partial, { force: true });
     throw withPath(error, path);
   }
+}
+
+/** Creates a copy that only its owner can read, and resolves when its content is on disk. */
+export function copyDurably({ from, to }: { from: string; to: string }): Promise<void> {
+  // A stream that fails before it has a reader would end the process, so it is created late.
+  const content = { [Symbol.asyncIterator]: () => createReadStream(from)[Symbol.asyncIterator]() };
+  return writeChunks(to, content, { flag: "w", mode: 0o600 });
 }
 
 /** Creates a directory that is removed when the result is disposed of. */
@@ -79,6 +92,22 @@ export function isStandardOutput(path: string): boolean {
     found.dev === output.dev &&
     found.ino === output.ino
   );
+}
+
+/** Under Yarn's Plug'n'Play, `writeFile` accepts no iterable, and a file handle cannot sync. */
+async function writeChunks(
+  path: string,
+  content: Content,
+  { flag, mode }: { flag: "a" | "w"; mode: number },
+): Promise<void> {
+  const file = await open(path, flag, mode);
+  try {
+    for await (const chunk of content) await file.appendFile(chunk);
+    // Pipes and devices reject a sync.
+    if (fstatSync(file.fd).isFile()) fsyncSync(file.fd);
+  } finally {
+    await file.close();
+  }
 }
 
 /** Returns the path at the end of a chain of symbolic links. No file needs to exist there. */

@@ -1,15 +1,14 @@
 // The part of `recover` for a cluster of `openDatabase`. The snapshot of a
 // node only names the files of its database, so a new directory needs a copy of them too.
 
-import { closeSync, existsSync, fsyncSync, openSync } from "node:fs";
-import { cp } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
-import { syncDirectory } from "../files/output-file.ts";
+import { copyDurably, syncDirectory } from "../files/output-file.ts";
 import { DatabaseFolder } from "../service/compose.ts";
-import { type DatabaseReport, inspectDatabase } from "./inspect-database.ts";
+import { type DatabaseReport, EXPORT_REMEDY, inspectDatabase } from "./inspect-database.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
 
 /**
@@ -34,9 +33,7 @@ export async function copyDatabase(
   checkIntact(report);
   const folder = newFolder.path;
   for (const file of report.files) {
-    const target = join(folder, basename(file));
-    await cp(file, target);
-    syncFile(target);
+    await copyDurably({ from: file, to: join(folder, basename(file)) });
   }
   syncDirectory(folder);
   syncDirectory(to);
@@ -54,24 +51,11 @@ async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
   return undefined;
 }
 
-/** Uses a descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
-function syncFile(path: string): void {
-  const descriptor = openSync(path, "r+");
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
 function checkIntact({ corruption }: DatabaseReport): void {
   if (corruption === undefined) return;
   throw new QuorateError({
     code: corruption.code,
     message: `${corruption.file} is corrupted: expected ${corruption.expected}, found ${corruption.found}`,
-    hint:
-      "Use the directory of another node, or restore a backup. To export the intact data, " +
-      "pass a copy of sqlite/database-*.sqlite to a new cluster " +
-      'as the option from. See "Export the intact data" in the guide on SQLite disks.',
+    hint: `Use the directory of another node, or restore a backup. ${EXPORT_REMEDY}`,
   });
 }

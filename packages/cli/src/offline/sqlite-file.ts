@@ -4,11 +4,11 @@
 // import may need the functions and extensions of the application's option `setup`.
 
 import { createReadStream, realpathSync, statSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { copyDurably } from "../files/output-file.ts";
 import { checkNoWalIsMissing, DatabaseFolder } from "../service/compose.ts";
 
 /** "Database File Format", section 1.3. */
@@ -39,7 +39,7 @@ export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
 export async function copySqliteFile({ file, to }: { file: string; to: string }): Promise<void> {
   const database = new DatabaseFolder(to);
   await database.mark();
-  await writeFile(database.restoredFile, createReadStream(file), { mode: 0o600, flush: true });
+  await copyDurably({ from: file, to: database.restoredFile });
 }
 
 /** The latest writes of a node are only in its log. */

@@ -9,6 +9,7 @@ import { publishedPackages, root } from "@quorate/repo/workspace";
 import { type Command, type Ended, type Place, run, start } from "@quorate/testkit/processes";
 import { assertNone, check, forAll } from "./checks.ts";
 import { freeAddress, readText, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
+import { runRestores } from "./restores.ts";
 
 export interface Manager {
   readonly name: string;
@@ -106,6 +107,10 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
     });
     await check(`${manager.name}: the command quorate stores a write in files and in SQLite`, () =>
       forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
+    );
+    if (manager.name !== "yarn") continue;
+    await check("yarn: a database is saved, restored and recovered", () =>
+      runRestores(manager, project),
     );
   }
   await check("an empty folder needs only quorate, also for a worker thread", () =>
