@@ -14,5 +14,7 @@ test("a restore to a random index equals the state at that index, whatever the u
   const countOf = (name: string) => sumOf(runs, (run) => run[name] ?? 0);
   const rare = ["failed", "hung", "slow", "unanswered", "repeated", "deleted", "snapshots", "gaps"];
   expect(rare.filter((name) => countOf(name) === 0)).toEqual([]);
+  // The faults may prevent every upload of a run, which then checks nothing.
+  expect(countOf("unchecked")).toBeLessThanOrEqual(seeds / 10);
   expect(countOf("restores")).toBeGreaterThan(7 * seeds);
 });

@@ -38,6 +38,7 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
     seed,
     nodes: random.pick([1, 3, 3, 5]),
     durationMs: 30_000,
+    // A new cluster repeats the indexes in `states`, and uploads to a folder of its own.
     mayLoseCluster: false,
     snapshots: { everyEntries: random.pick([20, 150]), retainEntries: 5 },
     shrinkRuns: 0,
@@ -47,7 +48,7 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
   });
 
   const reported = nodes.map((node) => node.currentStatus().archive?.archivedIndex ?? 0);
-  if (Math.max(...reported) === 0) return {};
+  if (Math.max(...reported) === 0) return { unchecked: 1 };
   const [cluster] = await verifyArchive(store.healed);
   const { periods = [], snapshots = 0, problems } = cluster ?? {};
   assert.deepEqual(problems, [], `seed ${seed}`);

@@ -14,6 +14,8 @@ import {
 } from "../../../src/calls/format/entries.ts";
 import { framed } from "../../../src/calls/format/frames.ts";
 import { takeSnapshot } from "../../../src/calls/format/snapshot.ts";
+import { ScriptedLog } from "../../support/scripted-log.ts";
+import { seededRandom } from "../../support/seeded-random.ts";
 
 /** Returns the fragments of a batch. Its effect on the database is its counter. */
 function batch(counter: number, { after }: { after: number }): Uint8Array[] {
@@ -72,3 +74,40 @@ test("a configuration has no effect, even with the bytes of a batch", async () =
   await replayDatabase({ snapshot: undefined, entries: () => streamOf([entries]) }, engine);
   expect(engine.apply).not.toHaveBeenCalled();
 });
+
+test("a replay and a follower apply the same batches of random logs", async () => {
+  const random = seededRandom(1);
+  let applied = 0;
+  for (let round = 0; round < 100; round += 1) {
+    const commands = randomLog(random);
+    const effects = await effectsOnFollower(commands);
+    expect(await effectsOf(commands)).toEqual(effects);
+    applied += effects.length;
+  }
+  expect(applied).toBeGreaterThan(50);
+});
+
+/** Returns batches with right and wrong predecessors, and other entries among their fragments. */
+function randomLog(random: () => number): Uint8Array[] {
+  const below = (limit: number) => Math.floor(random() * limit);
+  // A new type of entry does not compile until it is listed here.
+  const others: Record<NonNullable<ReturnType<typeof decodeEntry>>["type"], Uint8Array[]> = {
+    barrier: [encodeEntry({ type: "barrier", name: { term: 0, counter: 9 } })],
+    restore: [restoreCommand()],
+    fragment: batch(8, { after: 0 }).slice(0, 1),
+  };
+  const log = [1, 2, 3, 4, 5].flatMap((counter) => batch(counter, { after: below(counter) }));
+  for (const other of Object.values(others).flat()) log.splice(below(log.length), 0, other);
+  return log;
+}
+
+async function effectsOnFollower(commands: Uint8Array[]): Promise<number[]> {
+  const effects: number[] = [];
+  const { tables: database } = new ScriptedLog().add();
+  vi.spyOn(database, "apply").mockImplementation((bytes) => void effects.push(...bytes));
+  const log = new ScriptedLog();
+  const follower = log.add({ moreEngines: [database] });
+  vi.spyOn(follower.tables, "apply").mockReturnValue();
+  for (const command of commands) await log.append(command);
+  return effects;
+}
