@@ -71,7 +71,7 @@ function latestClaimOf(reports: readonly NodeReport[]) {
 function noLeader(reports: readonly NodeReport[]): QuorateError {
   const describe = ({ endpoint, id = endpoint, status, error }: NodeReport): string =>
     `${id}: ${status === undefined ? error?.message : `${status.role} in term ${status.term}`}`;
-  const nodes = reports.map(describe).join("; ");
+  const nodes = reports.map((report) => describe(report).replace(/\.$/, "")).join("; ");
   if (reports.every(({ status }) => status === undefined)) {
     const message = `No node responds. ${nodes}`;
     const hint = "Check that the nodes are running and that the endpoints are correct.";

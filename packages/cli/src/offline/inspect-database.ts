@@ -26,6 +26,11 @@ export type DatabaseReport = {
 
 type Paths = { readonly pages: string; readonly checksums: string };
 
+/** The last resort if no node has an intact database. */
+export const EXPORT_REMEDY =
+  "To export the intact data, pass a copy of sqlite/database-*.sqlite to a new cluster " +
+  'as the option from. See "Export the intact data" in the guide on SQLite disks.';
+
 const MANIFEST_BYTES = 28;
 
 /** `start` has the snapshot's first bytes. Resolves with undefined if it has no database. */
@@ -143,6 +148,6 @@ function corruptionOf(
     means: "The database cannot be rebuilt from this directory alone.",
     remedy:
       "If a majority of the nodes is intact, move this directory aside and start the node " +
-      "again. Otherwise use the directory of another node, or a backup.",
+      `again. Otherwise use the directory of another node, or a backup. ${EXPORT_REMEDY}`,
   };
 }

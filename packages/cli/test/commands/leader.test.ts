@@ -183,3 +183,10 @@ test("with real nodes, show prints the leader that transfer has selected", async
       "  The voters are n1, n2, n3: choose one that does not lead.\n",
   );
 });
+
+test("show lists the errors of several nodes without double punctuation", async () => {
+  const endpoints = "127.0.0.1:8101,127.0.0.1:8102";
+  const { stderr } = await run(["leader", "show", "--endpoints", endpoints], {});
+  expect(stderr).toContain("; http://127.0.0.1:8102: ");
+  expect(stderr).not.toContain(".;");
+});
