@@ -126,11 +126,13 @@ function checkRuntime(): void {
   const { versions } = process;
   const other = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);
   const [major = 0, minor = 0] = versions.node.split(".").map(Number);
-  if (other === undefined && (major > 24 || (major === 24 && minor >= 16))) return;
+  const isInRange = major > 26 || (major === 26 && minor >= 1) || (major === 24 && minor >= 16);
+  if (other === undefined && isInRange) return;
+  const runtime = other ?? process.version;
   throw errorOf({
     code: "QUORATE_RUNTIME_UNSUPPORTED",
-    message: `a replicated database needs Node 24.16, and this is ${other ?? process.version}`,
-    hint: "use the latest release of Node 24, or a later Node",
+    message: `a replicated database needs Node ^24.16 or >=26.1, and this is ${runtime}`,
+    hint: "use the latest release of Node 24, or of Node 26 or later",
     outcome: "none",
   });
 }

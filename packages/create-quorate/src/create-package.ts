@@ -12,7 +12,7 @@ type Template = {
   readonly basedOn?: string;
   /** Dependencies that its sources do not import. */
   readonly alsoNeeds?: readonly string[];
-  /** The oldest version of Node. Default: 22.12. */
+  /** The range of Node versions, beginning with the oldest. Default: `>=22.12`. */
   readonly node?: string;
 };
 
@@ -22,7 +22,7 @@ export const templates: Readonly<Record<string, Template>> = {
     description: "A service whose state is replicated with Quorate.",
     isApp: true,
     alsoNeeds: ["@quorate/cli"],
-    node: "22.13",
+    node: ">=22.13",
   },
   sqlite: {
     description: "A service with Drizzle on a SQLite database that Quorate replicates.",
@@ -30,7 +30,7 @@ export const templates: Readonly<Record<string, Template>> = {
     basedOn: "app",
     // Drizzle imports @libsql/client even if it gets another client.
     alsoNeeds: ["@libsql/client", "@quorate/cli"],
-    node: "24",
+    node: "^24.16 || >=26.1",
   },
   storage: { description: "A log storage and a snapshot store for Quorate." },
   transport: { description: "A transport for Quorate." },
@@ -49,7 +49,7 @@ type File = { readonly path: string; readonly text: string };
 const ownFolder = join(import.meta.dirname, "..");
 const PACKAGE_NAME = /^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/;
 const MAX_NAME_LENGTH = 214;
-const OLDEST_NODE = "22.12";
+const NODE_RANGE = ">=22.12";
 /** The versions of Node in the workflow of a new package. */
 const testedNodes = [22, 24, 26];
 /**
@@ -86,13 +86,14 @@ export function createPackage({
   if (existsSync(folder) && !isEmptyFolder(folder)) {
     reject(`${folder} exists and is not an empty folder.`, "Choose another folder.");
   }
-  const { basedOn, node = OLDEST_NODE } = chosen;
+  const { basedOn, node = NODE_RANGE } = chosen;
   const layers = basedOn === undefined ? ["common", template] : ["common", basedOn, template];
   const byPath = new Map(
     layers.flatMap((layer) => filesOf(layer)).map((file) => [file.path, file]),
   );
   const files = [...byPath.values()];
-  const nodes = testedNodes.filter((major) => major >= Number.parseInt(node)).join(", ");
+  const oldestMajor = Number.parseInt(node.replace(/^\D+/, ""));
+  const nodes = testedNodes.filter((major) => major >= oldestMajor).join(", ");
   const manifest = JSON.stringify({ name, ...manifestOf(template, chosen, files) }, undefined, 2);
   for (const { path, text } of [...files, { path: "package.json", text: `${manifest}\n` }]) {
     const target = join(folder, renamedFiles[path] ?? path);
@@ -114,7 +115,7 @@ function filesOf(template: string): readonly File[] {
 }
 
 function manifestOf(folder: string, template: Template, files: readonly File[]): object {
-  const { description, isApp = false, alsoNeeds = [], node = OLDEST_NODE } = template;
+  const { description, isApp = false, alsoNeeds = [], node = NODE_RANGE } = template;
   const sources = files.filter(({ path }) => path.startsWith("src"));
   const inSources = [...importsOf(sources), ...alsoNeeds];
   const inTests = importsOf(files.filter(({ path }) => path.startsWith("test")));
@@ -130,7 +131,7 @@ function manifestOf(folder: string, template: Template, files: readonly File[]):
     description,
     type: "module",
     ...(isApp ? { private: true } : publishingFields),
-    engines: { node: `>=${node}` },
+    engines: { node },
     scripts: {
       build: "tsc",
       test: 'tsc && node --test "dist/test/*.js"',

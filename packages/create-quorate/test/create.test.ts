@@ -31,7 +31,7 @@ test("an application with SQLite gets its own sources, the files to deploy it, a
   expect(Object.keys(dependencies).join(" ")).toBe(
     "@hono/node-server @libsql/client @quorate/cli @quorate/sqlite drizzle-orm hono quorate valibot",
   );
-  expect(engines).toEqual({ node: ">=24" });
+  expect(engines).toEqual({ node: "^24.16 || >=26.1" });
   expect(read(".github/workflows/ci.yml")).toContain("node: [24, 26]");
   expect(read("src/main.ts")).toContain("openDatabase");
   expect(read("Dockerfile")).toContain("FROM node:26");

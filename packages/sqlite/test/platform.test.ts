@@ -24,6 +24,7 @@ describe("the runtime", () => {
 
   it.each<Partial<Runtime>>([
     {},
+    { nodeVersion: "26.1.0" },
     { platform: "darwin", nodeVersion: "100.0.0-pre" },
     { sqlite: { ...sqlite, version: "3.100.0" } },
   ])("is accepted with %j", (details) => {
@@ -33,6 +34,8 @@ describe("the runtime", () => {
   it.each<[string, Partial<Runtime>]>([
     ["this is Node 22.24.0", { nodeVersion: "22.24.0" }],
     ["this is Node 24.15.0", { nodeVersion: "24.15.0" }],
+    ["this is Node 25.9.0", { nodeVersion: "25.9.0" }],
+    ["this is Node 26.0.0", { nodeVersion: "26.0.0" }],
     ["this is Bun", { otherRuntime: "Bun" }],
     ["lacks setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
     ["has 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],

@@ -104,7 +104,8 @@ QUORATE_REQUEST_INVALID: The content type is "text/plain", expected application/
 QUORATE_RESPONSE_INVALID: The response contains no list of members.
 QUORATE_RESULT_DISCARDED: the result of call 17 was acknowledged and is no longer kept
 QUORATE_RUNS_ALONE: this node has a secret but no peers, so it shares no state and no locks
-QUORATE_RUNTIME_UNSUPPORTED: a replicated database needs Node 24.16, and this is v22.13.0
+QUORATE_RUNTIME_UNSUPPORTED: >-
+  a replicated database needs Node ^24.16 or >=26.1, and this is v22.13.0
 QUORATE_SESSION_UNKNOWN: session 42 was closed, or was not used for too long
 QUORATE_SIMULATION_FAILED: >-
   election safety does not hold after 1840.250 ms (seed 7): n1 and n3 both lead term 4

@@ -21,11 +21,11 @@ export type Runtime = {
   readonly sqlite: { readonly version: string; readonly lacks: readonly string[] } | undefined;
 };
 
-/** Earlier versions silently cut off a string that they read at its first NUL character. */
-const MIN_NODE = "24.16";
+/** Other versions silently cut off a string that they read at its first NUL character. */
+const NODE_RANGE = "^24.16 or >=26.1";
 /** Earlier versions have a race in their WAL that can corrupt a database. */
 const MIN_SQLITE = "3.51.3";
-const UPDATE_NODE = "use the latest release of Node 24, or a later Node";
+const UPDATE_NODE = "use the latest release of Node 24, or of Node 26 or later";
 const USE_LOCAL_DISK = "set data to a directory on a local disk, such as ext4, XFS, ZFS or APFS";
 
 /** By the type that `statfs` returns on Linux. SQLite's WAL mode needs shared memory. */
@@ -75,10 +75,11 @@ export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Ru
   }
   // Their SQLite and their worker threads are not those of Node, and are not tested with faults.
   if (otherRuntime !== undefined) {
-    throw unsupported(`it needs Node ${MIN_NODE}, and this is ${otherRuntime}`, UPDATE_NODE);
+    throw unsupported(`it needs Node ${NODE_RANGE}, and this is ${otherRuntime}`, UPDATE_NODE);
   }
-  if (isOlder(nodeVersion, { than: MIN_NODE })) {
-    throw unsupported(`it needs Node ${MIN_NODE}, and this is Node ${nodeVersion}`, UPDATE_NODE);
+  const minNode = nodeVersion.startsWith("24.") ? "24.16" : "26.1";
+  if (isOlder(nodeVersion, { than: minNode })) {
+    throw unsupported(`it needs Node ${NODE_RANGE}, and this is Node ${nodeVersion}`, UPDATE_NODE);
   }
   if (sqlite === undefined) {
     const hint = "use an official build of Node, without the flag --no-experimental-sqlite";
