@@ -4,17 +4,21 @@
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 
-/** Sets the exit code 1 if the process runs out of work while `node` is failed and not closed. */
+/**
+ * Sets the exit code 1 if the process runs out of work after `node` has failed. Closing the node
+ * does not handle the failure, because `await using` and `finally` close every node.
+ */
 export function setExitCodeOnFailure<S extends State>(node: StateNode<S>): void {
-  const hasFailed = (): boolean => node.raft.currentStatus().state === "failed";
-  const setExitCode = (): void => {
-    if (hasFailed()) process.exitCode ??= 1;
-  };
+  // This node replaces a node that has failed, if there is one.
+  process.off("beforeExit", setExitCode);
   const onEnd = (): void => {
-    if (hasFailed()) process.once("beforeExit", setExitCode);
+    if (node.raft.currentStatus().state !== "failed") return;
+    process.off("beforeExit", setExitCode).once("beforeExit", setExitCode);
   };
   if (node.signal.aborted) onEnd();
   node.signal.addEventListener("abort", onEnd);
-  // A program that closes the node has handled the failure, and may start another node.
-  node.afterClose(async () => void process.off("beforeExit", setExitCode));
+}
+
+function setExitCode(): void {
+  process.exitCode ??= 1;
 }

@@ -32,7 +32,6 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   // The type of these options depends on `worker` and `ephemeral`, which the compiler cannot follow
   // here. `startNode` checks them.
   const node = await startNode(composed as StartNodeOptions<S>);
-  setExitCodeOnFailure(node);
   try {
     if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);
     if (options.data === IN_MEMORY) {
@@ -44,6 +43,7 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
     if (usesBroker(options) && hasSecretVariable()) {
       node.reportCondition({ ...unusedSecret(), until: "restart" });
     }
+    setExitCodeOnFailure(node);
     return node;
   } catch (error) {
     await node.close({ timeoutMs: 0 });

@@ -3,10 +3,13 @@
 import { expect, test } from "vitest";
 import { newProject } from "./processes.ts";
 
+const replace = "await node.close(); await (await start({ state: {} })).close();";
+
 test.for([
   { program: "ignores the failure", worker: false, ending: "", exitCode: 1 },
   { program: "ignores the failure of a worker", worker: true, ending: "", exitCode: 1 },
-  { program: "closes the node", worker: false, ending: "await node.close();", exitCode: 0 },
+  { program: "closes the node", worker: false, ending: "await node.close();", exitCode: 1 },
+  { program: "replaces the node", worker: false, ending: replace, exitCode: 0 },
   { program: "sets its own code", worker: false, ending: "process.exitCode = 7;", exitCode: 7 },
 ])("a program that $program exits with $exitCode", async ({ worker, ending, exitCode }) => {
   const project = newProject(`
