@@ -63,6 +63,15 @@ test("an overflow of the stack in a bundle rejects its calls, and later calls ge
   expect(await failed).toMatchObject([{ status: "rejected" }, { status: "rejected" }]);
 });
 
+test("an overflow of the stack while an earlier call is sent rejects that call", async () => {
+  const bundler = new CallBundler(overflow, { now: () => 0 });
+  const earlier = bundler.call({ path: "echo", input: "a" }, 1000);
+
+  bundler.flush();
+
+  await expect(earlier).rejects.toThrow(RangeError);
+});
+
 /** The place of a real overflow depends on the compiler, so the tests choose it. */
 function overflow(): never {
   throw new RangeError("Maximum call stack size exceeded");

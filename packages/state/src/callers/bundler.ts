@@ -38,7 +38,13 @@ type WaitingCall = {
 };
 
 /** All calls of a bundle have the same timeout. */
-type Bundle = { readonly calls: WaitingCall[]; readonly timeoutMs: number; sizeBytes: number };
+type Bundle = {
+  readonly calls: WaitingCall[];
+  readonly timeoutMs: number;
+  sizeBytes: number;
+  /** The error that has prevented sending it. */
+  failure?: unknown;
+};
 
 /** A call above this size is sent on its own, because bundling would save little of its cost. */
 const MAX_BUNDLE_BYTES = 16 * 1024;
@@ -92,15 +98,18 @@ export class CallBundler {
     const bundle = this.#open;
     if (bundle === undefined) return;
     this.#open = undefined;
-    const [first] = bundle.calls;
+    const first = bundle.calls[0];
     if (first === undefined) return;
-    if (bundle.calls.length === 1) {
-      this.#sendAlone(first, bundle.timeoutMs, false);
-    } else {
-      // The caller's stack may overflow before the bundle is sent. Its calls would wait for ever.
-      this.#sendBundle(first.path, bundle).catch((error: unknown) => {
-        for (const call of bundle.calls) this.#reject(call, error);
-      });
+    try {
+      if (bundle.calls.length === 1) {
+        this.#sendAlone(first, bundle.timeoutMs, false);
+      } else {
+        this.#sendBundle(first.path, bundle).catch((error) => this.#rejectAll(bundle.calls, error));
+      }
+    } catch (error) {
+      // The caller's stack has overflowed, and has no room to reject the calls. The microtask of
+      // the bundle rejects them, or they would wait for ever.
+      bundle.failure = error;
     }
   }
 
@@ -112,10 +121,13 @@ export class CallBundler {
       open.sizeBytes + sizeBytes <= MAX_BUNDLE_BYTES;
     if (fits) return open;
     this.flush();
+    const bundle: Bundle = { calls: [], timeoutMs, sizeBytes: 0 };
     // This comes first, because it throws if the caller's stack overflows. A bundle that was
     // already open would then never be sent, and neither would the calls that join it.
-    if (open === undefined) queueMicrotask(() => this.flush());
-    const bundle = { calls: [], timeoutMs, sizeBytes: 0 };
+    queueMicrotask(() => {
+      if (open === undefined) this.flush();
+      if (bundle.failure !== undefined) this.#rejectAll(bundle.calls, bundle.failure);
+    });
     this.#open = bundle;
     return bundle;
   }
@@ -139,7 +151,7 @@ export class CallBundler {
       // The calls are then sent on their own. Any other error is the result of all calls.
       const mayConcernOne = isQuorateError(error) && error.outcome === "none" && !error.retryable;
       if (!mayConcernOne) {
-        for (const call of calls) this.#reject(call, error);
+        this.#rejectAll(calls, error);
         return;
       }
     }
@@ -171,6 +183,10 @@ export class CallBundler {
     }
     this.#forget(call);
     call.resolve(completion.value);
+  }
+
+  #rejectAll(calls: readonly WaitingCall[], error: unknown): void {
+    for (const call of calls) this.#reject(call, error);
   }
 
   #reject(call: WaitingCall, error: unknown): void {
