@@ -276,7 +276,7 @@ test("without a token, /livez responds and /readyz has only a status code", asyn
   };
   await expect.poll(() => probe("/readyz"), { timeout: 20_000 }).toEqual([200, ""]);
   await service.drain();
-  expect(await probe("/livez")).toEqual([200, '{"status":"ok"}']);
+  expect(await probe("/livez")).toEqual([200, '{"status":"ok"}\n']);
   expect(await probe("/readyz")).toEqual([503, ""]);
   expect(await send(request("GET /readyz", [bearer("read")]))).toContain("shutting down");
 });

@@ -172,6 +172,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #calls: NodeCalls;
   readonly #bundler: CallBundler;
   readonly #closing: Closing;
+  readonly #rethrow = (error: unknown) => rethrowAtCaller(this.monitor.names.inError(error));
   #wasReady = false;
 
   /** @internal */
@@ -213,11 +214,13 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const callBatch = traced(parts, this.#call.bind(this));
     const read = traced(parts, this.#read.bind(this));
     this.call = callers(state, "call", (call, options?: StateCallOptions) =>
-      parts.monitor.observeWrite(callCommand(call, options ?? {})).catch(rethrowAtCaller),
+      parts.monitor.observeWrite(callCommand(call, options ?? {})).catch(this.#rethrow),
     );
     const planners = callers(state, "plan", (call) => call);
     this.batch = batchCaller(planners, (calls, options) =>
-      parts.monitor.observeWrite(callBatch(calls, options ?? {})),
+      parts.monitor.observeWrite(callBatch(calls, options ?? {})).catch((error: unknown) => {
+        throw this.monitor.names.inError(error);
+      }),
     );
     this.read = callers(state, "read", (call, options?: QueryOptions) => read(call, options ?? {}));
     const watch = queryWatcher({
@@ -281,7 +284,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
-    await this.#closing.rejectLast(this.#untilReady(options)).catch(rethrowAtCaller);
+    await this.#closing.rejectLast(this.#untilReady(options)).catch(this.#rethrow);
   }
 
   /**
@@ -301,7 +304,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       call: (call: Call, bounds: CallOptions) => this.#call(call, bounds),
       read: (call: Call, bounds: CallOptions) => this.#read(call, bounds),
     };
-    await this.#closing.rejectLast(migrate(migrator, options)).catch(rethrowAtCaller);
+    await this.#closing.rejectLast(migrate(migrator, options)).catch(this.#rethrow);
   }
 
   /**
@@ -542,6 +545,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
       this.raft.query(call, { forward: true, ...options, ...bounds });
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
     const retryOptions = { timeoutMs, signal, clock, isOpen, leaderChanges: this.#leaderChanges };
-    return retry(retryOptions, attempt).catch(rethrowAtCaller);
+    return retry(retryOptions, attempt).catch(this.#rethrow);
   }
 }

@@ -214,7 +214,7 @@ test("routes of the application get no request without a token, and no command w
   });
   expect((await ask("viewer-token", "/add")).status).toBe(403);
   expect((await ask("app-token", "/other")).status).toBe(403);
-  expect(await (await ask(undefined, "/livez")).text()).toBe('{"status":"ok"}');
+  expect(await (await ask(undefined, "/livez")).text()).toBe('{"status":"ok"}\n');
   expect(
     await (await ask(undefined, "/", { headers: { accept: "text/html" } })).text(),
   ).not.toContain("a secret of");

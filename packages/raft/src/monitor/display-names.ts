@@ -1,7 +1,8 @@
 // The names by which the page, the logs and the commands call nodes with random ids. They are for
 // people only: no rule of the cluster depends on a name.
 
-import { replaceIds } from "@quorate/contracts/internal";
+import { QuorateError } from "@quorate/contracts";
+import { copyError, replaceIds } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import { decodeAddress, type Label, labelIn } from "../members/peers/addresses.ts";
@@ -42,6 +43,14 @@ export class DisplayNames {
     if (type !== "condition" && type !== "incident" && type !== "failed") return event;
     const { detail, hint } = event;
     return { ...event, detail: this.inText(detail), ...(hint && { hint: this.inText(hint) }) };
+  }
+
+  /** Returns an error of Quorate with names in its message and its hint. Its details keep ids. */
+  inError<Thrown>(error: Thrown): Thrown | QuorateError {
+    if (!(error instanceof QuorateError) || !error.code.startsWith("QUORATE_")) return error;
+    const message = this.inText(error.message);
+    if (message === error.message) return error;
+    return copyError(error, { message, hint: this.inText(error.hint) });
   }
 
   /** Returns the fields with which each line of a log names this node. */

@@ -28,7 +28,7 @@ import { type WatchCallbacks, OpenWatches, type Watch } from "./watches.ts";
 /** The parts of a `StateNode` that serve clients. */
 export type ServedNode = Pick<
   StateNode<State>,
-  "id" | "cluster" | "addresses" | "runRequest" | "raft" | "machine"
+  "id" | "cluster" | "addresses" | "runRequest" | "raft" | "machine" | "monitor"
 >;
 
 /** Requests with one response. */
@@ -185,9 +185,11 @@ export class RequestHandler {
   }
 
   /** Encodes an error, with the details that a client needs to continue at another node. */
-  #failure(error: unknown): Uint8Array {
+  #failure(thrown: unknown): Uint8Array {
+    const { names } = this.#node.monitor;
+    const error = names.inError(thrown);
     const { state, id } = this.#node.raft.currentStatus();
-    if (state !== "running") return encodeFailure(stopped(id, error));
+    if (state !== "running") return encodeFailure(names.inError(stopped(id, error)));
     if (!isQuorateError(error) || error.code !== "QUORATE_NOT_LEADER") return encodeFailure(error);
     const { details } = error;
     const address = this.#addressOf(String(details["leaderId"]));

@@ -107,3 +107,12 @@ test("the usage has the quotas, and the disk while the data directory can be rea
   expect(later).toMatchObject({ status: 200, keys: 1 });
   expect(later.disk).toBeUndefined();
 });
+
+test("results and problems end with a newline, for the prompt after curl", async () => {
+  const { service } = await servedMember();
+  const headers = { authorization: "Bearer admin" };
+  for (const path of ["/v1/data", "/v1/status", "/v1/status/usage", "/livez", "/missing"]) {
+    const response = await fetch(`${service.url}${path}`, { headers });
+    expect(await response.text()).toMatch(/\}\n$/);
+  }
+});

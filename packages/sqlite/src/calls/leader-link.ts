@@ -67,7 +67,12 @@ export class LeaderLink {
     const limitMs = this.#limitMsOf(options);
     const traceparents = traceparentsOf(options.traceparent);
     const call = { body: encodeRequest(request), travelsAlone, holdsLock, limitMs, traceparents };
-    const result = await this.node.callDatabase(call, { ...options, ...bounds });
+    let result: CallResult;
+    try {
+      result = await this.node.callDatabase(call, { ...options, ...bounds });
+    } catch (error) {
+      throw this.node.monitor.names.inError(error);
+    }
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);
     return unwrap(result);

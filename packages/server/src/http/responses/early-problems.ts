@@ -9,6 +9,7 @@ import type { Duplex } from "node:stream";
 import { codeOf, fullCodeOf } from "@quorate/contracts";
 import { problemHeaders } from "./problem.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
+import { jsonLine } from "./success.ts";
 
 /** The time that a client has to read its last response and to close the connection. */
 const LINGER_MS = 1000;
@@ -84,7 +85,7 @@ function problemText(code: string, detail: string, details: Details = {}): strin
   const retryable = status === 503 || status === 408;
   const outcome = code === "QUORATE_INTERNAL" ? "unknown" : "none";
   const notKnown = { instance: null, leader: null, term: null, node: null };
-  return JSON.stringify({
+  return jsonLine({
     type: problemType(code),
     title,
     status,

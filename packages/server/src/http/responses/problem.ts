@@ -9,7 +9,7 @@ import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
-import { textResponse } from "./success.ts";
+import { sendJson } from "./success.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
 /** Overrides for the response to one error. */
@@ -51,21 +51,22 @@ export function problemResponse(
   const { leaderId, term } = service.node.raft.currentStatus();
   // A client without credentials learns nothing about the cluster.
   const isAuthenticated = scope !== undefined;
-  const body = JSON.stringify({
+  const named = isAuthenticated ? service.node.monitor.names.inError(failure) : failure;
+  const body = {
     ...failure.details,
     type: problemType(failure.code),
     title: entry.title,
     status,
-    detail: publicMessageOf(failure),
+    detail: publicMessageOf(named),
     instance: pathOf(c.req.url),
     code: failure.code,
-    hint: options.hint ?? (failure.hint === "" ? entry.hint : failure.hint),
+    hint: options.hint ?? (named.hint === "" ? entry.hint : named.hint),
     retryable: failure.retryable,
     outcome: failure.outcome,
     leader: isAuthenticated ? leaderOf(service, leaderId) : null,
     term: isAuthenticated ? term : null,
     node: isAuthenticated ? service.node.id : null,
-  });
+  };
   const headers: Record<string, string> = {
     ...problemHeaders,
     ...(isAuthenticated ? clusterHeaderOf(service.node.raft) : {}),
@@ -76,7 +77,7 @@ export function problemResponse(
   if (status === 415 && "contentEncoding" in failure.details) {
     headers["accept-encoding"] = "identity";
   }
-  return textResponse(c, { status, headers, text: body });
+  return sendJson(c, body, { status, headers });
 }
 
 /** Returns true if a client concludes from this status alone that it may retry its request. */

@@ -10,7 +10,6 @@ type HeaderValues = Readonly<Record<string, string>>;
 type ResponseParts = {
   readonly status: ContentfulStatusCode;
   readonly headers: HeaderValues;
-  readonly text: string;
 };
 
 type ResponseOptions = {
@@ -33,6 +32,11 @@ export const eventStreamHeaders: HeaderValues = {
   ...streamHeaders,
 };
 
+const plainSuccess: ResponseParts = {
+  status: 200,
+  headers: { "content-type": "application/json", "cache-control": "no-store" },
+};
+
 export function jsonResponse(
   c: Context,
   body: object,
@@ -41,7 +45,7 @@ export function jsonResponse(
   const headers = headersOf(details);
   headers["content-type"] = "application/json";
   Object.assign(headers, ownHeaders);
-  return textResponse(c, { status, headers, text: JSON.stringify(body) });
+  return sendJson(c, body, { status, headers });
 }
 
 /** Returns the headers that every response of the state has. */
@@ -58,13 +62,21 @@ export function headersOf(details: ResponseDetails): Record<string, string> {
   return headers;
 }
 
-/** Responds like `c.body`, and keeps the text for the listener. */
-export function textResponse(
-  c: Context<ServiceEnv>,
-  { status, headers, text }: ResponseParts,
+/** Without the newline, the prompt of a shell would continue the output of `curl`. */
+export function jsonLine(body: unknown): string {
+  return `${JSON.stringify(body)}\n`;
+}
+
+/** Responds like `c.json`, and keeps the text for the listener. */
+export function sendJson(
+  c: Context,
+  body: unknown,
+  { status, headers }: ResponseParts = plainSuccess,
 ): Response {
+  const text = jsonLine(body);
   const response = c.body(text, status, headers);
-  c.env.latestText = { response, text };
+  const env: ServiceEnv["Bindings"] = c.env;
+  env.latestText = { response, text };
   return response;
 }
 

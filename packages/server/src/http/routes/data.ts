@@ -13,11 +13,11 @@ import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { validateJson } from "../requests/validators.ts";
 import { whole } from "../responses/schemas.ts";
+import { sendJson } from "../responses/success.ts";
 
 type Node = Pick<StateNode<State>, "state" | "machine">;
 
 const MAX_SQL_LENGTH = 10_000;
-const noStore = { "cache-control": "no-store" };
 
 const contentsSchema = v.object({
   role: v.picklist(roles),
@@ -58,7 +58,7 @@ export function dataRoutes({ machine }: Node): Hono {
         locks: nameOfLocks,
         hasDatabase: database !== undefined,
       };
-      return c.json(contents, 200, noStore);
+      return sendJson(c, contents);
     },
   );
 
@@ -76,7 +76,7 @@ export function dataRoutes({ machine }: Node): Hono {
       const reading = { type: "query", path: "sql", input: undefined } as const;
       await scopeOf(c).caller.permissions?.require([reading]);
       const inspection = await database.inspect(c.req.valid("json").sql);
-      return c.json(inspection, 200, noStore);
+      return sendJson(c, inspection);
     },
   );
 

@@ -8,6 +8,7 @@ import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { validateJson } from "../requests/validators.ts";
+import { sendJson } from "../responses/success.ts";
 
 /** The request fails if no slice succeeds for this long. A retry continues the step. */
 const PROGRESS_TIMEOUT_MS = 10_000;
@@ -24,7 +25,7 @@ export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machin
     async (c) => {
       await scopeOf(c).writes.track(() => node.migrate({ timeoutMs: PROGRESS_TIMEOUT_MS }));
       const steps = node.machine.tables.migrations.steps.map(({ name }) => name);
-      return c.json({ steps }, 200, { "cache-control": "no-store" });
+      return sendJson(c, { steps });
     },
   );
 }

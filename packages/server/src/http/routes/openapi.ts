@@ -4,6 +4,7 @@
 import { Hono } from "hono";
 import { operation } from "../operation.ts";
 import type { ListedRoute } from "../route-list.ts";
+import { sendJson } from "../responses/success.ts";
 
 type Program = { readonly name: string | undefined; readonly version: string | undefined };
 
@@ -17,7 +18,7 @@ export function openApiRoutes(program: Program, allRoutes: () => readonly Listed
       // Few nodes are ever asked, so the converter of schemas is not loaded at the start.
       const { openApiDocument } = await import("./openapi-document.ts");
       document ??= openApiDocument(allRoutes(), { title, version });
-      return c.json(document);
+      return sendJson(c, document);
     },
   );
 }

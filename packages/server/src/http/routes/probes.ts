@@ -14,6 +14,7 @@ import { optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
 import { problemResponse, requestError } from "../responses/problem.ts";
 import * as schemas from "../responses/schemas.ts";
+import { sendJson } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 
 /** Why the node cannot serve reads, and why it cannot accept writes. Empty if it can. */
@@ -153,7 +154,7 @@ async function lagOf({ node: { raft } }: Service): Promise<string | undefined> {
 }
 
 function probeResponse(c: Context, service: Service, reasons: readonly string[]): Response {
-  if (reasons.length === 0) return c.json({ status: "ok" }, 200, { "cache-control": "no-store" });
+  if (reasons.length === 0) return sendJson(c, { status: "ok" });
   const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
   const message = `${service.node.id} is not ready: ${list}.`;
   return problemResponse(c, service, requestError("QUORATE_NOT_READY", message, { reasons }));

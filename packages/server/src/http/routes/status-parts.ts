@@ -8,6 +8,7 @@ import * as v from "valibot";
 import type { LastMinute } from "../../node/last-minute.ts";
 import { operation } from "../operation.ts";
 import { whole } from "../responses/schemas.ts";
+import { sendJson } from "../responses/success.ts";
 import { conditionSchema } from "./status.ts";
 
 const text = v.string();
@@ -53,7 +54,7 @@ export function statusPartRoutes(
         summary: "The leader's view of the cluster, or null if no leader responds",
         responses: { 200: leaderSchema },
       }),
-      async (c) => c.json({ leader: (await node.leaderView()) ?? null }),
+      async (c) => sendJson(c, { leader: (await node.leaderView()) ?? null }),
     )
     .get(
       "/v1/status/minute",
@@ -61,6 +62,6 @@ export function statusPartRoutes(
         summary: "This node's view of the cluster during the last minute",
         responses: { 200: minuteSchema },
       }),
-      (c) => c.json({ samples: minute.samples() }),
+      (c) => sendJson(c, { samples: minute.samples() }),
     );
 }

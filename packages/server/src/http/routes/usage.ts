@@ -6,6 +6,7 @@ import * as v from "valibot";
 import { type DiskUsage, measureDisk } from "../../node/disk-usage.ts";
 import { operation } from "../operation.ts";
 import { whole } from "../responses/schemas.ts";
+import { sendJson } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 
 const quota = v.object({ used: whole, limit: whole });
@@ -43,7 +44,7 @@ export function usageRoutes({ node: { machine, monitor } }: Service): Hono {
         sessions: { used: size.sessions, limit: limits.maxSessions },
         disk,
       };
-      return c.json(usage, 200, { "cache-control": "no-store" });
+      return sendJson(c, usage);
     },
   );
 }
