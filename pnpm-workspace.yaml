@@ -22,7 +22,6 @@ catalog:
   "@opentelemetry/context-async-hooks": 3.1.2
   "@opentelemetry/core": 3.1.2
   "@opentelemetry/sdk-trace": 3.1.2
-  "@preact/signals": 2.11.4
   "@stryker-mutator/api": 10.1.1
   "@stryker-mutator/core": 10.1.1
   "@types/node": ^26.0.0

@@ -17,30 +17,10 @@ const replacements: Readonly<Record<string, string>> = {
     export const storageRulesOf = () => diskRules;`,
 };
 
-/** The functions that only a node with `peers` calls, in files that other nodes need too. */
-const onlyWithPeers = [
-  "describeGap",
-  "describeBrokerGap",
-  "describeWithBroker",
-  "waitReasonWithPeers",
-];
-const DECLARATION = new RegExp(`^function (${onlyWithPeers.join("|")})\\([^]*?^}$`, "gm");
-/** The explanations for the reasons that only `waitReasonWithPeers` returns. */
-const EXPLANATION = /case "(?:tooFew|dnsChanges)":\s*return \[[^\]]*\];/g;
-
 /** A plugin for Vite. */
 export const omitUnusedOptions = {
   name: "omit-unused-options",
   load(path: string): string | undefined {
     return Object.entries(replacements).find(([file]) => path.endsWith(file))?.[1];
-  },
-  transform(code: string, path: string): string | undefined {
-    if (!path.includes("/raft/src/members/")) return undefined;
-    const unused = 'function $1() { throw new Error("the replay lacks the option peers"); }';
-    return code
-      .replaceAll(DECLARATION, unused)
-      .replaceAll(EXPLANATION, "")
-      .replaceAll("node.discovered === undefined", "true")
-      .replaceAll("node.discovered !== undefined", "false");
   },
 };

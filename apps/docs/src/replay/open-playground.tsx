@@ -1,8 +1,8 @@
 // Mounts the playground in the page. It renders the views, handles the keys, and keeps the address
 // and the displayed run in sync.
 
-import { effect } from "@preact/signals";
 import { type JSX, render } from "preact";
+import { useLayoutEffect, useMemo } from "preact/hooks";
 import { type PageProps, Playground } from "./playground.ts";
 import { ClusterView } from "./view/cluster-view.tsx";
 import { Controls } from "./view/controls.tsx";
@@ -13,11 +13,12 @@ import { ScenarioForm, ScenarioView } from "./view/scenario.tsx";
 
 /** Opens the page. `startWorker` starts a worker that serves one run. */
 export function openPlayground(startWorker: () => Worker): void {
-  const playground = new Playground(startWorker);
   const container = document.getElementById("playground");
   if (container === null) throw new Error('the page has no element with the id "playground"');
+  const draw = (): void => render(<PlaygroundView playground={playground} />, container);
+  const playground = new Playground(startWorker, draw);
   container.replaceChildren();
-  render(<PlaygroundView playground={playground} />, container);
+  draw();
   document.addEventListener("keydown", (event) => onKey(playground, event));
   // Remove the focus from a button after a mouse click. Otherwise Space would press that button
   // again instead of playing the run.
@@ -26,8 +27,6 @@ export function openPlayground(startWorker: () => Worker): void {
   });
   globalThis.addEventListener("hashchange", () => void playground.open(location.hash));
   void playground.open(location.hash);
-  // `link` reads the signal `run`, so this effect repeats for each new run.
-  effect(() => void showLinkInAddressBar(playground));
 }
 
 async function showLinkInAddressBar(playground: Playground): Promise<void> {
@@ -36,7 +35,10 @@ async function showLinkInAddressBar(playground: Playground): Promise<void> {
 }
 
 function PlaygroundView({ playground }: PageProps): JSX.Element {
-  const run = playground.run.value;
+  const { run } = playground;
+  useLayoutEffect(() => void showLinkInAddressBar(playground), [playground, run]);
+  // A scenario can list hundreds of faults, which would slow down each step.
+  const scenario = useMemo(() => run && <ScenarioView run={run} />, [run]);
   return (
     <main>
       <EndingView playground={playground} />
@@ -51,7 +53,7 @@ function PlaygroundView({ playground }: PageProps): JSX.Element {
             </div>
             <EventLog playground={playground} run={run} />
           </section>
-          <ScenarioView run={run} />
+          {scenario}
         </>
       )}
       <ScenarioForm playground={playground} />
@@ -70,7 +72,7 @@ function onKey(playground: Playground, event: KeyboardEvent): void {
     " ": () => playground.togglePlay(),
   };
   const action = actions[key];
-  if (action === undefined || playground.run.value === undefined) return;
+  if (action === undefined || playground.run === undefined) return;
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const fields = "input:not([type=range]), select, textarea";
   const elementsWithKey = key === " " ? `${fields}, button, a, summary` : fields;

@@ -1,7 +1,6 @@
-// The state of the page: the current run, and the position in that run. The views read its signals
+// The state of the page: the current run, and the position in that run. The views read its fields
 // and call its methods.
 
-import { computed, effect, signal } from "@preact/signals";
 import { playgroundLink, readPlaygroundLink } from "@quorate/simulator";
 import { isLandmark, isHeartbeatOnly } from "./run/narrate.ts";
 import type { FinishedRun, RunOptions, ShownStep, WorkerReport } from "./run/report.ts";
@@ -18,25 +17,31 @@ const PLAY_MS = 120;
 
 /** Starts runs in a worker, and steps through the finished run. */
 export class Playground {
-  readonly phase = signal<Phase>({ type: "idle" });
+  phase: Phase = { type: "idle" };
   /** The index of the displayed step in `run.steps`. */
-  readonly position = signal(0);
+  position = 0;
   /** Whether stepping stops at heartbeats too. */
-  readonly showsHeartbeats = signal(false);
-  readonly isPlaying = signal(false);
-  readonly run = computed(() =>
-    this.phase.value.type === "finished" ? this.phase.value.run : undefined,
-  );
-  readonly step = computed(() => this.run.value?.steps[this.position.value]);
+  showsHeartbeats = false;
   readonly #startWorker: () => Worker;
+  readonly #onChange: () => void;
   #worker: Worker | undefined;
+  #playTimer: ReturnType<typeof setInterval> | undefined;
 
-  constructor(startWorker: () => Worker) {
+  constructor(startWorker: () => Worker, onChange: () => void) {
     this.#startWorker = startWorker;
-    effect(() => {
-      const timer = this.isPlaying.value ? setInterval(() => this.#playStep(), PLAY_MS) : undefined;
-      return () => clearInterval(timer);
-    });
+    this.#onChange = onChange;
+  }
+
+  get run(): FinishedRun | undefined {
+    return this.phase.type === "finished" ? this.phase.run : undefined;
+  }
+
+  get step(): ShownStep | undefined {
+    return this.#steps[this.position];
+  }
+
+  get isPlaying(): boolean {
+    return this.#playTimer !== undefined;
   }
 
   /** Runs the scenario in the fragment of a link. An empty fragment changes nothing. */
@@ -77,7 +82,7 @@ export class Playground {
    * Returns a link that opens the finished run on this page, or undefined if there is no such run.
    */
   async link(): Promise<string | undefined> {
-    const run = this.run.value;
+    const run = this.run;
     if (run === undefined) return undefined;
     return playgroundLink(
       { ...run.settings, script: run.script },
@@ -87,7 +92,8 @@ export class Playground {
 
   /** Shows the step at `position`, or the nearest step if the position is out of range. */
   seek(position: number): void {
-    this.position.value = Math.max(0, Math.min(position, this.#steps.length - 1));
+    this.position = Math.max(0, Math.min(position, this.#steps.length - 1));
+    this.#onChange();
   }
 
   /** Shows the latest step at or before `atMs` of virtual time. */
@@ -99,7 +105,7 @@ export class Playground {
    * Goes to the next (1) or previous (-1) step. Skips heartbeats unless `showsHeartbeats` is set.
    */
   walk(direction: 1 | -1): void {
-    this.#walk(direction, (step) => this.showsHeartbeats.value || !isHeartbeatOnly(step));
+    this.#walk(direction, (step) => this.showsHeartbeats || !isHeartbeatOnly(step));
   }
 
   /** Goes to the next (1) or previous (-1) fault or change of role. */
@@ -109,21 +115,33 @@ export class Playground {
 
   /** Starts or stops stepping automatically. */
   togglePlay(): void {
-    this.isPlaying.value = !this.isPlaying.value;
+    if (this.isPlaying) this.#pause();
+    else this.#playTimer = setInterval(() => this.#playStep(), PLAY_MS);
+    this.#onChange();
+  }
+
+  toggleHeartbeats(): void {
+    this.showsHeartbeats = !this.showsHeartbeats;
+    this.#onChange();
   }
 
   get #steps(): readonly ShownStep[] {
-    return this.run.value?.steps ?? [];
+    return this.run?.steps ?? [];
   }
 
   #playStep(): void {
     this.walk(1);
-    if (this.position.value >= this.#steps.length - 1) this.isPlaying.value = false;
+    if (this.position >= this.#steps.length - 1) this.togglePlay();
+  }
+
+  #pause(): void {
+    clearInterval(this.#playTimer);
+    this.#playTimer = undefined;
   }
 
   #walk(direction: 1 | -1, isStop: (step: ShownStep) => boolean): void {
     const steps = this.#steps;
-    let position = this.position.value + direction;
+    let position = this.position + direction;
     for (;;) {
       const step = steps[position];
       if (step === undefined || isStop(step)) break;
@@ -133,18 +151,18 @@ export class Playground {
   }
 
   #onReport(report: WorkerReport): void {
-    if (report.type === "running") this.phase.value = report;
-    else this.#end(report);
-    // A failed run opens at its end, where the violation is.
-    if (this.run.value?.ending.type === "broken") this.seek(Infinity);
+    if (report.type !== "running") return this.#end(report);
+    this.phase = report;
+    this.#onChange();
   }
 
   /** Terminates the worker, resets the position, and enters `phase`. */
   #end(phase: Phase): void {
-    this.isPlaying.value = false;
+    this.#pause();
     this.#worker?.terminate();
     this.#worker = undefined;
-    this.position.value = 0;
-    this.phase.value = phase;
+    this.phase = phase;
+    // A failed run opens at its end, where the violation is.
+    this.seek(this.run?.ending.type === "broken" ? Infinity : 0);
   }
 }

@@ -11,7 +11,7 @@ import { titleOf } from "../run/narrate.ts";
 import type { FinishedRun, ShownStep } from "../run/report.ts";
 
 export function ClusterView({ playground, run }: RunProps): JSX.Element {
-  const { nodes = [], arrows = [], atMs = 0 } = playground.step.value ?? {};
+  const { nodes = [], arrows = [], atMs = 0 } = playground.step ?? {};
   const links = [
     ...nodes.map(
       ({ id, status }): RingLink => ({ from: id, to: status?.leaderId ?? id, kind: "idle" }),
@@ -57,7 +57,7 @@ export function RunLanes({ playground, run }: RunProps): JSX.Element {
   const lanes = useMemo(() => lanesOf(run.steps), [run]);
   const fromMs = run.steps[0]?.atMs ?? 0;
   const untilMs = run.steps.at(-1)?.atMs ?? fromMs;
-  const nowMs = playground.step.value?.atMs ?? 0;
+  const nowMs = playground.step?.atMs ?? 0;
   return (
     <Lanes lanes={lanes} fromMs={fromMs} untilMs={untilMs}>
       {(place) => (

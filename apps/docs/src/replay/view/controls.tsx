@@ -21,7 +21,7 @@ export function Controls({ playground, run }: RunProps): JSX.Element {
         <Step label="Previous event" icon="back" onClick={() => playground.walk(-1)} />
         {mayPlay && (
           <button class="play" onClick={() => playground.togglePlay()}>
-            {isPlaying.value ? "Pause" : "Play"}
+            {isPlaying ? "Pause" : "Play"}
           </button>
         )}
         <Step label="Next event" icon="forward" onClick={() => playground.walk(1)} />
@@ -35,7 +35,7 @@ export function Controls({ playground, run }: RunProps): JSX.Element {
           <input
             type="checkbox"
             checked={showsHeartbeats}
-            onChange={() => (showsHeartbeats.value = !showsHeartbeats.value)}
+            onChange={() => playground.toggleHeartbeats()}
           />{" "}
           stop at heartbeats too
         </label>
@@ -76,8 +76,8 @@ function Step({ label, icon, onClick }: StepProps): JSX.Element {
 }
 
 function Slider({ playground, run }: RunProps): JSX.Element {
-  const atMs = playground.step.value?.atMs ?? 0;
-  const place = `event ${playground.position.value + 1} of ${run.steps.length}`;
+  const atMs = playground.step?.atMs ?? 0;
+  const place = `event ${playground.position + 1} of ${run.steps.length}`;
   return (
     <div class="slider">
       <input

@@ -1,16 +1,15 @@
 // Shows whether the run is in progress, was rejected, passed or failed. Text and a symbol carry the
 // result, so that it does not depend on colour.
 
-import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../playground.ts";
 import type { Ending } from "../run/report.ts";
 import { milliseconds } from "./milliseconds.ts";
 
 export function EndingView({ playground }: PageProps): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
-  const phase = playground.phase.value;
+  const phase = playground.phase;
   // The form that starts a run is at the end of the page. Move the view and the focus up to the
   // result, where Space plays the run.
   useLayoutEffect(() => {
@@ -83,28 +82,30 @@ function Verdict({
 }
 
 function CopyLink({ playground }: PageProps): JSX.Element {
-  const link = useSignal<{ readonly text: string; readonly note: string } | undefined>(undefined);
+  const [link, setLink] = useState<{ readonly text: string; readonly note: string } | undefined>(
+    undefined,
+  );
   const copy = async (): Promise<void> => {
     const text = await playground.link();
     if (text === undefined) return;
     try {
       await navigator.clipboard.writeText(text);
-      link.value = { text, note: "Copied." };
+      setLink({ text, note: "Copied." });
     } catch {
       // A page without a secure origin has no clipboard.
-      link.value = { text, note: "Copy it from here:" };
+      setLink({ text, note: "Copy it from here:" });
     }
   };
   return (
     <p class="copy">
       <button onClick={() => void copy()}>Copy link</button>
-      {link.value !== undefined && (
+      {link !== undefined && (
         <>
-          <span>{link.value.note}</span>
+          <span>{link.note}</span>
           <input
             readOnly
             aria-label="Link to this run"
-            value={link.value.text}
+            value={link.text}
             onFocus={(event) => event.currentTarget.select()}
           />
         </>

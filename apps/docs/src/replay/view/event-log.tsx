@@ -24,17 +24,17 @@ const signs: Readonly<Record<Line["kind"], string>> = {
 
 /** The lines of the displayed step. A screen reader announces them, except during playback. */
 export function StepView({ playground, run }: RunProps): JSX.Element {
-  const isFirst = playground.position.value === 0;
+  const isFirst = playground.position === 0;
   return (
     <div
       class="now"
       role="group"
-      aria-live={playground.isPlaying.value ? "off" : "polite"}
+      aria-live={playground.isPlaying ? "off" : "polite"}
       aria-label="This step"
     >
       {isFirst && run.forgotten > 0 && <p>{run.forgotten} earlier steps were dropped.</p>}
       <ul>
-        {playground.step.value?.lines.map(({ kind, text }, position) => (
+        {playground.step?.lines.map(({ kind, text }, position) => (
           <li key={position} class={kind}>
             <Sign>{signs[kind]}</Sign> {text}
           </li>
@@ -46,8 +46,8 @@ export function StepView({ playground, run }: RunProps): JSX.Element {
 
 export function EventLog({ playground, run }: RunProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
-  const position = playground.position.value;
-  const showsHeartbeats = playground.showsHeartbeats.value;
+  const position = playground.position;
+  const showsHeartbeats = playground.showsHeartbeats;
   const isListed = (step: ShownStep, place: number) =>
     place === position || showsHeartbeats || !isHeartbeatOnly(step);
   const all = run.steps

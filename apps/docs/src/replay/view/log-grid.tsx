@@ -13,7 +13,7 @@ const COLUMNS = 24;
 
 /** The logs of all nodes in the step that is shown. */
 export function LogGrid({ playground }: PageProps): JSX.Element {
-  const nodes = playground.step.value?.nodes ?? [];
+  const nodes = playground.step?.nodes ?? [];
   const lastIndex = Math.max(0, ...nodes.map(({ log }) => log.lastIndex));
   const firstIndex = Math.max(1, lastIndex - COLUMNS + 1);
   const indexes = Array.from(

@@ -1,7 +1,6 @@
 // The inputs of a run: seed, cluster and faults. `ScenarioView` shows the inputs of the current
 // run, and `ScenarioForm` starts the next run.
 
-import { useSignal } from "@preact/signals";
 import {
   allFaults,
   type FaultChoice,
@@ -10,6 +9,7 @@ import {
   type TimedAction,
 } from "@quorate/simulator";
 import type { JSX, TargetedSubmitEvent } from "preact";
+import { useState } from "preact/hooks";
 import type { PageProps } from "../playground.ts";
 import { describeAction } from "../run/describe-action.ts";
 import type { FinishedRun, RunOptions } from "../run/report.ts";
@@ -49,7 +49,7 @@ const examples: Readonly<Record<string, Partial<RunOptions>>> = {
 
 /** The form for the next run. */
 export function ScenarioForm({ playground }: PageProps): JSX.Element {
-  const preset = useSignal("swarm");
+  const [preset, setPreset] = useState("swarm");
   const onSubmit = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
@@ -64,7 +64,7 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
   };
   return (
     <section class="choose" aria-label="Run a cluster">
-      <h2>{playground.phase.value.type === "finished" ? "Run another" : "Run a cluster"}</h2>
+      <h2>{playground.phase.type === "finished" ? "Run another" : "Run a cluster"}</h2>
       <p class="note">
         Choose an example, or enter your own seed. You can also open the link that a failed
         simulation prints.
@@ -86,7 +86,7 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
             <select
               id="faults"
               name="faults"
-              onChange={(event) => (preset.value = event.currentTarget.value)}
+              onChange={(event) => setPreset(event.currentTarget.value)}
             >
               <option value="swarm">as the seed chooses</option>
               <option value="all">everything</option>
@@ -96,7 +96,7 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
           </span>
           <button class="primary">Run</button>
         </div>
-        {preset.value === "chosen" && <FaultChoices />}
+        {preset === "chosen" && <FaultChoices />}
       </form>
     </section>
   );

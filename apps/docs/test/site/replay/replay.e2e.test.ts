@@ -115,7 +115,7 @@ describe("a link", () => {
       const hostile = { ...impatient, seed: "<img src=x onerror=alert(1)>" } as unknown as Settings;
       const page = await openRun(hostile);
       expect(await page.getByRole("status").innerText()).toContain("seed is <img src=x");
-      expect(await page.locator("img:not(.brand img)").count()).toBe(0);
+      expect(await page.locator("img").count()).toBe(0);
     },
   );
 
