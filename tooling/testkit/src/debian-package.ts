@@ -23,6 +23,8 @@ export type DebianProgram = {
   readonly packages: readonly string[];
 };
 
+type DebianFile = Pick<DebianProgram, "path" | "packages">;
+
 /** A program that can be started. */
 export type ProvidedProgram = {
   readonly path: string;
@@ -44,14 +46,20 @@ export async function provideProgram(
   let installed = await findInstalled(wanted.program);
   if (wanted.isOutsidePath) installed ??= pathIn("/", wanted);
   if (installed !== undefined) return { path: installed, libraries: "" };
-  if (pathIn(cache, wanted) === undefined) await unpackPackages(wanted, cache);
-  const path = pathIn(cache, wanted);
-  if (path === undefined) throw new Error(`the packages in ${cache} lack ${wanted.path}.`);
+  const path = await provideFile(wanted, cache);
   return { path, libraries: await librariesIn(cache) };
 }
 
+/** Returns the path of a file in the cache. Unpacks its packages if the file is not there yet. */
+export async function provideFile(wanted: DebianFile, cache: string): Promise<string> {
+  if (pathIn(cache, wanted) === undefined) await unpackPackages(wanted, cache);
+  const path = pathIn(cache, wanted);
+  if (path === undefined) throw new Error(`the packages in ${cache} lack ${wanted.path}.`);
+  return path;
+}
+
 /** Returns the path of the program's latest version in a tree of installed or unpacked packages. */
-function pathIn(tree: string, { path }: DebianProgram): string | undefined {
+function pathIn(tree: string, { path }: DebianFile): string | undefined {
   const latest = globSync(path, { cwd: tree }).toSorted().at(-1);
   return latest === undefined ? undefined : join(tree, latest);
 }
@@ -74,7 +82,7 @@ export function cacheFolder(name: string): string {
  * Unpacks the packages beside the cache, and then renames the result. Two processes can therefore
  * do this at the same time.
  */
-async function unpackPackages(wanted: DebianProgram, cache: string): Promise<void> {
+async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> {
   if ((await findInstalled("apt-get")) === undefined) {
     throw new Error("this system has no apt-get. Use its own package manager (macOS: brew).");
   }

@@ -6,13 +6,24 @@
 // - QUORATE_CHROMIUM_MISSING has the reason if there is no browser.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { cacheFolder, execute, findInstalled, provideProgram } from "./debian-package.ts";
+import {
+  cacheFolder,
+  execute,
+  findInstalled,
+  provideFile,
+  provideProgram,
+} from "./debian-package.ts";
 
 /** Headless Chromium, and fonts for it. */
 const headlessShell = {
   program: "chromium-headless-shell",
   path: "usr/lib/chromium/chromium-headless-shell",
   packages: ["chromium-headless-shell", "fonts-dejavu-core"],
+};
+/** Without it, Chinese text is drawn as narrow boxes, which fit where the real text would not. */
+const chineseFont = {
+  path: "usr/share/fonts/truetype/wqy/wqy-microhei.ttc",
+  packages: ["fonts-wqy-microhei"],
 };
 /** The names under which systems install a complete browser. */
 const browsers = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
@@ -28,7 +39,7 @@ const STARTS_WITHIN_MS = 30_000;
  */
 export async function setup(): Promise<void> {
   try {
-    const { path, env } = await findChromium();
+    const { path, env } = await withChineseFont(await findChromium());
     process.env["QUORATE_CHROMIUM"] = path;
     process.env["QUORATE_CHROMIUM_ENV"] = JSON.stringify(env);
   } catch (cause) {
@@ -63,6 +74,15 @@ export async function findChromium(): Promise<Chromium> {
   });
 }
 
+/** Adds the font to those of the browser. A system without apt-get needs a font of its own. */
+async function withChineseFont({ path, env }: Chromium): Promise<Chromium> {
+  if ((await findInstalled("apt-get")) === undefined) return { path, env };
+  const cache = cacheFolder("chinese-font");
+  await provideFile(chineseFont, cache);
+  const earlier = `<include>${env["FONTCONFIG_FILE"] ?? "/etc/fonts/fonts.conf"}</include>`;
+  return { path, env: { ...env, FONTCONFIG_FILE: await writeFontSettings(cache, earlier) } };
+}
+
 async function started(chromium: Chromium): Promise<Chromium> {
   await execute(chromium.path, ["--version"], {
     env: { ...process.env, ...chromium.env },
@@ -75,13 +95,13 @@ async function started(chromium: Chromium): Promise<Chromium> {
  * Writes a configuration for fontconfig, and returns its path. A minimal system has neither fonts
  * nor such a configuration.
  */
-async function writeFontSettings(cache: string): Promise<string> {
+async function writeFontSettings(cache: string, earlier = ""): Promise<string> {
   const file = join(cache, "fonts.conf");
   const folders = ["/usr/share/fonts", join(cache, "usr/share/fonts")].map(
     (folder) => `<dir>${folder}</dir>`,
   );
   const cacheDir = `<cachedir>${join(cache, "var/cache/fontconfig")}</cachedir>`;
-  const settings = folders.join("") + cacheDir;
+  const settings = earlier + folders.join("") + cacheDir;
   await writeFile(file, `<?xml version="1.0"?><fontconfig>${settings}</fontconfig>\n`);
   return file;
 }
