@@ -1,10 +1,10 @@
-// The program behind `pnpm demo`: builds the demo without output, and runs it.
+// The program behind `pnpm demo`: builds the demo, and runs it.
 import { run } from "@quorate/repo/run";
 import { setup as provideNatsServer } from "@quorate/testkit/provide-nats-server";
 
 const demoArgs = process.argv.slice(2);
 const buildArgs = ["run", "build", "--filter=@quorate/demo", "--output-logs=errors-only"];
-if (process.stderr.isTTY) console.error("Building the packages…");
+console.error("Building the packages. The first time, this takes up to a minute…");
 process.exitCode = await run({ program: "turbo", args: buildArgs, output: "onFailure" });
 if (process.exitCode === 0) {
   if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
