@@ -65,7 +65,7 @@ test("Pause stops a move, and an action does not end the pause", () => {
 test("Back returns to the story after the reader has acted", () => {
   const player = playerAt(6, 1, 3);
   act(player, "stop s1");
-  player.back();
+  player.backToCaption();
   expect([player.phase.name, player.position]).toEqual(["reading", 2]);
   expect(holds(player, "s1 is leader")).toBe(true);
 });
@@ -127,7 +127,7 @@ const sentence = fc
   .filter(([form, one, other]) => one !== other && !form.startsWith("switch"))
   .map(([form, one, other]) => form.replace("NODE", one).replace("NODE", other))
   .map((form) => form.replace("NUMBER", "1"));
-const button = fc.constantFrom("next", "back", "stepBack", "togglePlay", "waitForReader");
+const button = fc.constantFrom("next", "backToCaption", "stepBack", "togglePlay", "waitForReader");
 const gesture = fc.oneof(
   { weight: 8, arbitrary: sentence.map((each) => (player: Player) => act(player, each)) },
   { weight: 5, arbitrary: fc.constant((player: Player) => watch(player, 2)) },

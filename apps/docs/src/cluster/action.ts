@@ -37,7 +37,7 @@ export function perform(cluster: Cluster, action: Action): void {
     case "mend":
       return network.mend(...action.link);
     case "drop":
-      return network.drop(action.isLost);
+      return network.drop(cluster.now, action.isLost);
     case "switch":
       return cluster.switchProtection(action.protection, action.isOn);
     case "call":

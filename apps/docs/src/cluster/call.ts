@@ -15,7 +15,7 @@ export type Result =
   | { readonly kind: "no leader" }
   /** Another entry was committed at the index of this write. */
   | { readonly kind: "lost" }
-  /** The node stopped or cannot tell. A write may or may not take effect. */
+  /** The node stopped. A write may or may not take effect. */
   | { readonly kind: "unknown" };
 
 export interface Call {
@@ -24,6 +24,6 @@ export interface Call {
   readonly to: NodeId;
   readonly request: Request;
   result: Result;
-  /** True once a story has moved on from the result. The picture then omits the call. */
-  isTold?: boolean;
+  /** True once a later step or call has followed the result. The picture then omits the call. */
+  isHidden?: boolean;
 }

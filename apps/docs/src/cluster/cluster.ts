@@ -69,6 +69,12 @@ export class Cluster {
     return leaders.toSorted((a, b) => a.disk.hardState.term - b.disk.hardState.term).at(-1);
   }
 
+  /** The node that the client calls unless the reader chooses another. */
+  get defaultTarget(): NodeId {
+    const running = this.nodes.find(({ driver }) => driver !== undefined);
+    return (this.leader ?? running)?.id ?? "s1";
+  }
+
   node(id: NodeId): Node {
     const node = this.nodes.find((each) => each.id === id);
     if (node !== undefined) return node;
@@ -78,7 +84,8 @@ export class Cluster {
   /** Lets one millisecond pass. */
   tick(): void {
     this.now += 1;
-    for (const message of this.network.takeArrived(this.now)) {
+    const isStopped = (id: NodeId) => this.node(id).driver === undefined;
+    for (const message of this.network.takeArrived(this.now, isStopped)) {
       this.node(message.to).driver?.receive(message);
     }
     for (const { driver } of this.nodes) driver?.tick();
@@ -97,15 +104,21 @@ export class Cluster {
     node.commitIndexAtStop = node.driver.raft.status().commitIndex;
     node.driver = undefined;
     this.#record(node, { type: "stopped" });
-    // An earlier response in the picture would seem to come from the stopped node.
-    for (const call of this.calls) call.isTold ||= call.to === id && call.result.kind !== "waiting";
-    const waiting = this.calls.filter(({ to, result }) => to === id && result.kind === "waiting");
-    for (const call of waiting) call.result = { kind: "unknown" };
+    for (const call of this.calls.filter(({ to }) => to === id)) {
+      if (call.result.kind === "waiting") call.result = { kind: "unknown" };
+      // An earlier response in the picture would seem to come from the stopped node.
+      else call.isHidden = true;
+    }
+  }
+
+  hideFinishedCalls(): void {
+    for (const call of this.calls) call.isHidden = call.result.kind !== "waiting";
   }
 
   call(attempt: Omit<Call, "result">): void {
     const { driver } = this.node(attempt.to);
     const call: Call = { ...attempt, result: { kind: driver ? "waiting" : "unknown" } };
+    this.hideFinishedCalls();
     this.calls.push(call);
     driver?.accept(call);
   }

@@ -6,6 +6,8 @@ export interface Packet {
   readonly message: Message;
   /** In milliseconds of the cluster's time. */
   readonly sentAt: number;
+  /** Absent while the packet is in flight. */
+  readonly lostAt?: number;
 }
 
 /** The kinds of message. Unlike the core's types, they distinguish a yes from a no. */

@@ -1,5 +1,5 @@
 // A moment of a story as an SVG file. It has its own background, so it reads on light and dark.
-import type { Arrow } from "../stage/drawing/arrows.ts";
+import { type Arrow, tipOf } from "../stage/drawing/arrows.ts";
 import { boxAround, drawingOf, LINE_HEIGHT } from "../stage/drawing/drawing.ts";
 import type { DrawnLink, DrawnNode, Label } from "../stage/drawing/drawing.ts";
 import { type Box, HEIGHT, NODE_RADIUS, type Point, WIDTH } from "../stage/drawing/geometry.ts";
@@ -13,6 +13,7 @@ const PAPER = "#fff";
 const RULE = "#c9ced4";
 const ROW_HEIGHT = 22;
 const MARGIN = 10;
+const HEXAGON = "M0-36 31-18V18L0 36-31 18V-18z";
 const dashed = { "stroke-dasharray": "3 3" };
 
 export function svgOf(moment: Moment): string {
@@ -54,11 +55,11 @@ function drawTether({ box, head, middle, packet, tone }: Label): string {
   return line(box, packet ? head : middle, { stroke: tones[tone], "stroke-width": 0.5 });
 }
 
-function drawArrow({ tail, head, degrees, tone }: Arrow): readonly string[] {
-  const transform = `${moveTo(head)} rotate(${degrees})`;
+function drawArrow(arrow: Arrow): readonly string[] {
+  const { tail, head, tone, isLost } = arrow;
   return [
-    line(tail, head, { stroke: tones[tone], "stroke-width": 1.5 }),
-    tag("path", { d: "M5 0-7 5-4 0-7-5z", transform, fill: tones[tone] }),
+    line(tail, head, { stroke: tones[tone], "stroke-width": 1.5, ...(isLost && dashed) }),
+    tag("path", { ...tipOf(arrow), fill: tones[tone] }),
   ];
 }
 
@@ -70,7 +71,6 @@ function drawNode(node: DrawnNode, { texts }: Moment): readonly string[] {
     "stroke-width": 3,
   };
   const looks = {
-    leader: { fill: tones.good, stroke: tones.good },
     follower: { fill: "#f5f6f7", stroke: RULE },
     stopped: { fill: PAPER, stroke: tones.bad, ...dashed },
     candidate: { fill: "#fdf1d7", stroke: RULE },
@@ -81,7 +81,9 @@ function drawNode(node: DrawnNode, { texts }: Moment): readonly string[] {
     return card(boxAround({ x, y: y + offset }, [words]), [words], tones.ink);
   };
   return [
-    tag("circle", { ...circle, ...looks[role] }),
+    role === "leader"
+      ? tag("path", { d: HEXAGON, transform: moveTo(node), fill: tones.good })
+      : tag("circle", { ...circle, ...looks[role] }),
     tag("circle", { ...circle, fill: "none", stroke: "#525c66", "stroke-dasharray": timer }),
     ...text(node, [node.id, ...node.lines], role === "leader" ? PAPER : tones.ink),
     ...(badge === undefined ? [] : pill(NODE_RADIUS, badge)),

@@ -2,7 +2,7 @@
 import type { NodeId } from "@quorate/core";
 import type { Action } from "../cluster/action.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { LATENCY_MS } from "../cluster/network.ts";
+import { LATENCY_MS, VISIBLE_MS } from "../cluster/network.ts";
 import type { Packet } from "../cluster/packet.ts";
 import type { Concept } from "../story/concepts.ts";
 import { knownAt } from "../story/known.ts";
@@ -127,7 +127,7 @@ export class Player {
   /** Goes back by one caption, or without a story by one message or action. */
   stepBack(): void {
     const { phase } = this;
-    if (phase.name !== "free" || phase.run.isAtStart) return this.back();
+    if (phase.name !== "free" || phase.run.isAtStart) return this.backToCaption();
     this.isPlaying = false;
     this.#heldBy = "pause";
     this.#pendingMs = 0;
@@ -137,7 +137,7 @@ export class Player {
   }
 
   /** Returns to the previous caption. After an action of the reader, returns to the story. */
-  back(): void {
+  backToCaption(): void {
     const position = this.phase.name === "free" ? this.position : this.position - 1;
     const earlier = this.scenes[this.scenes.indexOf(this.scene) - 1];
     if (position < 0 && earlier !== undefined) this.show(earlier, earlier.steps.length - 1);
@@ -232,10 +232,9 @@ export class Player {
   /** Runs until a packet is halfway, or for the time of a round trip if none is sent. */
   #runToNextPicture(): void {
     const { cluster } = this;
-    const halfwayMs = Math.floor(LATENCY_MS / 2);
     for (let passedMs = 0; passedMs < 2 * LATENCY_MS; passedMs++) {
       cluster.tick();
-      if (cluster.network.packets.some(({ sentAt }) => cluster.now - sentAt === halfwayMs)) return;
+      if (cluster.network.packets.some(({ sentAt }) => cluster.now - sentAt === VISIBLE_MS)) return;
     }
   }
 }

@@ -89,6 +89,7 @@ export const english = {
     alreadyVoted: "already voted",
     hearsLeader: "has a leader",
   },
+  lost: "lost",
   probe: "probe",
 
   logs: "Logs",

@@ -2,7 +2,7 @@
 import type { Entry, NodeId, RaftStatus } from "@quorate/core";
 import type { Result } from "../cluster/call.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { LATENCY_MS } from "../cluster/network.ts";
+import { VISIBLE_MS } from "../cluster/network.ts";
 import { kindOf, packetKinds } from "../cluster/packet.ts";
 import { commandOf, formatCommand } from "../cluster/state-machine.ts";
 import { type Grammar, oneOf } from "./grammar.ts";
@@ -64,7 +64,7 @@ function callResult(number: string, holds: (result: Result) => boolean): Fact {
 function isInFlight(from: NodeId, kind: string, to: NodeId, reason?: string): Fact {
   return ({ network, now }) =>
     network.packets.some(({ message, sentAt }) => {
-      const isVisible = now - sentAt >= Math.floor(LATENCY_MS / 2);
+      const isVisible = now - sentAt >= VISIBLE_MS;
       const isOnLink = message.from === from && message.to === to;
       const hasReason = reason === undefined || ("reason" in message && message.reason === reason);
       return isVisible && isOnLink && hasReason && kindOf(message) === oneOf(packetKinds, kind);

@@ -40,9 +40,10 @@ export class RunningMove {
   }
 }
 
-/** Performs the actions of a move. */
+/** Clears the picture of the previous move, and performs the actions of this move. */
 export function beginMove(cluster: Cluster, move: Move): void {
-  for (const call of cluster.calls) call.isTold = call.result.kind !== "waiting";
+  cluster.hideFinishedCalls();
+  cluster.network.lost = [];
   for (const sentence of move.do) perform(cluster, parse(actions, sentence));
 }
 

@@ -39,6 +39,18 @@ browserTest("a visitor kills the leader, and another node takes over", async () 
   expect(await rolesOn(page)).toContain("stopped");
 });
 
+browserTest("the browser has a Chinese font, so the tests measure real characters", async () => {
+  const page = await openPage("about:blank");
+  const [one, other] = await page.evaluate(() =>
+    ["领", "导"].map((character) => {
+      const canvas = document.createElement("canvas");
+      canvas.getContext("2d")?.fillText(character, 0, 20);
+      return canvas.toDataURL();
+    }),
+  );
+  expect(one, "two characters look the same: install a Chinese font").not.toBe(other);
+});
+
 /** Runs in the page. Presses Next, and returns each caption with the flaws of its layout. */
 function walkThrough(stage: Element, count: number) {
   const boxes = (selector: string) => {
@@ -100,6 +112,12 @@ browserTest("every kind of control works by keyboard", async () => {
   await pressByKeyboard(page, ".packet");
   await pressByKeyboard(page, "button:text('Drop this message')");
   expect(await page.locator(".packet").count()).toBe(1);
+  expect(await page.locator(".label.lost").count()).toBe(1);
+  // Play, then Pause. Otherwise each action starts the time, and a slow machine sees a later state.
+  await page.locator(".play").evaluate((button: HTMLElement) => {
+    button.click();
+    button.click();
+  });
   await pressByKeyboard(page, ".link");
   expect(await page.locator(".link.cut").count()).toBe(1);
   await pressByKeyboard(page, "[role=switch]");

@@ -9,6 +9,13 @@ import { describeRequest, describeResult, detailsOf, titleOf } from "./words.ts"
 /** The colours. In a crowded picture, the earlier ones get the better places for their labels. */
 const tones = ["ink", "bad", "vote", "data", "good"] as const;
 
+/** SVG paths around the head of an arrow that points to the right. */
+const POINT = "M5 0-7 5-4 0-7-5z";
+const CROSS = "M-6-4-4-6 0-2 4-6 6-4 2 0 6 4 4 6 0 2-4 6-6 4-2 0z";
+
+/** A message that is dropped as it leaves still flies this long, so that its direction shows. */
+const MIN_FLIGHT_MS = LATENCY_MS / 3;
+
 export interface Arrow {
   readonly key: string;
   readonly tone: (typeof tones)[number];
@@ -17,6 +24,7 @@ export interface Arrow {
   readonly tail: Point;
   readonly head: Point;
   readonly degrees: number;
+  readonly isLost?: boolean;
   /** The middle of the whole way. */
   readonly middle: Point;
   /** The best place for the label. It stands still, so that it can be read and clicked. */
@@ -32,9 +40,16 @@ export function arrowsOf(moment: Moment): readonly Arrow[] {
   return [...arrowsOfCall(moment), ...messages];
 }
 
+/** Returns the attributes of the SVG path at the head. A turned cross would look like a plus. */
+export function tipOf({ head, degrees, isLost }: Arrow) {
+  const place = `translate(${head.x.toFixed(1)} ${head.y.toFixed(1)})`;
+  if (isLost) return { d: CROSS, transform: place };
+  return { d: POINT, transform: `${place} rotate(${degrees})` };
+}
+
 function arrowsOfCall(moment: Moment): readonly Arrow[] {
   const { cluster, texts } = moment;
-  const call = cluster.calls.findLast(({ isTold }) => !isTold);
+  const call = cluster.calls.findLast(({ isHidden }) => !isHidden);
   if (call === undefined) return [];
   const client = boxOfClient(cluster);
   const node = placeOf(cluster, call.to);
@@ -57,14 +72,18 @@ function arrowsOfCall(moment: Moment): readonly Arrow[] {
 }
 
 function arrowOfPacket(packet: Packet, moment: Moment): Arrow {
-  const { cluster, now } = moment;
-  const { id, message, sentAt } = packet;
-  const share = (now - sentAt) / LATENCY_MS;
+  const { cluster, now, texts } = moment;
+  const { id, message, sentAt, lostAt = Infinity } = packet;
+  const flightMs = Math.max(lostAt - sentAt, MIN_FLIGHT_MS);
+  const share = Math.min(now - sentAt, flightMs) / LATENCY_MS;
+  const isLost = lostAt <= now;
+  const title = titleOf(message, moment);
   return {
     ...way(placeOf(cluster, message.from), placeOf(cluster, message.to), share),
     key: `packet ${id}`,
-    tone: toneOf(packet),
-    lines: [titleOf(message, moment), ...detailsOf(message, moment)],
+    tone: isLost ? "bad" : toneOf(packet),
+    lines: isLost ? [texts.lost, title] : [title, ...detailsOf(message, moment)],
+    isLost,
     packet,
   };
 }

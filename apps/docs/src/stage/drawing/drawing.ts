@@ -47,7 +47,7 @@ export function drawingOf(moment: Moment) {
     client,
     ...nodes.flatMap(boxesOf),
     ...links.filter(({ isCut }) => isCut || nodes.length <= 3).map(({ dot }) => square(dot, 12)),
-    ...arrows.map(({ middle }) => square(middle, 10)),
+    ...arrows.map(({ middle, head, isLost }) => square(isLost ? head : middle, 10)),
   ];
   const labels: Label[] = [];
   for (const arrow of arrows) {

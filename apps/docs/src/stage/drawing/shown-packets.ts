@@ -1,13 +1,34 @@
 // Chooses the messages that a picture shows. All of them together would bury the one that matters.
 import type { Message } from "@quorate/core";
+import { LATENCY_MS } from "../../cluster/network.ts";
 import { kindOf, type Packet } from "../../cluster/packet.ts";
 import type { Moment } from "./moment.ts";
 
+/** While the time runs, a lost message stays in the picture for this long. */
+const LOSS_SHOWN_MS = 2 * LATENCY_MS;
+
 export function shownPackets(moment: Moment): readonly Packet[] {
-  const packets = moment.cluster.network.packets.filter((packet) => {
+  const { packets, lost } = moment.cluster.network;
+  const marked = lost.filter((packet) => isLossShown(packet, moment));
+  const lastOfEachWay = new Map(relevant(marked, moment).map((packet) => [wayOf(packet), packet]));
+  return [...relevant(packets, moment), ...lastOfEachWay.values()];
+}
+
+/** Beside a caption, a cut link or a stopped node already shows why its messages are missing. */
+function isLossShown(packet: Packet, { step, now }: Moment): boolean {
+  if (step !== undefined) return step.do.includes(`drop ${wayOf(packet)}`);
+  return now - (packet.lostAt ?? now) <= LOSS_SHOWN_MS;
+}
+
+function relevant(packets: readonly Packet[], moment: Moment): readonly Packet[] {
+  const explained = packets.filter((packet) => {
     return isExplained(packet.message, moment) && !distracts(packet, moment);
   });
-  return packets.filter(({ message }) => !isEscort(message, packets, moment));
+  return explained.filter(({ message }) => !isEscort(message, explained, moment));
+}
+
+function wayOf({ message }: Packet): string {
+  return `${message.from} to ${message.to}`;
 }
 
 /** False for a message that would mean nothing to the reader yet. */

@@ -11,7 +11,7 @@ export function Caption(controls: Controls) {
     const news = narrate(momentOf(controls)).slice(-SHOWN_EVENTS);
     const resume = (button: Element) => {
       focusPlayButton(button);
-      update(() => player.back());
+      update(() => player.backToCaption());
     };
     // A screen reader could not keep up with the events of a running cluster.
     return (

@@ -9,13 +9,12 @@ const SHOWN_CALLS = 3;
 
 export function Client(controls: Controls) {
   const { player, texts } = controls;
-  const { calls, nodes, leader } = player.cluster;
+  const { calls, nodes, defaultTarget } = player.cluster;
   const moment = momentOf(controls);
   const [choice, setChoice] = useState("");
   // The choice may be from a scene with more nodes.
   const chosen = nodes.find(({ id }) => id === choice);
-  const running = nodes.find(({ driver }) => driver !== undefined);
-  const to = (chosen ?? leader ?? running)?.id ?? "s1";
+  const to = chosen?.id ?? defaultTarget;
   const last = calls.at(-1);
   const retryTo = last?.result.kind === "redirected" ? last.result.leaderId : to;
   return (

@@ -1,4 +1,5 @@
 // The picture of a cluster. The client, the nodes, the links and the messages are buttons.
+import { tipOf } from "../drawing/arrows.ts";
 import { type DrawnLink, type DrawnNode, drawingOf, type Label } from "../drawing/drawing.ts";
 import { type Box, HEIGHT, type Point, WIDTH } from "../drawing/geometry.ts";
 import type { Subject } from "../player.ts";
@@ -20,13 +21,10 @@ export function Picture(props: Props) {
         {labels.map(({ key, tone, box, head, middle, packet }) => (
           <line key={key} class="tether" data-tone={tone} {...ends(box, packet ? head : middle)} />
         ))}
-        {arrows.map(({ key, tone, tail, head, degrees }) => (
-          <g key={key} data-tone={tone}>
-            <line {...ends(tail, head)} />
-            <path
-              d="M5 0-7 5-4 0-7-5z"
-              transform={`translate(${head.x} ${head.y}) rotate(${degrees})`}
-            />
+        {arrows.map((arrow) => (
+          <g key={arrow.key} data-tone={arrow.tone}>
+            <line class={arrow.isLost ? "lost" : undefined} {...ends(arrow.tail, arrow.head)} />
+            <path {...tipOf(arrow)} />
           </g>
         ))}
       </svg>
@@ -97,7 +95,7 @@ function ArrowLabel({ label, player, update, onChoose }: Props & { label: Label 
   return (
     <button
       type="button"
-      class="label packet"
+      class={label.isLost ? "label lost" : "label packet"}
       data-tone={tone}
       style={styleOf(box)}
       title={`${packet.message.from} → ${packet.message.to}`}

@@ -8,15 +8,14 @@ import { PlayButton } from "./story-buttons.tsx";
 
 export function Showcase(controls: Controls) {
   const { player, texts, update } = controls;
-  const { calls, leader, nodes } = player.cluster;
+  const { calls, leader, nodes, defaultTarget } = player.cluster;
   const stopped = nodes.filter(({ driver }) => driver === undefined);
   const kill = () => leader !== undefined && player.act({ type: "stop", id: leader.id });
   const restart = () => stopped.forEach(({ id }) => player.act({ type: "start", id }));
   // This stage has no room to open anything, so a click acts at once.
   const actOn = (subject: Subject) => {
     if (subject.kind === "client") {
-      const to = (leader ?? nodes.find(({ driver }) => driver !== undefined))?.id ?? "s1";
-      player.act({ type: "call", to, request: writeAfter(calls) });
+      player.act({ type: "call", to: defaultTarget, request: writeAfter(calls) });
     } else if (subject.kind === "node") {
       const { id, driver } = player.cluster.node(subject.id);
       player.act({ type: driver === undefined ? "start" : "stop", id });

@@ -1,0 +1,50 @@
+// The arrows of the picture: lost messages, and the client's calls.
+import { expect, test } from "vitest";
+import { momentAt } from "../src/learn/pictures.ts";
+import { arrowsOf } from "../src/stage/drawing/arrows.ts";
+import type { Moment } from "../src/stage/drawing/moment.ts";
+import { perform } from "../src/cluster/action.ts";
+import { actions } from "../src/story/actions.ts";
+import { parse } from "../src/story/grammar.ts";
+import { chapters, scenesOf } from "../src/story/stories.ts";
+import type { Scene } from "../src/story/story.ts";
+
+const [home] = scenesOf("home", "en");
+
+/** Returns the home page's cluster, which s1 leads, some time after the reader's actions. */
+function momentAfter(sentences: readonly string[], passedMs: number): Moment {
+  const moment = momentAt(home as Scene, 0, "en");
+  const { cluster } = moment;
+  for (const sentence of sentences) perform(cluster, parse(actions, sentence));
+  for (let ms = 0; ms < passedMs; ms++) cluster.tick();
+  return { ...moment, now: cluster.now, step: undefined };
+}
+
+function lossesIn(moment: Moment): readonly string[] {
+  return arrowsOf(moment)
+    .filter(({ lines }) => lines[0] === "lost")
+    .map(({ packet }) => `${packet?.message.from} to ${packet?.message.to}`);
+}
+
+test.for(["drop s1 to s3", "cut s1 s3", "stop s3"])("%s marks a message as lost", (fault) => {
+  expect(lossesIn(momentAfter(["x = 4 at s1", fault], 16))).toContain("s1 to s3");
+});
+
+test("the mark of a lost message disappears as the time goes on", () => {
+  expect(lossesIn(momentAfter(["x = 4 at s1", "drop s1 to s3"], 85))).toEqual([]);
+});
+
+const stepsWithLosses = chapters("en")
+  .flatMap(({ scenes }) => scenes)
+  .flatMap((scene) => scene.steps.map((step, at) => ({ scene, at, step })))
+  .filter(({ step }) => step.caption.includes(" lost") && step.do.join().includes("drop"));
+
+test.for(stepsWithLosses)("$step.caption shows each lost message", ({ scene, at, step }) => {
+  const dropped = step.do.flatMap((sentence) => /^drop (.*)/.exec(sentence)?.[1] ?? []);
+  expect(lossesIn(momentAt(scene, at, "en"))).toEqual(dropped);
+});
+
+test("an earlier response does not return when the node of the last call stops", () => {
+  const moment = momentAfter(["stale read at s2", "stale read at s3", "stop s3"], 0);
+  expect(arrowsOf(moment).filter(({ packet }) => packet === undefined)).toEqual([]);
+});
