@@ -42,9 +42,13 @@ const flags = {
   "only-quorate": { type: "boolean", default: false },
   against: { type: "string" },
   pairs: { type: "string" },
+  help: { type: "boolean", short: "h" },
 } as const;
 
-/** Returns the options of this process. Prints the usage and exits with 2 if they are invalid. */
+/**
+ * Returns the options of this process. Prints the usage and exits with 2 if they are invalid, or
+ * with 0 for `--help`.
+ */
 export async function readArguments(): Promise<Options> {
   let known: readonly Benchmark[] = [];
   try {
@@ -54,6 +58,10 @@ export async function readArguments(): Promise<Options> {
     const keys = parseCount("--keys", values.keys);
     const databaseMiB = parseCount("--database-mib", values["database-mib"]);
     known = await loadBenchmarks({ keys, databaseMiB });
+    if (values.help) {
+      console.log(describeUsage(known));
+      process.exit(0);
+    }
 
     const sampleMs = Number(values["sample-ms"]);
     assert(sampleMs > 0, "--sample-ms must be a number above 0");
@@ -72,10 +80,15 @@ export async function readArguments(): Promise<Options> {
     assert(benchmarks.length > 0, "the named benchmarks do not measure Quorate alone");
     return { names, benchmarks, runs, sampleMs, keys, databaseMiB, json, readme, against, pairs };
   } catch (error) {
-    console.error(`${error instanceof Error ? error.message : String(error)}\n${usage}`);
-    if (known.length > 0) console.error(`names: ${known.map(({ name }) => name).join(", ")}`);
+    console.error(error instanceof Error ? error.message : String(error));
+    console.error(describeUsage(known));
     return process.exit(2);
   }
+}
+
+function describeUsage(known: readonly Benchmark[]): string {
+  if (known.length === 0) return usage;
+  return `${usage}\nnames: ${known.map(({ name }) => name).join(", ")}`;
 }
 
 function parseCount(flag: string, value: string): number {

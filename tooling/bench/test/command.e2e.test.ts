@@ -11,7 +11,10 @@ import { loadBenchmarks } from "../src/all-benchmarks.ts";
 const allBenchmarks = await loadBenchmarks({ keys: 1000, databaseMiB: 1 });
 const main = resolve(import.meta.dirname, "../src/main.ts");
 
-/** A module that hides all packages except those that `benchmarks/machines.ts` needs. */
+/**
+ * A module that hides all packages except those that `benchmarks/machines.ts` needs. Every version
+ * has `repo` and `testkit`, because `--against` rejects an older commit.
+ */
 const withoutMostPackages = `
   import { registerHooks } from "node:module";
   registerHooks({
@@ -84,6 +87,11 @@ test("a version is measured even if it lacks the packages of other benchmarks", 
   expect({ status, stderr }).toEqual({ status: 0, stderr: expect.stringContaining("is missing") });
   const results: unknown = JSON.parse(readFileSync(file, "utf8"));
   expect(results).toContainEqual(expect.objectContaining({ name: "machines-near-3" }));
+});
+
+test("--help prints the usage and the names of the benchmarks", () => {
+  const stdout = expect.stringMatching(/^usage: bench[^]*names: .*machines-near-3/);
+  expect(bench("--help")).toMatchObject({ status: 0, stdout, stderr: "" });
 });
 
 test.each([
