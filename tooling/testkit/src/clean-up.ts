@@ -4,10 +4,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const pending = new Set<() => unknown>();
-process.on("exit", () => {
+process.on("exit", cleanUpAll);
+
+/** Runs the actions whose results were not disposed. */
+export function cleanUpAll(): void {
   // The latest action runs first, so that a process ends before its folder is removed.
-  for (const action of [...pending].toReversed()) action();
-});
+  const actions = [...pending].toReversed();
+  pending.clear();
+  for (const action of actions) action();
+}
 
 /** Runs `action` once: when the result is disposed, or else when this process exits. */
 export function cleanUp(action: () => unknown): Disposable {

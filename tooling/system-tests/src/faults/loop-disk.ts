@@ -4,7 +4,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdir, rename, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { cleanUp, temporaryFolder } from "@quorate/testkit/clean-up";
 import { run } from "@quorate/testkit/processes";
 import { getProgram } from "@quorate/testkit/programs";
 import { obstacleOf } from "./obstacle.ts";
@@ -16,13 +16,6 @@ import { obstacleOf } from "./obstacle.ts";
 const cutScript =
   'open(my $f, "<", $ARGV[0]) or die $!; my $flag = pack("L", 2); ' +
   'ioctl($f, 0x8004587d, $flag) or die "ioctl: $!"';
-
-const mounted = new Set<string>();
-// Unmount all disks at exit. This listener is prepended, so it runs before the listener that
-// removes the temporary folders.
-process.prependListener("exit", () => {
-  for (const point of mounted) execFileSync("umount", ["--lazy", point], { stdio: "ignore" });
-});
 
 /** Returns why this machine cannot mount a loop device, or undefined if it can. */
 export async function whyNoLoopDisks(): Promise<string | undefined> {
@@ -44,6 +37,11 @@ export class LoopDisk {
   readonly mebibytes: number;
   readonly #folder = temporaryFolder("disk");
   readonly #image = join(this.#folder.path, "disk.img");
+  #isMounted = false;
+  /** Runs before the folders are removed. It is lazy, because processes may still use the disk. */
+  readonly #unmountAtEnd = cleanUp(() => {
+    if (this.#isMounted) execFileSync("umount", ["--lazy", this.point], { stdio: "ignore" });
+  });
 
   private constructor(point: string, mebibytes: number) {
     this.point = point;
@@ -88,6 +86,7 @@ export class LoopDisk {
   /** Unmounts the file system and deletes its image. May be called more than once. */
   async close(): Promise<void> {
     await this.#detach();
+    this.#unmountAtEnd[Symbol.dispose]();
     this.#folder[Symbol.dispose]();
   }
 
@@ -106,12 +105,12 @@ export class LoopDisk {
 
   async #attach(): Promise<void> {
     await run(["mount", "-o", "loop", this.#image, this.point]);
-    mounted.add(this.point);
+    this.#isMounted = true;
   }
 
   async #detach(): Promise<void> {
-    if (!mounted.has(this.point)) return;
+    if (!this.#isMounted) return;
     await run(["umount", this.point]);
-    mounted.delete(this.point);
+    this.#isMounted = false;
   }
 }

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { cleanUpAll, temporaryFolder } from "@quorate/testkit/clean-up";
 import { run } from "@quorate/testkit/processes";
 import { LoopDisk, whyNoLoopDisks } from "../../src/faults/loop-disk.ts";
 import { skipped } from "../../src/faults/obstacle.ts";
@@ -31,3 +31,12 @@ test.skipIf(obstacle)(
     expect(readFileSync(join(point, "synced"), "utf8")).toBe("kept");
   },
 );
+
+test.skipIf(obstacle)(`the clean-up unmounts a forgotten disk${skipped(obstacle)}`, async () => {
+  const point = temporaryFolder("forgotten").path;
+  await LoopDisk.mount({ point, mebibytes: 16 });
+
+  cleanUpAll();
+
+  expect(readFileSync("/proc/self/mounts", "utf8")).not.toContain(point);
+});
