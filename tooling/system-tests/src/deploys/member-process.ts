@@ -29,6 +29,11 @@ export class MemberProcess {
     this.#child.on("close", () => this.#onExit());
   }
 
+  /** The standard error of the process. */
+  get output(): string {
+    return this.#output;
+  }
+
   /** Runs an operation in the member. Rejects with its error, or if the process ends. */
   ask<Name extends keyof Operations>(
     name: Name,

@@ -82,6 +82,7 @@ const faulty = defineState({
   commands: {
     charge: pays({ cents: 9900 }),
     loop() {
+      console.error("looping");
       for (;;);
     },
     /** Fills a small heap well within the time limit of a retried call. */

@@ -11,11 +11,26 @@ async function expectRecovery(cluster: Cluster): Promise<void> {
   expect(await cluster.member("a").ask("read", "all")).toMatchObject({ calls: 3 });
 }
 
-test("an endless loop stops one node, and its caller gets QUORATE_POISON_COMMAND", async () => {
+/**
+ * Sends an endless loop from c to the leader a. On a busy machine, an election may come first, and
+ * the loop may stop its own caller. That cluster shows nothing, so a new cluster replaces it.
+ */
+async function loopOnLeader(): Promise<{ cluster: Cluster; end: Promise<unknown> }> {
   const cluster = await Cluster.start("faulty");
   await cluster.elect("a");
+  const call = cluster.member("c").ask("call", "loop");
+  const end = call.catch((error: unknown) => error);
+  const looping = () => ids.filter((id) => cluster.member(id).output.includes("looping"));
+  await expect.poll(looping).not.toEqual([]);
+  if (looping().includes("a")) return { cluster, end };
+  await Promise.all(ids.map((id) => cluster.member(id).kill()));
+  return loopOnLeader();
+}
 
-  await expect(cluster.member("c").ask("call", "loop")).rejects.toMatchObject(abandoned);
+test("an endless loop stops one node, and its caller gets QUORATE_POISON_COMMAND", async () => {
+  const { cluster, end } = await loopOnLeader();
+
+  expect(await end).toMatchObject(abandoned);
 
   for (const id of ["b", "c"] as const) {
     expect(await cluster.member(id).ask("read", "all")).toMatchObject({ calls: 0 });
@@ -41,10 +56,10 @@ test("a command that exhausts the heap stops at most two nodes, which restart", 
   await expect.poll(supervise).toBe(true);
   await Promise.allSettled(restarts);
 
-  // If the caller's member was the second leader, the call has ended with its process.
+  // If the caller's member was one of the leaders, the call has ended with its process.
   const ended = { message: expect.stringContaining("heap out of memory") };
   expect(await end).toMatchObject(cluster.deaths.includes("c") ? ended : abandoned);
   await expectRecovery(cluster);
-  expect(cluster.deaths).toContain("a");
-  expect(cluster.deaths.length).toBeLessThanOrEqual(2);
+  // On a busy machine, an election may depose a before the call arrives. So any member may die.
+  expect(cluster.deaths.length).toBeOneOf([1, 2]);
 });

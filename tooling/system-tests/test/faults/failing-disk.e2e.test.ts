@@ -7,6 +7,7 @@ import { failCalls, whyNoFailingCalls } from "../../src/faults/failing-calls.ts"
 import { skipped } from "../../src/faults/obstacle.ts";
 
 const obstacle = await whyNoFailingCalls();
+const STALLED = '"reason":"diskStalled"';
 
 describe("when system calls of the leader fail", () => {
   test.skipIf(obstacle).for([
@@ -46,18 +47,30 @@ test.skipIf(obstacle)(
     try {
       await load.start();
       await load.acknowledgeMore(50);
-      const leader = await load.observer.leader();
-      const slow = load.cluster.process(leader.id);
-      const heal = await failCalls(slow?.pid ?? -1, { delayMs: 5000 });
-      const next = await load.observer.leader(leader.term);
-      expect(next.id).not.toBe(leader.id);
-      await load.acknowledgeMore(50);
-      expect(slow?.output).toContain('"reason":"diskStalled"');
-      await heal();
-      expect(load.cluster.isRunning(leader.id)).toBe(true);
+      const { id, output, successor } = await stallLeader(load);
+      expect(output).toContain(STALLED);
+      expect(successor).not.toBe(id);
+      expect(load.cluster.isRunning(id)).toBe(true);
       expect(await load.problems()).toEqual([]);
     } finally {
       await load.close();
     }
   },
 );
+
+/**
+ * Stalls the leader's disk until writes continue in a later term. On a busy machine, an election
+ * may depose the leader before it notices the stall. The next leader is then stalled instead.
+ */
+async function stallLeader(load: ClusterUnderLoad, attemptsLeft = 2) {
+  const { id, term } = await load.observer.leader();
+  const slow = load.cluster.process(id);
+  const heal = await failCalls(slow?.pid ?? -1, { delayMs: 5000 });
+  await load.observer.leader(term);
+  await load.acknowledgeMore(50);
+  const { id: successor } = await load.observer.leader(term);
+  const output = slow?.output ?? "";
+  await heal();
+  if (output.includes(STALLED) || attemptsLeft === 0) return { id, output, successor };
+  return stallLeader(load, attemptsLeft - 1);
+}
