@@ -56,6 +56,8 @@ test("the shop is started, inspected, backed up and recovered", async () => {
   expect(report.findings.filter(({ kind }: { kind: string }) => kind !== "slow")).toEqual([]);
   expect(code).toBe(report.findings.length === 0 ? 0 : 1);
   expect(report).toMatchObject({ nodes: [{ id: "n1", status: { role: "leader" } }] });
+  const text = await shop("doctor").catch((error) => error.stdout);
+  expect(text).toContain("n1 leads and responds.");
   const commands = ["status", "members list", "backup backups"];
   expect(await Promise.all(commands.map(shop))).toEqual([
     expect.stringMatching(/^n1 .* LEADER/m),

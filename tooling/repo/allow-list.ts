@@ -23,6 +23,12 @@ export const allowList: readonly Allowance[] = [
     path: "packages/better-sqlite3/test/processes.e2e.test.ts",
     reason: "It shares the search for free ports of the demo, which does not export it.",
   },
+  ...["import/no-default-export", "typescript/no-namespace"].map((subject) => ({
+    rule: "lintExceptions",
+    path: "packages/better-sqlite3/src/index.ts",
+    subject,
+    reason: "Programs written for better-sqlite3 import its default export, which is a namespace.",
+  })),
   {
     rule: "lintExceptions",
     path: "packages/better-sqlite3/src/functions.ts",

@@ -36,6 +36,7 @@ const Database = new Proxy(Connection, {
 type Database = Connection;
 
 /** Programs name the types in this way, because `@types/better-sqlite3` does. */
+// oxlint-disable-next-line typescript/no-namespace
 declare namespace Database {
   export type Database = Connection;
   export type Options = options.Options;
@@ -54,6 +55,7 @@ declare namespace Database {
 }
 
 // With the name "module.exports", `require` returns the constructor itself.
+// oxlint-disable-next-line import/no-default-export
 export { Database as default, Database as "module.exports", SqliteError };
 export type { Connection as Database };
 export type {

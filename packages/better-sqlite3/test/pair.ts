@@ -1,4 +1,7 @@
 // Runs the same code on this driver and on the real better-sqlite3.
+//
+// The tests call the default export `Database`, as applications do. An exported type has that name
+// too, so `.oxlintrc.json` disables `no-named-as-default` for this folder.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -94,6 +94,13 @@ const rejectionsWithoutState = {
   "pragma recursive_triggers = on": "only one connection",
 };
 
+function hasState(way: string, entrance: string): boolean {
+  return way === "in the process" && !entrance.startsWith("db.");
+}
+
+/** A remote transaction has one stream for all its statements, so a pragma lasts until its end. */
+const inRemoteTransaction = { "pragma recursive_triggers = on": /^none$/ };
+
 const rejections = {
   "insert into t values (?)": /has no value|but 0 values/,
   "insert into t values (:a)": ":a has no value",
@@ -113,11 +120,12 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
     const { cluster, entrances, failureOf } = await start(way);
 
     for (const [name, run] of entrances) {
-      const hasState = way === "in the process" && !name.startsWith("db.");
-      const expected = { ...rejections, ...(!hasState && rejectionsWithoutState) };
+      const expected = {
+        ...rejections,
+        ...(!hasState(way, name) && rejectionsWithoutState),
+        ...(way === "over Hrana" && name.endsWith("transaction") && inRemoteTransaction),
+      };
       for (const [sql, reason] of Object.entries(expected)) {
-        // A remote transaction has one stream for all its statements.
-        if (name.endsWith("'s transaction") && sql.includes("recursive_triggers")) continue;
         expect.soft(await failureOf(run(sql)), `${name}: ${sql}`).toMatch(reason);
       }
     }
@@ -128,16 +136,19 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
   it("shows no rowid, count or context of another caller", async () => {
     const { cluster, db, entrances } = await start(way);
     await cluster.settle(db.sql`insert into users (id) values (1000)`);
+    const expected = [];
+    let rowidOfClient = 0;
 
     for (const [name, run] of entrances) {
       await cluster.settle(db.sql`insert into users (name) values (${name})`);
       const insert = () => cluster.settle(run("insert into seen (user) values (current_user())"));
       await user.run("ada", insert);
+      // A connection keeps its own rowid. A default does not see its earlier `changes()`.
+      expected.push({ id: hasState(way, name) ? rowidOfClient : 0, changes: 0, user: null });
+      if (hasState(way, name)) rowidOfClient = expected.length;
     }
 
-    const nothing = entrances.map(() => ({ isOfUser: 0, changes: 0, user: null }));
-    const seen = "select id in (select id from users) as isOfUser, changes, user from seen";
-    await expectEverywhere(cluster, seen, nothing);
+    await expectEverywhere(cluster, "select * from seen", expected);
   });
 
   it("rejects a write beside the transaction that waits for it", async () => {

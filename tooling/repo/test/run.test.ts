@@ -1,7 +1,7 @@
 // `run` resolves with an exit code, however the program ends.
-import { spawnSync } from "node:child_process";
+import { ChildProcess, spawnSync } from "node:child_process";
 import { resolve } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { run } from "../src/run.ts";
 
 const node = process.execPath;
@@ -23,9 +23,11 @@ test("a program that a signal ended has failed", async () => {
 });
 
 test("SIGTERM is passed on to the program", async () => {
+  using kill = vi.spyOn(ChildProcess.prototype, "kill");
   const ended = run({ program: node, args: ["--eval", "setInterval(() => {}, 1000)"] });
   process.listeners("SIGTERM").at(-1)?.("SIGTERM");
   expect(await ended).toBe(1);
+  expect(kill.mock.calls).toEqual([["SIGTERM"]]);
 });
 
 test("a program that cannot be started has failed", async () => {

@@ -1,4 +1,5 @@
-// The file that tests start as the command `quorate`.
+// The file that tests start as the command `quorate`. The demo makes the same choice in
+// `server-command.ts`, but it depends on this package, so an import would form a cycle.
 import { fileURLToPath } from "node:url";
 
 const isBuilt = process.env["QUORATE_BUILT"] === "true";

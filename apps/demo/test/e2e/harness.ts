@@ -2,6 +2,7 @@
 // node, and end every process with its test.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { type IncomingMessage, request as httpRequest } from "node:http";
 import { text as readText } from "node:stream/consumers";
 import { connect, type StateClient } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
@@ -121,24 +122,23 @@ export async function ask(
   readonly body: Readonly<Record<string, unknown>>;
 }> {
   const { method = "GET", body, headers = {} } = request;
-  const send = () =>
-    fetch(url + path, {
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    const sent = httpRequest(url + path, {
       method,
-      redirect: "manual",
       headers: body === undefined ? headers : { "content-type": "application/json", ...headers },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      // `fetch` could reuse a connection that the node has closed, for example at a restart.
+      agent: false,
       signal: AbortSignal.timeout(15_000),
     });
-  const response = await send().catch((error) => {
-    // The node may close an idle connection just when this request reuses it.
-    if (method === "GET" && error.cause?.code === "UND_ERR_SOCKET") return send();
-    throw error;
+    sent.on("response", resolve).on("error", reject);
+    sent.end(JSON.stringify(body));
   });
-  const text = await response.text();
+  const text = await readText(response);
+  const fields = Object.entries(response.headers);
   // Every response body of the service is a JSON object.
   return {
-    status: response.status,
-    headers: response.headers,
+    status: response.statusCode ?? 0,
+    headers: new Headers(fields.map(([name, value]): [string, string] => [name, String(value)])),
     body: text === "" ? {} : JSON.parse(text),
   };
 }

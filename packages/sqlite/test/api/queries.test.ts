@@ -241,12 +241,14 @@ describe("the options of a call", () => {
   it("idempotencyKey covers a write that begins like a read", async () => {
     const cluster = await VirtualCluster.start(schema);
     const sql = "with one as (select 1) insert into t (a) select * from one";
+    const keyed = { idempotencyKey: "order-1" };
+    const first = await cluster.settle(cluster.leader.execute(sql, [], keyed));
 
-    for (const db of [cluster.leader, cluster.follower]) {
-      await cluster.settle(db.execute(sql, [], { idempotencyKey: "order-1" }));
-    }
+    // If the retry were tried as a read, it would now fail, and report that it has no effect.
+    await cluster.settle(cluster.leader.sql`alter table t rename to renamed`);
 
-    await expectEverywhere(cluster, "select id from t", [{ id: 1 }]);
+    expect(await cluster.settle(cluster.follower.execute(sql, [], keyed))).toEqual(first);
+    await expectEverywhere(cluster, "select id from renamed", [{ id: 1 }]);
   });
 
   it("idempotencyKey is rejected for a write that needs several messages", async () => {

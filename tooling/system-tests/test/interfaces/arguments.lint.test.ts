@@ -48,7 +48,10 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
   },
 ];
 
-/** They answer a question about any value, so they reject none. */
+/**
+ * They inspect any value, such as a caught error, so they must never throw. The two schemas of the
+ * archive return their mismatch.
+ */
 const acceptingAnything = [
   "contracts codeOf",
   "contracts fullCodeOf",
@@ -105,8 +108,10 @@ test.each(all.filter(({ entry, name }) => !excepted.includes(entry) && !excepted
         .slice(0, 1)
         .map(({ list, error }) => `${each.name} of ${inspect(list)}: ${String(error)}`),
     );
-    const mayAcceptAll = each.arity === 0 || acceptingAnything.includes(each.name);
-    expect(rejections.length > 0 || mayAcceptAll, "it accepts all arguments").toBe(true);
+    const mustAcceptAll = acceptingAnything.includes(each.name);
+    // A function without required parameters may ignore its arguments.
+    if (each.arity === 0 && !mustAcceptAll) return;
+    expect(rejections.length === 0, "it accepts all arguments").toBe(mustAcceptAll);
   },
 );
 

@@ -22,11 +22,15 @@ import type { Step } from "./stops.ts";
 export const rounds: number = byDepth({ normal: 1, deepest: 10 });
 export const ids: readonly string[] = ["n1", "n2", "n3"];
 
-/** The errors that an election or a killed process can cause. */
-const usualCodes = [
-  /^ended$/,
-  /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER|BUSY|PROPOSAL_DROPPED)$/,
-  /^QUORATE_\w+_TIMEOUT$/,
+/** The errors that an election or a killed process can cause, as `code/reason: message`. */
+const usualErrors = [
+  /^ended:/,
+  /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER|\w+_TIMEOUT)\b/,
+  // A new leader has replaced the entry of the last attempt.
+  /^QUORATE_PROPOSAL_DROPPED\b/,
+  /^QUORATE_MEMBER_BEHIND\/minIndex:/,
+  // A full queue has this code too. These few clients can fill a queue only if it leaks.
+  /^QUORATE_BUSY\b.*(waited behind other work|previous leader has begun|on an earlier leader)/,
 ];
 
 type Options = {
@@ -209,15 +213,10 @@ export class DatabaseCluster implements AsyncDisposable {
     }
     problems.push(...checker.problems(files[0]?.history ?? []));
     for (const { code, reason, message } of failures) {
-      const isQueueTimeout =
-        code === "QUORATE_BUSY" && message.includes("waited behind other work");
-      const isBehindMinIndex = code === "QUORATE_MEMBER_BEHIND" && reason === "minIndex";
-      const isExpected =
-        isQueueTimeout ||
-        isBehindMinIndex ||
-        usualCodes.some((usual) => usual.test(code)) ||
-        expectedCodes.includes(code);
-      if (!isExpected) problems.push(`a client has received ${code}: ${message}`);
+      const error = reason === undefined ? `${code}: ${message}` : `${code}/${reason}: ${message}`;
+      const isUsual = usualErrors.some((usual) => usual.test(error));
+      const isExpected = isUsual || expectedCodes.includes(code);
+      if (!isExpected) problems.push(`a client has received ${error}`);
     }
     const { acknowledged, reads } = checker;
     console.log(`${this.#faults} faults, ${acknowledged.size} transfers, ${reads.length} reads`);
