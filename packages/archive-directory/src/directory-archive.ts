@@ -27,8 +27,8 @@ const pathSchema = schema.is(
 );
 
 /**
- * Returns an archive in the directory `path`, which must exist. All nodes must see the same
- * directory, because each leader continues the uploads of the previous leader.
+ * Returns an archive in the directory `path`, which the first upload creates. All nodes must see
+ * the same directory, because each leader continues the uploads of the previous leader.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, a URL, or not a string.
  * @example

@@ -1,8 +1,8 @@
 // Translates the errors of the file system into the errors of an archive.
 
-import { stat } from "node:fs/promises";
 import { codeOf } from "@quorate/contracts";
 import { type ArchiveFailure, archiveFailed } from "@quorate/contracts/adapter-kit";
+import { checkMounted } from "./mount-check.ts";
 
 const grantAccess = "give the user of this process access to the directory and all its files";
 const freeSpace = "free space on the disk of the archive, or shorten the retention";
@@ -35,12 +35,12 @@ export function failedTo(
 
 /**
  * Returns a handler for a rejection, which throws the error unless a file or folder does not exist.
- * It also throws if `root` is gone: a share that is not mounted is not an empty archive.
+ * It also throws if the share of `root` is not mounted, which would look like an empty archive.
  */
 export function ignoreAbsenceIn(root: string): (error: unknown) => Promise<undefined> {
   return async (error) => {
     if (codeOf(error) !== "ENOENT") throw error;
-    await stat(root);
+    await checkMounted(root);
     return undefined;
   };
 }

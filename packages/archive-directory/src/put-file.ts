@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
 import { failedTo } from "./failure.ts";
 import { inTurn } from "./in-turn.ts";
+import { checkMounted } from "./mount-check.ts";
 
 type Upload = {
   readonly root: string;
@@ -24,7 +25,7 @@ const SYNC_EVERY_BYTES = 16 * 2 ** 20;
 
 /** Other users of the machine must not read the data of a cluster. */
 const PRIVATE_FILE = 0o600;
-const PRIVATE_FOLDER = 0o700;
+const PRIVATE_FOLDERS = { recursive: true, mode: 0o700 } as const;
 
 /** Takes a descriptor, because the file handles of Yarn's Plug'n'Play cannot sync. */
 const sync = promisify(fsync);
@@ -34,7 +35,7 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   const fail = failedTo({ archive: root, action: "put", key });
   const temporary = join(root, UNFINISHED_FOLDER, randomUUID());
   const step = <Result>(work: () => Promise<Result>) => inTurn(() => work().catch(fail), signal);
-  await step(() => makeFolders({ root, folder: dirname(temporary) }));
+  await step(() => makeRoot(root));
   const file = await step(() => open(temporary, "ax", PRIVATE_FILE));
   try {
     await step(() => removeAbandoned(temporary).catch(() => undefined));
@@ -57,16 +58,10 @@ export async function putFile({ root, key, chunks, signal }: Upload): Promise<vo
   }
 }
 
-/**
- * Creates a folder and its parents, but never `root`. A share that is not mounted would otherwise
- * become a directory on the local disk, which looks healthy and is lost with its machine.
- */
-async function makeFolders({ root, folder }: { root: string; folder: string }): Promise<void> {
-  if (folder === root) return;
-  await makeFolders({ root, folder: dirname(folder) });
-  await mkdir(folder, PRIVATE_FOLDER).catch((error: unknown) => {
-    if (codeOf(error) !== "EEXIST") throw error;
-  });
+async function makeRoot(root: string): Promise<void> {
+  await checkMounted(root);
+  const firstMade = await mkdir(join(root, UNFINISHED_FOLDER), PRIVATE_FOLDERS);
+  if (firstMade !== undefined) await syncFolders({ from: root, upTo: dirname(firstMade) });
 }
 
 /**
@@ -84,7 +79,8 @@ async function removeAbandoned(newFile: string): Promise<void> {
 
 async function publish(move: { root: string; temporary: string; path: string }): Promise<void> {
   const folder = dirname(move.path);
-  await makeFolders({ root: move.root, folder });
+  await checkMounted(move.root);
+  await mkdir(folder, PRIVATE_FOLDERS);
   await rename(move.temporary, move.path);
   // This includes folders that existed, because their creator may have crashed before its sync.
   await syncFolders({ from: folder, upTo: move.root });

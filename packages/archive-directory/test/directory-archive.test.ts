@@ -48,18 +48,25 @@ test.each<[string, (root: string) => Promise<unknown>]>([
   ["get", (root) => Readable.from(directoryArchive(root).get("a")).toArray()],
   ["delete", (root) => directoryArchive(root).delete("a")],
 ])("%s reports a share that is not mounted, and creates no directory", async (_, call) => {
-  const root = join(newLocation(), "shop");
+  const root = join(newLocation(), "archives", "shop");
   const failure = { details: { reason: "denied" }, hint: expect.stringContaining("mount") };
   await expect(call(root)).rejects.toMatchObject(failure);
   expect(existsSync(root)).toBe(false);
 });
 
-test("only the owner can read the files and folders", async () => {
-  const root = newLocation();
+test("a new archive beside other files is empty, and its first upload creates it", async () => {
+  const project = newLocation();
+  writeFileSync(join(project, "package.json"), "");
+  const root = join(project, "archives", "shop");
+  expect(await list(root)).toEqual([]);
   await put(root, "a/b");
-  const modes = [".quorate-unfinished", "a", "a/b"].map(
-    (path) => statSync(join(root, path)).mode & 0o777,
-  );
+  expect(await list(root)).toEqual(["a/b"]);
+});
+
+test("only the owner can read the files and folders", async () => {
+  const root = `${newLocation()}-missing`;
+  await put(root, "a/b");
+  const modes = ["", "a", "a/b"].map((path) => statSync(join(root, path)).mode & 0o777);
   expect(modes).toEqual([0o700, 0o700, 0o600]);
 });
 
