@@ -91,11 +91,13 @@ async function run(demo: DemoOptions): Promise<number> {
 
 /** Like `run`, for `--app sqlite`. */
 async function runShop(demo: DemoOptions): Promise<number> {
-  // In an older Node, the package managers do not install the optional `@quorate/sqlite`.
-  if (Number.parseInt(process.versions.node) < 24) {
+  // In another Node, the package managers do not install the optional `@quorate/sqlite`.
+  const { node } = process.versions;
+  const minNode = node.startsWith("24.") ? "24.16" : "26.1";
+  if (node.localeCompare(minNode, "en", { numeric: true }) < 0) {
     throw new QuorateError<string>({
       code: "QUORATE_RUNTIME_UNSUPPORTED",
-      message: `--app sqlite needs Node 24 or later, but this is Node ${process.versions.node}.`,
+      message: `--app sqlite needs Node ^24.16 or >=26.1, but this is Node ${node}.`,
       hint: "Update Node, or run the demo without this option.",
     });
   }

@@ -38,7 +38,7 @@ Starts a cluster, writes to it, kills the leader, and proves that no acknowledge
 was lost or applied twice.
 
   --app NAME         counter (default), or sqlite: a shop with Drizzle on a replicated SQLite
-                     database, which needs Node 24 and accepts only --once, --kills and --seconds
+                     database, which accepts only --once, --kills and --seconds
   --once             run unattended, and exit with 0 only if the proof held
                      (default without a terminal)
   --nodes N          number of server processes, 1 to 9 (default 3)

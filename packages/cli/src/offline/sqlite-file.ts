@@ -83,7 +83,7 @@ function findProblem(file: string, sizeBytes: number): string | undefined {
   } catch (error) {
     if (codeOf(error) !== "ERR_INVALID_ARG_TYPE") return messageOf(error);
     const message = "this version of Node cannot check a SQLite file without writing beside it";
-    const hint = "Use Node 24 or later, as openDatabase requires.";
+    const hint = "Use Node ^24.16 or >=26.1, as openDatabase requires.";
     throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message, hint, cause: error });
   } finally {
     database?.close();

@@ -40,7 +40,7 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   await check("the demo rejects --app sqlite in the oldest supported Node", () =>
     assert.rejects(
       run([...tools.oldestNode, demo, "--app", "sqlite"], project),
-      /demo: --app sqlite needs Node 24/,
+      /demo: --app sqlite needs Node \^24/,
     ),
   );
   // Each runtime has its own TLS, and must derive the same certificate from the secret.
