@@ -153,7 +153,7 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     const logOffset = site.logs["n3"]?.length;
     await until(() => site.logs["n3"]?.includes("started a pre-vote", logOffset) === true);
     for (const id of ["n1", "n2"]) operator.wipe(id);
-    await site.quorate("restore ~/backup --data ~/data/n1 --id n1");
+    await site.quorate("snapshot restore ~/backup --data ~/data/n1 --id n1");
 
     await operator.start(["n1", "n2"], three);
     await operator.logs("n2", " members add n2");

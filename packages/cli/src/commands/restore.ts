@@ -4,7 +4,7 @@
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
-import { Option } from "commander";
+import { type Command, Option } from "commander";
 import { isUrl } from "quorate/internal";
 import { storageTypes } from "../config/schema.ts";
 import type { Source } from "../offline/source.ts";
@@ -35,12 +35,17 @@ type Flags = NodeFlags & {
 
 const flagsOfNode = ["data", "storageType", "id", "cluster", "peer", "http", "client"];
 
-export function addRestoreCommand(cli: Cli): void {
+export function addRestoreCommand(cli: Cli, snapshot: Command): void {
+  defineRestore(cli, cli.program.command("restore"));
+  // Users of etcd look for it beside `snapshot save`.
+  defineRestore(cli, snapshot.command("restore", { hidden: true }));
+}
+
+function defineRestore(cli: Cli, command: Command): void {
   const at = new Option("--at <time>", "time in the archive, such as 2027-01-15T09:41Z");
   const to = new Option("--to <file>", "write an ordinary SQLite file instead of a new cluster");
   const storageType = new Option("--storage-type <type>", "storage of the new node");
-  const command = cli.program
-    .command("restore")
+  command
     .argument(
       "[source]",
       "an archive, or a file of backup, snapshot save or db.backup (default: QUORATE_ARCHIVE)",

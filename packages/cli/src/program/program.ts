@@ -92,7 +92,7 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
   addArchiveCommands(cli);
-  addRestoreCommand(cli);
+  addRestoreCommand(cli, snapshot);
   addRecoverCommand(cli);
   addTlsCommands(cli);
   addTokenCommands(cli);
