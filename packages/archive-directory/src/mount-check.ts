@@ -1,13 +1,15 @@
 // Tells a new archive from one whose share is not mounted. The directory is missing in both cases.
 // If an upload created it on the local disk, it would look healthy, and be lost with its machine.
 
-import { readdir, stat } from "node:fs/promises";
+import { lstat, readdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { codeOf } from "@quorate/contracts";
 
 /** Rejects with `ENOENT` if `path` is missing, and would be created in an unused mount point. */
 export async function checkMounted(path: string): Promise<void> {
   const existing = await nearestExisting(path);
+  // This rejects for a symbolic link into a share that is not mounted.
+  await stat(existing);
   if (existing === path || !(await isLikeUnusedMountPoint(existing))) return;
   const message = `${existing} is empty, like the mount point of a share that is not mounted`;
   throw Object.assign(new Error(message), { code: "ENOENT" });
@@ -15,7 +17,7 @@ export async function checkMounted(path: string): Promise<void> {
 
 async function nearestExisting(path: string): Promise<string> {
   try {
-    await stat(path);
+    await lstat(path);
     return path;
   } catch (error) {
     // On Windows, even the drive can be missing.

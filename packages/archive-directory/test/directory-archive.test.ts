@@ -54,6 +54,12 @@ test.each<[string, (root: string) => Promise<unknown>]>([
   expect(existsSync(root)).toBe(false);
 });
 
+test("a link into a share that is not mounted is no empty archive", async () => {
+  const root = join(newLocation(), "archive");
+  symlinkSync(join(newLocation(), "shop"), root);
+  await expect(list(root)).rejects.toMatchObject({ hint: expect.stringContaining("mount") });
+});
+
 test("a new archive beside other files is empty, and its first upload creates it", async () => {
   const project = newLocation();
   writeFileSync(join(project, "package.json"), "");
