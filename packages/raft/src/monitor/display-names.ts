@@ -9,6 +9,15 @@ import { decodeAddress, type Label, labelIn } from "../members/peers/addresses.t
 
 /** Events still mention a node for a while after its removal. */
 const MAX_REMEMBERED = 512;
+/** These errors quote the user's data. A name in its place would be a value that nobody sent. */
+const QUOTING_CODES = new Set([
+  "QUORATE_ARGUMENT_INVALID",
+  "QUORATE_COMMAND_FAILED",
+  "QUORATE_INPUT_INVALID",
+  "QUORATE_KEY_REUSED",
+  "QUORATE_SQL_REJECTED",
+  "QUORATE_STATE_INVALID",
+]);
 
 /** The display names and the versions of the current and the recent members. */
 export class DisplayNames {
@@ -48,6 +57,7 @@ export class DisplayNames {
   /** Returns an error of Quorate with names in its message and its hint. Its details keep ids. */
   inError<Thrown>(error: Thrown): Thrown | QuorateError {
     if (!(error instanceof QuorateError) || !error.code.startsWith("QUORATE_")) return error;
+    if (QUOTING_CODES.has(error.code)) return error;
     const message = this.inText(error.message);
     if (message === error.message) return error;
     return copyError(error, { message, hint: this.inText(error.hint) });

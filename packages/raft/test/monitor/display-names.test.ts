@@ -1,5 +1,6 @@
 // Each member has a readable name that no other member has.
 
+import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { DisplayNames } from "../../src/monitor/display-names.ts";
 
@@ -34,3 +35,11 @@ test("a removed member keeps its name and its version, and a path keeps its id",
   expect(names.inText(`${first} has left /data/${first}`)).toBe(`a has left /data/${first}`);
   expect(names.versionOf(first)).toBe("1.2.0");
 });
+
+test.each(["QUORATE_COMMAND_FAILED", "QUORATE_INPUT_INVALID", "QUORATE_SQL_REJECTED"])(
+  "%s keeps an id in the data that it quotes",
+  (code) => {
+    const error = new QuorateError({ code, message: `no row has the key ${first}` });
+    expect(namesOf({ name: "a" }, {}).inError(error)).toBe(error);
+  },
+);
