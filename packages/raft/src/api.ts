@@ -101,7 +101,7 @@ export type NodeEvent =
   /** The log's disk is nearly full, or has space again. While it is full, commands are rejected. */
   | { readonly type: "spaceChanged"; readonly isDiskLow: boolean }
   | ConditionEvent
-  /** The health no longer lists a condition with this code. A bare `RaftNode` lacks this event. */
+  /** The health no longer lists this code. A bare `RaftNode` and `events()` lack this event. */
   | { readonly type: "conditionEnded"; readonly code: string }
   | IncidentEvent
   | NodeFailed;

@@ -23,9 +23,11 @@ export function reportConditionEnds(
       if (event.type === "condition" && event.until !== "restart") begunCodes.add(event.code);
     }
     if (begunCodes.size === 0 || node.raft.currentStatus().state !== "running") return;
-    const { conditions } = healthOf(node);
+    const current = new Set(healthOf(node).conditions.map(({ code }) => code));
+    // Otherwise the expiry of a certificate would be logged like its renewal.
+    if (current.has("QUORATE_CERTIFICATE_EXPIRED")) current.add("QUORATE_CERTIFICATE_EXPIRING");
     for (const code of begunCodes) {
-      if (conditions.some((condition) => condition.code === code)) continue;
+      if (current.has(code)) continue;
       begunCodes.delete(code);
       const event = { type: "conditionEnded", code } as const;
       monitor.onEvent(event);
