@@ -84,13 +84,14 @@ function textOf(
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns the latest elections, warnings and errors. */
+/** Returns the latest elections, warnings and errors, and the ends of conditions. */
 function recentEventsOf(
   { dispute, view }: ClusterHealth,
   events: readonly ServiceEvent[],
 ): readonly ServiceEvent[] {
   const isNotable = (event: ServiceEvent): boolean => {
     if (event.type === "electionCompleted") return event.node === event.leaderId;
+    if (event.type === "conditionEnded") return true;
     // The remedy in this event could make the operator empty the wrong directory.
     const isMismatch = "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
     if (isMismatch && dispute !== undefined) return false;

@@ -120,7 +120,7 @@ function describeContent({ from, clusterId }: NewCluster): readonly string[] {
     ];
   }
   return [
-    `It contains the data of ${from.node} of cluster ${from.cluster}, up to ${pointText(from)}.`,
+    `It contains the data of node ${from.node} of cluster ${from.cluster}, up to ${pointText(from)}.`,
     `The cluster id was ${from.clusterId}, and is now ${clusterId}.`,
   ];
 }

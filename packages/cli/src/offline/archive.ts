@@ -15,7 +15,8 @@ export async function openArchive(text: string): Promise<Archive> {
 
 function checkDirectory(path: string): void {
   if (!existsSync(path)) {
-    const hint = "Name the directory in the option archive of the nodes, or s3://BUCKET/PREFIX.";
+    const hint =
+      "Mount its share, or name the directory or URL in the option archive of the nodes.";
     throw new UsageError(`the archive ${path} does not exist`, hint);
   }
   if (!statSync(path).isDirectory()) {

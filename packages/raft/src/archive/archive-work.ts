@@ -43,6 +43,8 @@ export class ArchiveWork {
   #uploader: Uploader | undefined;
   /** The last uploads of earlier terms. */
   #finishing: Promise<unknown> = Promise.resolve();
+  /** The commit index of the latest leadership whose last uploads have failed. */
+  #unfinishedIndex = 0;
 
   constructor(archive: Archive, { loop, options, peerCalls, snapshots }: NodeParts) {
     const { wallClock = () => loop.clock.wallTime() } = options;
@@ -119,16 +121,25 @@ export class ArchiveWork {
     const uploader = this.#uploader;
     if (uploader !== undefined) {
       const { commitIndex } = uploader.source;
-      if (await uploader.finish()) progress.onArchived(commitIndex);
-      else reports.onClosedEarly(commitIndex);
+      if (await this.#finish(uploader)) progress.onArchived(commitIndex);
     }
     this.#running.abort();
     await this.#finishing;
+    // A leader usually transfers its role before it closes, so a follower reports this too.
+    const isBehind = progress.reached.settledIndex < this.#unfinishedIndex;
+    if (isBehind) reports.onClosedEarly(this.#unfinishedIndex);
+  }
+
+  /** Resolves with true if the archive has all entries that this leader has committed. */
+  async #finish(uploader: Uploader): Promise<boolean> {
+    const isComplete = await uploader.finish();
+    if (!isComplete) this.#unfinishedIndex = uploader.source.commitIndex;
+    return isComplete;
   }
 
   #onRoleChanged(): void {
     const { loop, progress } = this.#parts;
-    const finished = this.#uploader?.finish();
+    const finished = this.#uploader && this.#finish(this.#uploader);
     this.#finishing = this.#finishing.then(() => finished);
     this.#uploader = undefined;
     this.#writer = undefined;

@@ -54,6 +54,42 @@ test("close waits 2 s for an archive that hangs, and reports the missing writes"
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });
 
+test.each([
+  { isBack: false, reports: 1 },
+  { isBack: true, reports: 0 },
+])("a leader that transfers before it closes reports missing writes: %j", async (expected) => {
+  const cluster = await new ArchivedCluster(3).startAll();
+  cluster.isAway = true;
+  await cluster.write("a");
+  const id = await cluster.elect();
+  await cluster.clock.settle(cluster.node(id).transferLeadership());
+  await cluster.clock.run(100);
+  cluster.isAway = !expected.isBack;
+  await cluster.clock.run(3000);
+
+  await cluster.stop(id);
+
+  const reports = cluster.reports.filter((report) => report === `${id} QUORATE_ARCHIVE_BEHIND`);
+  expect(reports).toHaveLength(expected.reports);
+});
+
+test("a new cluster reports once that its archive has another cluster", async () => {
+  const lost = await new ArchivedCluster(1).startAll();
+  await lost.write("ab");
+  const cluster = new ArchivedCluster(1);
+  for (const [key, bytes] of lost.objects) {
+    cluster.objects.set(key.replace(/^\w+/, "ffffffffffffffff"), bytes);
+  }
+
+  await cluster.startAll();
+  await cluster.write("x");
+  await cluster.stop("n1");
+  await cluster.start("n1");
+  await cluster.write("y");
+
+  expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_SHARED"]);
+});
+
 test("a failover while the archive is away leaves no gap, and keeps the times", async () => {
   const cluster = await new ArchivedCluster(3, { snapshots: shortLog }).startAll();
   await cluster.write("ab");

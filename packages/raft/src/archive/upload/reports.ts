@@ -69,11 +69,18 @@ export class Reports {
     this.#loop.publish({ type: "incident", code: "QUORATE_ARCHIVE_GAP", detail });
   }
 
+  onShared({ ownId, otherId }: Record<"ownId" | "otherId", string>): void {
+    const detail =
+      `the cluster ${ownId} is new in the archive ${this.#name}, ` +
+      `which already has the cluster ${otherId}`;
+    this.#loop.publish({ type: "incident", code: "QUORATE_ARCHIVE_SHARED", detail });
+  }
+
   onClosedEarly(commitIndex: number): void {
     this.#loop.publish({
       type: "incident",
       code: "QUORATE_ARCHIVE_BEHIND",
-      detail: `the leader has stopped before the archive ${this.#name} reached index ${commitIndex}`,
+      detail: `this node has stopped before the archive ${this.#name} reached index ${commitIndex}`,
       hint: "keep the data directories: the next leader uploads the rest",
     });
   }

@@ -10,7 +10,7 @@
 
 import { type Archive, type Entry, QuorateError, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
-import type { Listed, Writer } from "../format/keys.ts";
+import { type Listed, objectsIn, type Writer } from "../format/keys.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
@@ -53,6 +53,7 @@ export class Uploader {
   #idleIndex = 0;
   /** A snapshot waits for the entries up to this index, even if they are idle entries. */
   #snapshotIndex = 0;
+  #searchForOthers: Promise<void> | undefined;
 
   constructor(parts: UploaderParts, writer: Writer) {
     this.source = new Source(parts, writer);
@@ -120,6 +121,8 @@ export class Uploader {
     const survey = await surveyArchive(this.#logArchive, source);
     this.#plan.onSurvey(survey);
     this.#upkeep.onSurvey();
+    // This search must neither delay nor fail an upload.
+    if (survey.endIndex === 0) this.#searchForOthers ??= this.#reportOtherCluster().catch(() => {});
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#stranded = survey.stranded;
       return this.#reach(survey.endIndex);
@@ -131,6 +134,16 @@ export class Uploader {
     );
     if (survey.endIndex > 0) this.#parts.reports.onGap({ endIndex, nextIndex });
     return this.#reach(nextIndex);
+  }
+
+  /** Nodes that have lost their disks would otherwise serve an empty state without any warning. */
+  async #reportOtherCluster(): Promise<void> {
+    const ownId = this.source.clusterId;
+    for await (const { clusterId } of objectsIn(this.#bounded(this.#leading), "")) {
+      if (clusterId === ownId) continue;
+      this.#parts.reports.onShared({ ownId, otherId: clusterId });
+      return;
+    }
   }
 
   /** Returns true if the log has no entry after `endIndex` that is worth an upload of its own. */
