@@ -1,5 +1,6 @@
 // The Markdown of the repository becomes pages, and its links become addresses of the site.
 import { expect, test } from "vitest";
+import { joinChineseLines } from "../src/documents/chinese-lines.ts";
 import { parseDocument } from "../src/documents/document.ts";
 import { addressOf, linksIn, replaceLinks } from "../src/documents/links.ts";
 import type { Locale } from "../src/site/addresses.ts";
@@ -32,6 +33,15 @@ test("only the addresses of links change: not their texts, and not code", () => 
   expect(onSite("[raft.md](raft.md) `[a](b)` [![c](failover.png)](raft.md)")).toBe(
     "[raft.md](/learn/) `[a](b)` [![c](/pictures/docs/failover.png)](/learn/)",
   );
+});
+
+test.each([
+  ["写入会丢失，\n也就是", "写入会丢失，也就是"],
+  ["逐个\n重启。\n<code>start</code>", "逐个重启。<code>start</code>"],
+  ["例如\nNFS", "例如\nNFS"],
+  ["one\nword", "one\nword"],
+])("the end of a line leaves no gap in Chinese: %j", (html, joined) => {
+  expect(joinChineseLines(html)).toBe(joined);
 });
 
 test("a link to a missing file stops the build, and names both files", () => {

@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import type { Loader, LoaderContext } from "astro/loaders";
 import type { Locale } from "../site/addresses.ts";
 import { repositoryRoot } from "../site/repository.ts";
+import { joinChineseLines } from "./chinese-lines.ts";
 import { type Document, readDocument } from "./document.ts";
 import { sectionsOf } from "./guide-index.ts";
 import { addressOf, replaceLinks } from "./links.ts";
@@ -79,6 +80,7 @@ async function loadPage(context: LoaderContext, page: Page): Promise<void> {
   const fileURL = pathToFileURL(join(repositoryRoot, "apps/docs", filePath));
   const rendered = await context.renderMarkdown(preface + body, { fileURL });
   // A wide table scrolls sideways, and the keyboard can scroll only what can have the focus.
-  const html = rendered.html.replaceAll("<table>", '<table tabindex="0">');
+  const focusable = rendered.html.replaceAll("<table>", '<table tabindex="0">');
+  const html = joinChineseLines(focusable);
   context.store.set({ id, data, body, filePath, rendered: { ...rendered, html } });
 }
