@@ -3,6 +3,8 @@
 // Node has four threads for all file operations. An operation on a network share that is away
 // blocks its thread, and cannot be aborted. After four retries, no thread would be left for the
 // writes of the log, and the archive would have stopped the cluster.
+//
+// A chain of promises would keep the order too, but an aborted call could not leave it.
 
 const waiting = new Set<() => void>();
 let isBusy = false;
