@@ -33,9 +33,9 @@ scenes:
       - until: s1 sends heartbeat to s2
         expect: [s1 is leader, s2 is in term 1, s3 is in term 1]
         en: >-
-          With the votes, s1 becomes the leader of term 1. A term is a numbered period that begins
-          with an election and has at most one leader.
-        zh: s1 得到选票，成为任期 1 的领导者。任期是一段带编号的时间：它从一次选举开始，至多有一个领导者。
+          A majority, including s1 itself, votes for s1, and it leads term 1. A term is a numbered
+          period that begins with an election and has at most one leader.
+        zh: s1 得到多数派的选票（包括自己的一票），成为任期 1 的领导者。任期是一段带编号的时间：它从一次选举开始，至多有一个领导者。
   - title: { en: The higher term wins, zh: 任期高者为准 }
     scenarios: [S14, S10]
     nodes: 3
@@ -73,6 +73,6 @@ scenes:
       - until: s3 is in term 3
         expect: [s3 is follower, s1 is leader]
         en: >-
-          s3 adopts term 3 and becomes a follower. One message was enough to update its term.
-          Chapter 11 adds two exceptions to this rule.
-        zh: s3 采用任期 3，变回跟随者。一条消息就足以更新它的任期。第 11 章会讲到这条规则的两个例外。
+          s3 adopts term 3 and becomes a follower. One message with a higher term is enough for
+          that, apart from two exceptions in chapter 11.
+        zh: s3 采用任期 3，变回跟随者。只要一条任期更高的消息就够了，只有第 11 章的两种情况例外。

@@ -51,8 +51,8 @@ scenes:
       - do: [drop s3 to s1, stop s3, start s3, fire s2]
         until: s2 sends vote request to s3
         expect: [s2 is in term 1, s3 voted for s1]
-        en: The vote is lost on its way, and s3 restarts. Now s2 campaigns for the same term.
-        zh: 这张选票在途中丢失，s3 也重启了。现在 s2 参加同一个任期的选举。
+        en: The vote is lost on its way. s3 crashes and returns. Now s2 campaigns for the same term.
+        zh: 这张选票在途中丢失，s3 宕机后又重启了。现在 s2 参加同一个任期的选举。
       - until: s3 rejects s2 because alreadyVoted
         en: >-
           s3 finds its vote on its disk and rejects s2. It would repeat its yes only to s1. A second

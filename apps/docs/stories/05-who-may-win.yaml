@@ -30,9 +30,9 @@ scenes:
         expect: s3 is in term 2
         picture: log-behind
         en: >-
-          s1 stops, and s3 times out first. Its RequestVote says where its log ends: at index 1
+          s1 stops, and we fire the timer of s3. Its RequestVote says where its log ends: at index 1
           (lastLogIndex), with an entry of term 1 (lastLogTerm).
-        zh: s1 宕机，s3 最先超时。它在 RequestVote 中写明自己日志的末尾：索引 1（lastLogIndex），任期 1（lastLogTerm）。
+        zh: s1 宕机，我们触发 s3 的计时器。它在 RequestVote 中写明自己日志的末尾：索引 1（lastLogIndex），任期 1（lastLogTerm）。
       - until: s2 rejects s3 because logBehind
         expect: s2 is in term 2
         en: >-
@@ -55,6 +55,9 @@ scenes:
     prepare:
       - { do: [isolate s1, x = 1 at s1, x = 2 at s1, fire s2], until: s3 has committed 2 }
       - { do: [stop s1, stop s2, favour s3], wait: 20 }
+      # s1 uses up term 2 while it is cut off. Otherwise s3 would reject it for its earlier vote.
+      - { do: [start s1, fire s1], wait: 20 }
+      - { do: [stop s1] }
     steps:
       - do: [reconnect s1, start s1]
         expect: [s1 stores empty; x = 1; x = 2, s3 stores empty; empty, s1 has x = 0]
@@ -62,15 +65,17 @@ scenes:
           s1 has the longest log, but it ends in term 1. Its two writes reached no majority, so x is
           still 0. The log of s3 is shorter and ends in term 2.
         zh: s1 的日志最长，但末尾属于任期 1。那两次写入没有到达多数派，所以 x 仍是 0。s3 的日志较短，末尾属于任期 2。
-      - do: [fire s1, drop s1 to s2, drop s1 to s3, fire s1]
+      - do: fire s1
         until: s3 rejects s1 because logBehind
         expect: s1 is in term 3
         picture: term-before-length
         en: >-
-          The requests of s1 for term 2 are lost, so it tries term 3. s3 rejects it: the log whose
-          last entry has the later term is more up to date, even if shorter.
-        zh: s1 在任期 2 的请求丢失了，于是在任期 3 再次参选。s3 拒绝了它：不论长短，最后一条的任期较高的日志才算较新。
+          s1 requests votes for term 3, and s3 rejects it. The log whose last entry has the later
+          term is more up to date, even if it is shorter.
+        zh: s1 为任期 3 请求投票，s3 拒绝了它：不论长短，最后一条的任期较高的日志才算较新。
       - until: s3 is leader
         expect: s1 voted for s3
-        en: s1 votes for s3 by the same rule. The length decides only between equal last terms.
-        zh: 按同一条规则，s1 把票投给了 s3。只有最后的任期相同时，才比较日志的长度。
+        en: >-
+          s1 votes for s3 by the same rule. The length decides only between equal last terms.
+          Chapter 7 shows how the leader replaces entries like the two writes of s1.
+        zh: 按同一条规则，s1 把票投给了 s3。只有最后的任期相同时，才比较日志的长度。第 7 章会讲领导者如何替换 s1 的这类日志。

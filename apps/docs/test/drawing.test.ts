@@ -1,7 +1,9 @@
-// The arrows of the picture: lost messages, and the client's calls.
+// The arrows of the picture: lost messages, rejections, labels, and the client's calls.
 import { expect, test } from "vitest";
 import { momentAt } from "../src/learn/pictures.ts";
 import { arrowsOf } from "../src/stage/drawing/arrows.ts";
+import { drawingOf } from "../src/stage/drawing/drawing.ts";
+import { between } from "../src/stage/drawing/geometry.ts";
 import type { Moment } from "../src/stage/drawing/moment.ts";
 import { perform } from "../src/cluster/action.ts";
 import { actions } from "../src/story/actions.ts";
@@ -47,4 +49,30 @@ test.for(stepsWithLosses)("$step.caption shows each lost message", ({ scene, at,
 test("an earlier response does not return when the node of the last call stops", () => {
   const moment = momentAfter(["stale read at s2", "stale read at s3", "stop s3"], 0);
   expect(arrowsOf(moment).filter(({ packet }) => packet === undefined)).toEqual([]);
+});
+
+/** Returns the first step of a chapter whose caption contains `words`. */
+function momentOf(words: string): Moment {
+  const scenes = chapters("en").flatMap((chapter) => chapter.scenes);
+  const positionIn = ({ steps }: Scene) => steps.findIndex((step) => step.caption.includes(words));
+  const scene = scenes.find((each) => positionIn(each) >= 0) as Scene;
+  return momentAt(scene, positionIn(scene), "en");
+}
+
+test.for([
+  ["its log would get a gap", ["rejected", "(no match at 2)"]],
+  ["It rejects the entry, and responds with its term", ["rejected", "(old term)", "my term: 2"]],
+] as const)("a rejected AppendEntries names its reason: %j", ([words, lines]) => {
+  expect(arrowsOf(momentOf(words)).map((arrow) => arrow.lines)).toContainEqual(lines);
+});
+
+test("a label leaves the arrows visible if the picture has room", () => {
+  const { arrows, labels } = drawingOf(momentOf("the first of Raft's two basic messages"));
+  const points = arrows.flatMap(({ tail, head }) => [tail, between(tail, head, 0.5), head]);
+  const covered = points.filter(({ x, y }) =>
+    labels.some(({ box }) => {
+      return Math.abs(x - box.x) < box.width / 2 && Math.abs(y - box.y) < box.height / 2;
+    }),
+  );
+  expect(covered).toEqual([]);
 });

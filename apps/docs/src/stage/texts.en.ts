@@ -89,6 +89,7 @@ export const english = {
     alreadyVoted: "already voted",
     hearsLeader: "has a leader",
   },
+  noMatchAt: (index: number) => `(no match at ${index})`,
   lost: "lost",
   probe: "probe",
 

@@ -90,6 +90,7 @@ export const chinese: typeof english = {
     alreadyVoted: "已投过票",
     hearsLeader: "已有领导者",
   },
+  noMatchAt: (index: number) => `(索引 ${index} 不匹配)`,
   lost: "已丢失",
   probe: "探测",
 

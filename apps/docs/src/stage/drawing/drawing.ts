@@ -3,8 +3,17 @@ import type { NodeId, Role } from "@quorate/core";
 import type { Node } from "../../cluster/cluster.ts";
 import type { Driver } from "../../cluster/driver.ts";
 import { type Arrow, arrowsOf } from "./arrows.ts";
-import { boxOfClient, distance, dotOf, freePlace, NODE_RADIUS, placeOf } from "./geometry.ts";
-import type { Box, Point } from "./geometry.ts";
+import {
+  between,
+  type Box,
+  boxOfClient,
+  distance,
+  dotOf,
+  freePlace,
+  NODE_RADIUS,
+  placeOf,
+  type Point,
+} from "./geometry.ts";
 import type { Moment } from "./moment.ts";
 import { columnsOf } from "./words.ts";
 
@@ -13,6 +22,8 @@ const COLUMN_WIDTH = 6.4;
 export const LINE_HEIGHT = 12;
 /** Further from its arrow, a label would seem to belong to another. It loses lines instead. */
 const MAX_LABEL_DISTANCE = 85;
+/** A label moves this far to leave all arrows visible. In a crowded picture, it covers them. */
+const NEARBY = 55;
 
 export interface DrawnNode extends Point {
   readonly id: NodeId;
@@ -49,9 +60,11 @@ export function drawingOf(moment: Moment) {
     ...links.filter(({ isCut }) => isCut || nodes.length <= 3).map(({ dot }) => square(dot, 12)),
     ...arrows.map(({ middle, head, isLost }) => square(isLost ? head : middle, 10)),
   ];
+  const ways = arrows.flatMap(boxesAlong);
   const labels: Label[] = [];
   for (const arrow of arrows) {
-    const label = placeLabel(arrow, [...taken, ...labels.map(({ box }) => box)]);
+    const occupied = [...taken, ...labels.map(({ box }) => box)];
+    const label = placeNearby(arrow, [...occupied, ...ways]) ?? placeLabel(arrow, occupied);
     if (label !== undefined) labels.push(label);
   }
   return { client, nodes, links, arrows, labels };
@@ -95,6 +108,17 @@ function boxesOf({ x, y, badge = "", hasLease }: DrawnNode): readonly Box[] {
     boxAround({ x, y: y + NODE_RADIUS }, [badge]),
     ...lease,
   ];
+}
+
+/** Covers the whole way, so that a label does not move while its arrow grows. */
+function boxesAlong({ tail, middle }: Arrow): readonly Box[] {
+  return [0, 0.33, 0.67, 1.33, 1.67, 2].map((share) => square(between(tail, middle, share), 4));
+}
+
+/** Returns the label with all its lines, or undefined if no place near its arrow is free. */
+function placeNearby(arrow: Arrow, taken: readonly Box[]): Label | undefined {
+  const box = freePlace(boxAround(arrow.beside, arrow.lines), taken);
+  return box && distance(box, arrow.beside) <= NEARBY ? { ...arrow, box } : undefined;
 }
 
 function placeLabel(arrow: Arrow, taken: readonly Box[]): Label | undefined {

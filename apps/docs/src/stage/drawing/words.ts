@@ -12,7 +12,7 @@ export function titleOf(message: Message, { known, texts }: Moment): string {
 
 /** Returns the lines below the title, the most important first. */
 export function detailsOf(message: Message, moment: Moment): readonly string[] {
-  const { known, texts } = moment;
+  const { cluster, known, texts } = moment;
   if ("reason" in message && message.reason !== undefined) {
     return [`(${texts.rejections[message.reason]})`, texts.ownTerm(message.term)];
   }
@@ -32,7 +32,12 @@ export function detailsOf(message: Message, moment: Moment): readonly string[] {
     return [texts.term(term), `lastLogIndex ${lastLogIndex}`, `lastLogTerm ${lastLogTerm}`];
   }
   if (message.type === "preVoteRequest") return [texts.askedTerm(message.campaignTerm)];
-  if (kindOf(message) === "rejection") return [texts.ownTerm(message.term)];
+  if (message.type === "appendResponse" && !message.accepted) {
+    // As in the paper, the message has no reason. Only a higher term tells the two cases apart.
+    const isOldTerm = message.term > cluster.node(message.to).disk.hardState.term;
+    if (isOldTerm) return [`(${texts.rejections.olderTerm})`, texts.ownTerm(message.term)];
+    return [texts.noMatchAt(message.prevLogIndex)];
+  }
   const showsTerm = ["vote request", "vote"].includes(kindOf(message));
   return showsTerm ? [texts.term(message.term)] : [];
 }
