@@ -1,6 +1,6 @@
 // A node has two kinds of diagnostics: an event has happened, and a condition lasts.
 
-import { conditionCatalogue } from "./condition-catalogue.ts";
+import { conditionCatalogue, incidentCatalogue } from "./condition-catalogue.ts";
 import { descriptionOf } from "./error-catalogue.ts";
 import { fullCodeOf, type QuorateError, reasonOf } from "./errors.ts";
 
@@ -46,6 +46,9 @@ export function conditionOf(error: QuorateError): Condition {
 /** Returns the remedy of a condition: its own, or else that of its code. */
 export function remedyOf(condition: Condition): string | undefined {
   const fullCode = fullCodeOf(condition);
-  const description = descriptionOf(fullCode, conditionCatalogue) ?? descriptionOf(fullCode);
+  const description =
+    descriptionOf(fullCode, conditionCatalogue) ??
+    descriptionOf(fullCode, incidentCatalogue) ??
+    descriptionOf(fullCode);
   return condition.hint ?? description?.hint;
 }

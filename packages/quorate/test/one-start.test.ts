@@ -171,6 +171,17 @@ test("a logger gets conditions and the errors of commands and jobs, and nothing 
   expect(printers.flatMap(({ mock }) => mock.calls)).toEqual([]);
 });
 
+test("a logger gets the remedy of a condition that has no hint of its own", async () => {
+  const log = vi.fn<Logger["info"]>();
+  const node = await startWith({ data: ":memory:", logger: loggerOf(log) });
+  const code = "QUORATE_CERTIFICATE_EXPIRING";
+
+  node.monitor.onEvent({ type: "condition", code, detail: "soon" });
+
+  const hint = expect.stringContaining("Replace the");
+  expect(log).toHaveBeenCalledWith(expect.objectContaining({ code, hint }), expect.any(String));
+});
+
 test("a logger that throws does not stop the node", async () => {
   const node = await startWith({ data: ":memory:", logger: loggerOf(fail) });
   expect(await locks(node).tryAcquire("import")).toBeDefined();

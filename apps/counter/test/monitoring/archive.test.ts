@@ -69,6 +69,19 @@ test("doctor lists a gap, but does not fail, because no step can close it", asyn
   expect(exitCode).toBe(0);
 });
 
+test("doctor says what to do if empty nodes have found the archive of their cluster", async () => {
+  const archive = faultyArchive();
+  await using cluster = await VirtualCluster.start({ archive });
+  await cluster.write();
+  await cluster.clock.run(2500);
+  for (const id of ids) await cluster.kill(id);
+  for (const id of ids) await cluster.startEmpty(id, { archive });
+  await cluster.clock.run(5000);
+
+  const { stdout } = await cluster.cli(["doctor"]);
+  expect(stdout).toMatch(/QUORATE_ARCHIVE_SHARED\)\n +To do: .*stop them and restore it/);
+});
+
 test("doctor names a node without the option, even before it leads", async () => {
   await using cluster = await VirtualCluster.start({ archive: faultyArchive() });
   await cluster.startEmpty("n3");

@@ -186,12 +186,20 @@ test("doctor names the lost disks of a majority that has no HTTP addresses", asy
   );
 });
 
+test("doctor counts no voters while no node has data", async () => {
+  await using cluster = await VirtualCluster.start();
+  await Promise.all(["n1", "n2", "n3"].map((id) => cluster.kill(id)));
+  await cluster.startEmpty("n1");
+  const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
+  expect(stdout).toContain("cluster test  NO LEADER  no responding node has data\n");
+});
+
 test("doctor advises no recovery for a node that is cut off from a working cluster", async () => {
   await using cluster = await VirtualCluster.start();
   cluster.loses = ({ from, to }) => from === "n3" || to === "n3";
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^Cause: n3: n3 has no leader.*Check that it can reach/);
+  expect(stdout).toMatch(/^Cause: n3 has no leader.*Check that it can reach/);
   expect(stdout).not.toContain("recover");
 });
 

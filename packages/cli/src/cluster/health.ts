@@ -214,6 +214,10 @@ export function summaryOf(health: ClusterHealth): string {
   const { clusterId, dispute, view, statuses, voters, quorum, connected, tolerates } = health;
   if (view === undefined) return "no node responds";
   if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
+  if (health.leaderId === undefined && statuses.every(({ lastIndex }) => lastIndex === 0)) {
+    // An empty node that searches for its peers lists only itself as a voter.
+    return `cluster ${view.cluster}  NO LEADER  no responding node has data`;
+  }
   const members = membersText({ voters: voters.length, all: view.members.length });
   const absent = voters.filter((id) => !statuses.some((status) => status.id === id));
   const unknown = absent.filter(

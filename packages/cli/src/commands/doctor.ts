@@ -1,8 +1,9 @@
 // The command `doctor`. It names the one cause to repair first, and lists the conditions of every
 // reachable node with their remedies.
 
+import { fullCodeOf } from "@quorate/contracts";
 import type { ServiceEvent } from "@quorate/server/http";
-import { exitCodes } from "../program/exit-codes.ts";
+import { describeCode, exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
@@ -56,7 +57,8 @@ export function addDoctorCommand(cli: Cli): void {
 function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
   if (health.leaderId === undefined) return explainMissingLeader(health);
   if (first === undefined || first.kind === "minor" || !needsAttention(first)) return undefined;
-  const fact = `${first.node}: ${first.detail.replace(/\.$/, "")}.`;
+  const subject = first.detail.startsWith(`${first.node} `) ? "" : `${first.node}: `;
+  const fact = `${subject}${first.detail.replace(/\.$/, "")}.`;
   return first.hint === undefined ? fact : `${fact} To do: ${first.hint}`;
 }
 
@@ -70,10 +72,7 @@ function textOf(
   lines.push(summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health));
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
-  for (const { timeMs, node, text } of recent) {
-    const timeOfDay = new Date(timeMs).toISOString().slice(11, 23);
-    lines.push(`  ${timeOfDay}  ${node}  ${text}`);
-  }
+  lines.push(...recent.flatMap(linesOf));
   lines.push("", findings.length > 0 ? "Conditions" : "No condition needs attention.");
   for (const [position, { node, detail, hint }] of findings.entries()) {
     lines.push(`  ${node}  ${detail}`);
@@ -82,6 +81,14 @@ function textOf(
   }
   if (health.leaderId !== undefined) lines.push("", `${health.leaderId} leads and responds.`);
   return `${lines.join("\n")}\n`;
+}
+
+function linesOf(event: ServiceEvent): readonly string[] {
+  const timeOfDay = new Date(event.timeMs).toISOString().slice(11, 23);
+  const line = `  ${timeOfDay}  ${event.node}  ${event.text}`;
+  // An incident does not last, so no condition further down has its remedy.
+  if (event.type !== "incident") return [line];
+  return [line, `      To do: ${event.hint ?? describeCode(fullCodeOf(event)).hint}`];
 }
 
 /** Returns the latest elections, warnings and errors, and the ends of conditions. */

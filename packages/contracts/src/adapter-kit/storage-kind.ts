@@ -61,7 +61,7 @@ export function checkStorageKind(options: StorageDirectory): void {
       hint:
         `Nothing was changed. Open the directory with the storage "${storage}". ` +
         "To change the storage of a node, convert its data " +
-        "(start --storage-convert of the service, or copyStores of @quorate/node), " +
+        "(start --storage-convert of the service, or copyStores of @quorate/raft), " +
         "or move the directory aside while a majority runs.",
       details: { directory, file, storage },
     });

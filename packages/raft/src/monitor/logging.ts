@@ -2,7 +2,9 @@
 // event a level and a sentence, and skips duplicates.
 
 import { type Clock, type Logger, systemClock } from "@quorate/contracts";
+import { remedyOf } from "@quorate/contracts/internal";
 import type { NodeEvent } from "../api.ts";
+import type { RecordedEvent } from "./event-history.ts";
 import { NodeMonitor } from "./monitor.ts";
 
 type LoggingOptions = {
@@ -20,7 +22,8 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
   // A monitor may serve a second start, whose events must not appear twice.
   if (monitor.logger === undefined) {
-    monitor.history.subscribe(({ type, level, text, ...rest }) => {
+    monitor.history.subscribe((event) => {
+      const { type, level, text, ...rest } = withRemedy(event);
       const { sequence: _sequence, timeMs: _timeMs, ...fields } = rest;
       monitor.logger?.[level]({ event: type, ...monitor.names.logFields(), ...fields }, text);
     });
@@ -28,6 +31,12 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
   monitor.logger = guarded(logger);
   // The options may be inherited, and a spread alone would drop those.
   return Object.setPrototypeOf({ ...options, monitor, onEvent }, options);
+}
+
+/** Most conditions and incidents leave their hint to the catalogue, which a log's reader lacks. */
+function withRemedy(event: RecordedEvent): RecordedEvent {
+  if (event.type !== "condition" && event.type !== "incident") return event;
+  return { ...event, hint: remedyOf(event) };
 }
 
 /** A logger that throws, for example after its stream has ended, must not stop the node. */

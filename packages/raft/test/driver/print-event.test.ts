@@ -23,6 +23,12 @@ test("a rejected server and a warning of the transport are printed with their re
   ]);
 });
 
+test("an incident is printed with the remedy of its code", () => {
+  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  printEvent({ type: "incident", code: "QUORATE_ARCHIVE_SHARED", detail: "two clusters" });
+  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/two clusters. To do: .*restore it/));
+});
+
 test("a connection for the previous owner of an address is not printed", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const rejected = { type: "peerRejected", peer: "b", from: "10.0.0.2:1", detail: "no" } as const;
