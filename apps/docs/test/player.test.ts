@@ -82,6 +82,16 @@ test("a step back in a free run restores the earlier moment, and then undoes the
   expect(holds(player, "s2 is follower")).toBe(true);
 });
 
+test("a step back closes an open message, whose id a later message would get", () => {
+  const player = playerAt(6, 1, 1);
+  act(player, "stop s2");
+  const [packet] = player.cluster.network.packets;
+  player.inspect(packet && { kind: "packet", packet });
+  expect(player.inspected).toBeDefined();
+  player.stepBack();
+  expect(player.inspected).toBeUndefined();
+});
+
 test("at twice the speed, the same run takes half the time", () => {
   const normal = new Player(scenesOf(3), moving);
   const fast = new Player(scenesOf(3), moving);

@@ -134,6 +134,8 @@ export class Player {
     this.cluster = clusterBefore(this.scene, this.position);
     beginMove(this.cluster, this.step);
     phase.run.rewindOn(this.cluster);
+    // A later message would get the id of the inspected one, and be dropped in its place.
+    if (this.inspected?.kind === "packet") this.inspected = undefined;
   }
 
   /** Returns to the previous caption. After an action of the reader, returns to the story. */
