@@ -11,7 +11,9 @@ export async function checkMounted(path: string): Promise<void> {
   // This rejects for a symbolic link into a share that is not mounted.
   await stat(existing);
   if (existing === path || !(await isLikeUnusedMountPoint(existing))) return;
-  const message = `${existing} is empty, like the mount point of a share that is not mounted`;
+  const message =
+    `it does not exist, and is not created in ${existing}, ` +
+    "because that folder is empty, like the mount point of a share that is not mounted";
   throw Object.assign(new Error(message), { code: "ENOENT" });
 }
 
