@@ -3,6 +3,7 @@ import { memoryArchive } from "@quorate/memory";
 import { type NodeEvent, readArchive } from "@quorate/raft";
 import { expect, test, vi } from "vitest";
 import { Cluster, counters, hit } from "./support/state-cluster.ts";
+import { ThreadedCluster } from "./support/threads.ts";
 
 test("an idle cluster uploads nothing, and its next write takes the idle entries along", async () => {
   const objects = new Map<string, Uint8Array>();
@@ -44,4 +45,20 @@ test("a node reports once that its archive works again", async () => {
 
   expect(events).toEqual([{ type: "conditionEnded", code: "QUORATE_ARCHIVE_FAILED" }]);
   expect(node.monitor.history.after().at(-1)?.text).toContain("QUORATE_ARCHIVE_FAILED has ended");
+});
+
+test.each([
+  { name: "without a worker", Kind: Cluster },
+  { name: "with a worker", Kind: ThreadedCluster },
+])("a closing node reports the writes that its archive lacks, $name", async ({ Kind }) => {
+  const archive = memoryArchive();
+  const cluster = new Kind();
+  const node = await cluster.start("a", counters, { archive, members: { a: "a" } });
+  vi.spyOn(archive, "put").mockRejectedValue(new Error("refused"));
+  await cluster.settle(node.call.counters.add(hit));
+
+  await cluster.settle(node.close());
+
+  const events = cluster.problems.map(({ event }) => `${event.type} ${event.code}`);
+  expect(events).toContain("incident QUORATE_ARCHIVE_BEHIND");
 });

@@ -297,8 +297,9 @@ export class RemoteRaft implements StateRaft {
   }
 
   #onEvent(event: api.NodeEvent, atMs: number): void {
-    // A late role event would make the call layer of a stopped node lead again.
-    if (this.#mirror.state !== "running") return;
+    // A late role event would make the call layer of a stopped node lead again. An incident
+    // of the close itself, such as writes that the archive lacks, must still be reported.
+    if (this.#mirror.state !== "running" && event.type !== "incident") return;
     if (event.type === "failed") {
       this.#onFailed(new QuorateError({ ...event, message: event.detail }), event);
       return;

@@ -76,7 +76,7 @@ export class VirtualThread implements Thread {
   }
 
   start(setup: RaftSetup): Promise<RemoteRaft> {
-    const { storage, transport, random } = setup;
+    const { storage, transport, archive, random } = setup;
     const { store, ...snapshots } = setup.snapshots ?? {};
     void new RaftHost({
       port: {
@@ -85,7 +85,7 @@ export class VirtualThread implements Thread {
       },
       clock: this.worker,
       random,
-      loadAdapters: async () => ({ storage, store, transport }),
+      loadAdapters: async () => ({ storage, store, transport, archive }),
     });
     // `startNode` supplies all of its options.
     return RemoteRaft.start({ ...(setup as CommonSetup), snapshots, hangMs: 5000 }, this);

@@ -84,6 +84,7 @@ export class Uploader {
     const cancelTimer = clock.schedule(clock.now() + FINISH_MS, () => this.#finishing.abort());
     await this.#logTask;
     await this.#uploadLog().catch(() => {});
+    await this.#searchForOthers;
     cancelTimer();
     return this.#endIndex === this.source.commitIndex;
   }
@@ -121,8 +122,7 @@ export class Uploader {
     const survey = await surveyArchive(this.#logArchive, source);
     this.#plan.onSurvey(survey);
     this.#upkeep.onSurvey();
-    // This search must neither delay nor fail an upload.
-    if (survey.endIndex === 0) this.#searchForOthers ??= this.#reportOtherCluster().catch(() => {});
+    if (survey.endIndex === 0) this.#searchForOthers ??= this.#searchUntilComplete();
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#stranded = survey.stranded;
       return this.#reach(survey.endIndex);
@@ -136,10 +136,28 @@ export class Uploader {
     return this.#reach(nextIndex);
   }
 
+  /**
+   * The search must neither delay nor fail an upload. But after the first upload, no leader begins
+   * another search, so this one is retried.
+   */
+  async #searchUntilComplete(): Promise<void> {
+    const { signal } = this.#leading;
+    let retryMs = ROUND_MS;
+    for (;;) {
+      try {
+        return await this.#reportOtherCluster();
+      } catch {
+        if (signal.aborted) return;
+      }
+      await pause(this.#parts.loop.clock, retryMs, signal);
+      retryMs = Math.min(2 * retryMs, MAX_RETRY_MS.snapshot);
+    }
+  }
+
   /** Nodes that have lost their disks would otherwise serve an empty state without any warning. */
   async #reportOtherCluster(): Promise<void> {
     const ownId = this.source.clusterId;
-    for await (const { clusterId } of objectsIn(this.#bounded(this.#leading), "")) {
+    for await (const { clusterId } of objectsIn(this.#bounded(this.#finishing), "")) {
       if (clusterId === ownId) continue;
       this.#parts.reports.onShared({ ownId, otherId: clusterId });
       return;
