@@ -22,6 +22,9 @@ export type Clock = {
   /**
    * Calls `callback` once, after the IO that is already waiting in this turn of the event loop. The
    * call cannot be cancelled.
+   *
+   * Like any call, it throws if the stack overflows. So set a flag such as `isDeferred` only after
+   * it has returned. Otherwise the flag would wait for a callback that never comes.
    */
   defer(callback: () => void): void;
 };

@@ -174,11 +174,11 @@ export class Connection {
   #scheduleFlush(): void {
     if (this.#isFlushScheduled || this.#state !== "ready") return;
     if (this.#queue.length === 0 && this.#frames.isEmpty) return;
-    this.#isFlushScheduled = true;
     this.#settings.clock.defer(() => {
       this.#isFlushScheduled = false;
       if (this.#state === "ready") this.#flush();
     });
+    this.#isFlushScheduled = true;
   }
 
   #flush(): void {

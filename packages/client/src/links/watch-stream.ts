@@ -122,11 +122,11 @@ export class WatchStream {
 
   #deferUpdate(): void {
     if (this.#isUpdateDeferred) return;
-    this.#isUpdateDeferred = true;
     this.#clock.defer(() => {
       this.#isUpdateDeferred = false;
       this.#update();
     });
+    this.#isUpdateDeferred = true;
   }
 
   #delayUpdate(): void {

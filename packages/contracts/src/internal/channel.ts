@@ -103,11 +103,11 @@ export class Channel<Remote extends Methods> {
   /** Sends the waiting messages at the end of this turn. */
   flushSoon(): void {
     if (this.#isDeferred) return;
-    this.#isDeferred = true;
     this.#parts.clock.defer(() => {
       this.#isDeferred = false;
       this.flush();
     });
+    this.#isDeferred = true;
   }
 
   /** Rejects the pending calls and all later ones, and ignores further messages. */

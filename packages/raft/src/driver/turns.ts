@@ -33,12 +33,12 @@ export class Turns {
   /** Requests a turn after the inputs that wait in the event loop at this moment. */
   scheduleTurn(): void {
     if (this.#isDeferred || this.#isStopped) return;
-    this.#isDeferred = true;
     this.#loop.clock.defer(() => {
       if (!this.#isStopped) this.#work.prepare();
       this.#isDeferred = false;
       if (!this.#isStopped) this.#work.turn();
     });
+    this.#isDeferred = true;
   }
 
   /** Requests a turn at `dueMs` or a little earlier. Infinity cancels the timer. */

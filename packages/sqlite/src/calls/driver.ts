@@ -105,10 +105,15 @@ export class Driver {
       return link.node.catchUp(link.boundsOf(options));
     }
     // A read must not join a confirmation that was requested before that read began.
-    this.#nextCatchUp ??= new Promise<void>((resolve) => this.clock.defer(resolve)).then(() => {
-      this.#nextCatchUp = undefined;
-      return link.node.catchUp(link.boundsOf({}));
-    });
+    if (this.#nextCatchUp === undefined) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      // In a promise's executor, an overflow of the stack would be kept for all later reads.
+      this.clock.defer(resolve);
+      this.#nextCatchUp = promise.then(() => {
+        this.#nextCatchUp = undefined;
+        return link.node.catchUp(link.boundsOf({}));
+      });
+    }
     return this.#nextCatchUp;
   }
 

@@ -42,8 +42,8 @@ export class WorkQueue {
   add(job: Job): void {
     this.#jobs.add(job);
     if (this.#hasTurn) return;
-    this.#hasTurn = true;
     this.#clock.defer(() => this.#turn());
+    this.#hasTurn = true;
   }
 
   delete(job: Job): void {

@@ -95,8 +95,8 @@ export class Forwarder {
   }
 
   submit(submission: ForwardedSubmission): void {
+    if (this.#unsent.size === 0) this.#dependencies.clock.defer(() => this.#flush());
     this.#unsent.add(submission);
-    if (this.#unsent.size === 1) this.#dependencies.clock.defer(() => this.#flush());
   }
 
   /** See `Destination.withdraw`. */

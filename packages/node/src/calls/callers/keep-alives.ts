@@ -60,11 +60,11 @@ export class KeepAlives {
     if (this.#cancelled.size >= MAX_CANCELLED) return;
     this.#cancelled.add(call);
     if (this.#isSendingSoon) return;
-    this.#isSendingSoon = true;
     this.#dependencies.clock.defer(() => {
       this.#isSendingSoon = false;
       if (!this.#isClosed) void this.#send();
     });
+    this.#isSendingSoon = true;
   }
 
   close(): void {

@@ -42,9 +42,11 @@ export class SharedTimer<Item extends Wakeable> {
   schedule(wakeAtMs: number): void {
     const atMs = Math.max(wakeAtMs, this.#lastTickMs + MIN_TICK_MS);
     if (atMs >= this.#tickAtMs) return;
+    // If the caller's stack overflows here, the other items keep their timer.
+    const cancelTick = this.#clock.schedule(atMs, () => this.#tick());
     this.#cancelTick?.();
+    this.#cancelTick = cancelTick;
     this.#tickAtMs = atMs;
-    this.#cancelTick = this.#clock.schedule(atMs, () => this.#tick());
   }
 
   remove(key: number): void {

@@ -21,11 +21,11 @@ export class TurnTimer {
   /** Runs a turn after the inputs that are waiting now, so that they share an effect batch. */
   runSoon(): void {
     if (this.#isDeferred || this.#isStopped) return;
-    this.#isDeferred = true;
     this.#clock.defer(() => {
       this.#isDeferred = false;
       this.#run();
     });
+    this.#isDeferred = true;
   }
 
   /** Runs a turn after `ms` milliseconds, unless an earlier timer is set. Infinity sets none. */
