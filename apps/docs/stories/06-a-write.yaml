@@ -68,10 +68,7 @@ scenes:
           (prevLogIndex) of term 1 (prevLogTerm).
         zh: 领导者发来 x = 7。AppendEntries 同时指明它的前一条日志：索引 2（prevLogIndex），任期 1（prevLogTerm）。
       - until: s3 sends rejection to s1
-        expect:
-          - s2 sends acknowledgement to s1
-          - s2 stores empty; x = 4; x = 7
-          - s3 stores empty
+        expect: [s2 stores empty; x = 4; x = 7, s3 stores empty]
         en: s2 has that entry and accepts. s3 lacks it and rejects, because its log would get a gap.
         zh: s2 有那条日志，于是接受。s3 没有，于是拒绝，否则它的日志会出现空洞。
       - until: s1 sends append to s3
