@@ -43,7 +43,8 @@ const post = async (path: string, body: object) => {
     headers,
     body: JSON.stringify(body),
   });
-  return response.text();
+  const text = await response.text();
+  return text.trimEnd();
 };
 console.log("a route of the shop:", await post("/v1/counters/hits/increments", {}));
 console.log("any command:", await post("/v1/call/counters/add", { name: "hits", by: 1 }));
