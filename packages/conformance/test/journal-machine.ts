@@ -47,6 +47,7 @@ export class JournalDisk {
 
 /** Counts how often each key was applied. A command consists of one key. */
 export class JournalMachine implements DurableStateMachine<number, number, number> {
+  readonly zeroCopy = true;
   readonly snapshots: SnapshotStore;
   readonly #disk: JournalDisk;
   readonly #step: () => void;

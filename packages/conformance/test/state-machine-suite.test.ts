@@ -24,6 +24,7 @@ const KEYS = 4;
 
 /** Counts per key; a snapshot is one chunk for each key. */
 class Counts implements StateMachine<number, number, number> {
+  zeroCopy = true;
   readonly #mistake: Mistake;
   #counts: readonly number[] = Array.from({ length: KEYS }, () => 0);
   #isBeingRead = false;
@@ -79,11 +80,11 @@ class Counts implements StateMachine<number, number, number> {
   }
 }
 
-const lawsOf = (mistake: Mistake) =>
+const lawsOf = (mistake: Mistake, { zeroCopy = true } = {}) =>
   collectLaws((framework) =>
     stateMachineConformance(framework, {
       name: "counts",
-      newMachine: () => new Counts(mistake),
+      newMachine: () => Object.assign(new Counts(mistake), { zeroCopy }),
       command: (random) => Uint8Array.of(Math.floor(random() * KEYS)),
       queries: [0, 1, 2, 3],
     }),
@@ -92,6 +93,11 @@ const lawsOf = (mistake: Mistake) =>
 describe("the state machine suite", () => {
   test("passes a correct machine", async () => {
     expect(await brokenLaws(lawsOf("none"))).toEqual([]);
+  });
+
+  test("passes chunks of the current state if the node copies them", async () => {
+    const laws = lawsOf("makes snapshot chunks of the current state", { zeroCopy: false });
+    expect(await brokenLaws(laws)).toEqual([]);
   });
 
   test.each<{ mistake: Mistake; law: string }>([

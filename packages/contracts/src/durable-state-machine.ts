@@ -8,8 +8,7 @@ import type { CommittedCommand } from "./state-machine.ts";
  * A state machine that makes its own state durable. Thesis 5.1 and 5.2.
  *
  * While `apply` or `install` is in progress, the node calls no method of the machine, but it
- * continues to use `snapshots`. While `persist` is in progress, the node may call every method
- * except `persist`.
+ * continues to use `snapshots`. While `persist` is in progress, the node calls only `query`.
  */
 export type DurableStateMachine<Query, QueryResult, Result> = {
   /**
@@ -48,4 +47,10 @@ export type DurableStateMachine<Query, QueryResult, Result> = {
    * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is corrupted.
    */
   install(snapshot: StoredSnapshot): Promise<void>;
+  /**
+   * Turns off the node's copies, as for a `StateMachine`. The node then also calls `apply` and
+   * `install` while `persist` is in progress, and these must not reach the persisted state.
+   * Default false.
+   */
+  readonly zeroCopy?: boolean | undefined;
 };

@@ -11,8 +11,8 @@ export type CommittedCommand = {
 };
 
 /**
- * A serialised state: one array of bytes, or chunks that are produced on demand. The boundaries
- * between chunks have no meaning, and chunks may be empty.
+ * A serialised state: one array of bytes, or its chunks. The boundaries between chunks have no
+ * meaning, and chunks may be empty.
  */
 export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
 
@@ -23,27 +23,26 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  * Return expected errors, such as "no such key", as results. If `apply` throws, the node stops, and
  * so does every other node that applies the command. Throw a `QuorateError` to give that failure
  * its own code and remedy.
+ *
+ * The machine may keep, change and reuse all bytes that it receives or returns.
  */
 export type StateMachine<Query, QueryResult, Result> = {
   /**
    * Applies the commands in order and returns one result for each command. It may depend only on
    * the state and the commands: not on a clock or random numbers. If it returns a promise, queries
-   * wait for that promise.
+   * wait for that promise. A single result must not be a promise or an iterator.
    */
   apply(commands: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
-  /** Serves a query from the current state, without changing the state. */
+  /**
+   * Serves a query from the current state, without changing the state. A result that is a promise
+   * or an iterator is rejected with `QUORATE_STATE_INVALID`.
+   */
   query(query: Query): QueryResult;
   /**
    * Returns the complete current state. Nodes that have applied the same commands must return
    * equal bytes.
    *
-   * Returning one array is simplest, but blocks the node until the array is complete. For a large
-   * state, return chunks, for example from a generator. The node then calls `apply` and `query`
-   * between two chunks. The chunks must still describe the state at the time of this call, so use
-   * persistent or copy-on-write data structures.
-   *
-   * A node reads one snapshot at a time, even while an asynchronous `apply` is in progress. If it
-   * stops early, it calls `return` on the iterator, at the latest before `restore`.
+   * The node copies all chunks before it applies the next command, and is blocked meanwhile.
    */
   snapshot(): SnapshotContent;
   /**
@@ -54,4 +53,18 @@ export type StateMachine<Query, QueryResult, Result> = {
    * once, pass them to `json`, `text` or `buffer` of `node:stream/consumers`.
    */
   restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void>;
+  /**
+   * Turns off the node's copies, for a state that is too large to copy at once. Default false.
+   * If the program then breaks one of these rules, the nodes diverge without an error:
+   *
+   * - Neither the machine nor a caller changes a command, a query, a result or a chunk after it was
+   *   passed on. Bytes may be a view of a larger buffer.
+   * - The chunks of `snapshot` describe the state at the time of its call, although the node calls
+   *   `apply` between two chunks. That needs a persistent or copy-on-write data structure.
+   * - `restore` reads all chunks, wherever they are cut.
+   *
+   * A node reads one snapshot at a time, even while an asynchronous `apply` is in progress. If it
+   * stops early, it calls `return` on the iterator, at the latest before `restore`.
+   */
+  readonly zeroCopy?: boolean | undefined;
 };

@@ -43,6 +43,15 @@ export type Queried<Result> = EntryId & {
   readonly consistency: Consistency;
 };
 
+/** The options of a proposal. */
+export type ProposeOptions = CallOptions & {
+  /**
+   * Lets a follower take the proposal. The follower sends the command to its leader once, and
+   * resolves with the result of its own `apply`. Default false.
+   */
+  readonly forward?: boolean;
+};
+
 /** The options of a query. */
 export type QueryOptions = CallOptions & {
   /** Default `linearizable`. */

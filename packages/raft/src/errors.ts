@@ -75,6 +75,15 @@ export function busy(what: string): QuorateError {
   return new QuorateError({ code: "QUORATE_BUSY", message: `too many ${what} are waiting` });
 }
 
+export function commandTooLarge(details: { sizeBytes: number; limitBytes: number }): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_TOO_LARGE",
+    message: `the command has ${details.sizeBytes} bytes, the limit is ${details.limitBytes}`,
+    hint: "split the command, or raise maxCommandBytes on every node",
+    details,
+  });
+}
+
 export function storageFull(nodeId: NodeId): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_FULL",

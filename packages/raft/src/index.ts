@@ -8,6 +8,7 @@ export type { CommittedCommand, DurableStateMachine, StateMachine } from "@quora
 
 // Options and results of calls, events and the status
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
+export { isQuorateError } from "@quorate/contracts";
 export type * from "./api.ts";
 
 // Members and their addresses

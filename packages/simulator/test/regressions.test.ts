@@ -3,9 +3,12 @@
 import { expect, test } from "vitest";
 import { registers, simulate } from "../src/index.ts";
 
+/** With forwarded proposals, a seed would give another run than the one that had the defect. */
+const asFound = () => ({ ...registers(), forwardsProposals: false });
+
 test("a leader that removes itself keeps running until the removal is committed", async () => {
   const raft = { preVote: false, leaderLease: false };
-  const { operations } = await simulate({ seed: 100_863, raft, ...registers() });
+  const { operations } = await simulate({ seed: 100_863, raft, ...asFound() });
   expect(operations.ok).toBeGreaterThan(0);
 });
 
@@ -16,34 +19,34 @@ test("the checkers do not inspect a node between two chunks of a large snapshot"
     faults: { slowLoop: 6 },
     snapshots,
     thinkMs: 10,
-    ...registers(),
+    ...asFound(),
   });
   expect(reached.snapshots).toBeGreaterThan(20);
 });
 
 test("a server that knows of its removal does not block elections", async () => {
-  const { operations } = await simulate({ seed: 1_001_048, nodes: 7, ...registers() });
+  const { operations } = await simulate({ seed: 1_001_048, nodes: 7, ...asFound() });
   expect(operations.ok).toBeGreaterThan(0);
 });
 
 test("a learner that was added again with a new store is promoted safely", async () => {
   const long = { durationMs: 300_000, thinkMs: 4000 };
-  const { operations } = await simulate({ seed: 2_000_608, nodes: 5, ...long, ...registers() });
+  const { operations } = await simulate({ seed: 2_000_608, nodes: 5, ...long, ...asFound() });
   expect(operations.ok).toBeGreaterThan(0);
 });
 
 test("a recovered node serves after a restart if the old cluster is gone for good", async () => {
-  const { operations } = await simulate({ seed: 1_000_975, nodes: 5, ...registers() });
+  const { operations } = await simulate({ seed: 1_000_975, nodes: 5, ...asFound() });
   expect(operations.ok).toBeGreaterThan(0);
 });
 
 test("an empty node with a part of a replaced cluster's snapshot joins the new one", async () => {
-  const { operations } = await simulate({ seed: 143, nodes: 5, ...registers() });
+  const { operations } = await simulate({ seed: 143, nodes: 5, ...asFound() });
   expect(operations.ok).toBeGreaterThan(0);
 });
 
 test("a candidate that fails in the turn of its campaign still counts as a candidate", async () => {
   const long = { durationMs: 300_000, thinkMs: 4000 };
-  const { operations } = await simulate({ seed: 2_000_042, nodes: 7, ...long, ...registers() });
+  const { operations } = await simulate({ seed: 2_000_042, nodes: 7, ...long, ...asFound() });
   expect(operations.ok).toBeGreaterThan(0);
 });

@@ -84,6 +84,12 @@ describe("every property holds, and the cluster recovers", () => {
       const options = { seed, nodes: 3, faults: { isolate: 120 }, clients: 12, thinkMs: 500 };
       everything.push(await simulate({ ...options, snapshots, ...registers() }));
     }
+    // A snapshot overtakes a forwarded proposal mainly if the follower's entries are lost.
+    for (const seed of seedsOf(1, 4)) {
+      const snapshots = { everyEntries: 2, retainEntries: 0 };
+      const options = { seed, faults: { loss: 0.2, duplicate: 0.2, crash: 30 }, snapshots };
+      everything.push(await simulate({ ...options, forwardsProposals: true, ...registers() }));
+    }
     // Initial voters outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
     for (const seed of seedsOf(1, 8)) {

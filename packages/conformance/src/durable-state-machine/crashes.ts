@@ -77,6 +77,7 @@ async function live(
   await session.apply(first, { from: 0, to: 1 });
   const persisted = inFlight(life.makeDurable(1, () => first.persist(positionOf(1))));
   try {
+    if (first.zeroCopy !== true) await persisted;
     await session.apply(first, { from: 1, to: 2 });
   } finally {
     await persisted;

@@ -78,6 +78,8 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
     const disk = session.newDisk();
     const machine = await session.machineAt(2, disk);
     const persisted = inFlight(machine.persist(positionOf(2)));
+    // A node applies commands during `persist` only if the machine asks for that.
+    if (machine.zeroCopy !== true) await persisted;
     await session.apply(machine, { from: 2, to: 4 });
     assertEqual(stageOf(await persisted), 2, "the batches in the persisted state");
     session.assertStage(machine, 4, "after persist");
@@ -130,6 +132,7 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     const transfer = await session.transferOf(4);
     const overtaken = failureOf(machine.persist(positionOf(1)));
     const received = await session.receive(machine, transfer);
+    if (machine.zeroCopy !== true) await overtaken;
     await machine.install(received);
     const failure = await overtaken;
     if (failure !== undefined) assertCode(failure.reason, "QUORATE_SNAPSHOT_STALE", "persist");

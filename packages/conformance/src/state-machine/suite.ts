@@ -2,7 +2,7 @@
 // compares the results of commands and queries, and the snapshots.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
+import { guardMachine, snapshotBytes, snapshotChunks } from "@quorate/contracts/internal";
 import {
   assertEqual,
   type Check,
@@ -69,7 +69,7 @@ type Sample = { readonly log: Log; readonly random: SeededRandom };
 function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   const { queries = [] } = options;
   const machineAfter = async (log: Log): Promise<Machine> => {
-    const machine = options.newMachine();
+    const machine = newMachine(options);
     await applyEach(machine, log);
     return machine;
   };
@@ -92,8 +92,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   };
 
   law("the same log gives the same results and the same bytes", async ({ log }) => {
-    const one = options.newMachine();
-    const other = options.newMachine();
+    const one = newMachine(options);
+    const other = newMachine(options);
     assertEqual(
       await applyEach(other, log),
       await applyEach(one, log),
@@ -105,8 +105,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   law(
     "results and state do not depend on how the log is cut into batches",
     async ({ log, random }) => {
-      const one = options.newMachine();
-      const other = options.newMachine();
+      const one = newMachine(options);
+      const other = newMachine(options);
       const rest = [...log];
       const results: unknown[] = [];
       while (rest.length > 0) {
@@ -119,14 +119,14 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   );
 
   law("returns one result for each command, and none for an empty batch", async ({ log }) => {
-    const machine = options.newMachine();
+    const machine = newMachine(options);
     assertEqual((await machine.apply(log)).length, log.length, "the number of results");
     assertEqual((await machine.apply([])).length, 0, "the number of results of an empty batch");
   });
 
   law("queries and snapshots change nothing", async ({ log }) => {
-    const asked = options.newMachine();
-    const other = options.newMachine();
+    const asked = newMachine(options);
+    const other = newMachine(options);
     const results: unknown[] = [];
     for (const command of log) {
       for (const query of queries) asked.query(query);
@@ -145,8 +145,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     "a snapshot and the rest of the log give the same state as the whole log",
     async ({ log, random }) => {
       const cut = random.integer(0, log.length);
-      const whole = options.newMachine();
-      const restored = options.newMachine();
+      const whole = newMachine(options);
+      const restored = newMachine(options);
       const expected = (await applyEach(whole, log)).slice(cut);
       await restoreFrom(restored, log.slice(0, cut), random);
       assertEqual(
@@ -198,6 +198,16 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   );
 }
 
+/**
+ * Returns a machine behind the copies that a node makes. `restore` still gets random chunks, because
+ * the port promises no boundaries.
+ */
+function newMachine(options: Setup): Machine {
+  const machine = options.newMachine();
+  if (machine.zeroCopy === true) return machine;
+  return { ...guardMachine(machine), restore: (chunks, last) => machine.restore(chunks, last) };
+}
+
 /** Creates a random log. Its indexes have gaps, as in a log that also contains other entries. */
 function randomLog(options: Setup, random: SeededRandom): Log {
   let index = 0;
@@ -218,7 +228,7 @@ async function* inRandomChunks(bytes: Uint8Array, random: SeededRandom): AsyncIt
   let rest = bytes;
   while (rest.length > 0) {
     const sizeBytes = random.integer(1, rest.length);
-    yield rest.subarray(0, sizeBytes);
+    yield rest.slice(0, sizeBytes);
     rest = rest.subarray(sizeBytes);
   }
 }

@@ -227,7 +227,9 @@ function describeValue(value: unknown): string {
     if (value.includes("@") && value.includes(":")) return "a string that may contain a login";
     return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
   }
-  if (typeof value === "function") return "a function";
+  if (typeof value === "function") {
+    return value.constructor.name.startsWith("Async") ? "an async function" : "a function";
+  }
   if (!isObject(value)) return String(value);
   if (Array.isArray(value)) return `an array of ${value.length}`;
   const name: unknown = value.constructor?.name;

@@ -3,13 +3,12 @@
 
 import type { SnapshotContent } from "../state-machine.ts";
 import { concatBytes } from "./bytes.ts";
-import { bytes, checkArgument, is, listOf } from "../adapter-kit/schema.ts";
+import { bytes, check, is, type Schema } from "../adapter-kit/schema.ts";
 
 const contentSchema = is(
   "a Uint8Array or an iterable of them",
   (value) => typeof value === "object" && value !== null && Symbol.iterator in value,
 );
-const chunksSchema = listOf(bytes);
 
 /**
  * Returns the content in chunks. A `Uint8Array` is a single chunk.
@@ -19,12 +18,17 @@ const chunksSchema = listOf(bytes);
  * twice.
  */
 export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8Array> {
-  checkArgument(contentSchema, "content", content);
-  const source = (content instanceof Uint8Array ? [content] : content)[Symbol.iterator]();
-  const unread = [source.next()];
+  checkContent(contentSchema, "the result", content);
+  const source = (ArrayBuffer.isView(content) ? [content] : content)[Symbol.iterator]();
+  const readNext = (): IteratorResult<Uint8Array> => {
+    const step = source.next();
+    if (step.done !== true) checkContent(bytes, "a chunk", step.value);
+    return step;
+  };
+  const unread = [readNext()];
   // This is not a generator, because `return` must reach the source even before the first `next`.
   const chunks: IterableIterator<Uint8Array> = {
-    next: () => unread.shift() ?? source.next(),
+    next: () => unread.shift() ?? readNext(),
     return: () => source.return?.() ?? { done: true, value: undefined },
     [Symbol.iterator]: () => chunks,
   };
@@ -34,7 +38,15 @@ export function snapshotChunks(content: SnapshotContent): IterableIterator<Uint8
 /** Returns the whole content as one array, for tests and small states. */
 export function snapshotBytes(content: SnapshotContent): Uint8Array {
   const chunks = [...snapshotChunks(content)];
-  checkArgument(chunksSchema, "content", chunks);
   const [first] = chunks;
   return first !== undefined && chunks.length === 1 ? first : concatBytes(chunks);
+}
+
+function checkContent(expected: Schema, part: string, value: unknown): void {
+  check(expected, {
+    name: `${part} of the state machine's snapshot()`,
+    value,
+    code: "QUORATE_SNAPSHOT_FAILED",
+    hint: "return bytes without async, such as new TextEncoder().encode(JSON.stringify(state))",
+  });
 }

@@ -55,6 +55,7 @@ export type CommandEffects = { runs: number; sizeBytes: number };
 
 /** One node's copy of the state: its records, sessions, limits and watches. */
 export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
+  readonly zeroCopy = true;
   /** The limits of this node, which apply while it leads. */
   readonly limits: StateLimits;
   readonly diagnostics: StateDiagnostics = diagnosticsOf(this);
@@ -146,6 +147,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   makeDurable(parts: SnapshotParts): DurableStateMachine<Call, unknown, undefined> {
     const durable = this.database?.makeDurable?.(this, parts) ?? withSnapshots(this, parts);
     return {
+      zeroCopy: true,
       snapshots: durable.snapshots,
       apply: (commands) => durable.apply(commands),
       query: (call) => durable.query(call),

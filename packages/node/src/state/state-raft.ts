@@ -10,7 +10,7 @@ import type { ReplicatedState } from "./replicated-state.ts";
  * The methods of a `RaftNode`. With the option `worker`, `currentStatus` and `explain` return the
  * worker's latest report. It is never older than an event, and its indexes include every result.
  */
-export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls"> & {
+export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls" | "ready"> & {
   /** @internal */
   readonly peerCalls: PeerCalls;
 };

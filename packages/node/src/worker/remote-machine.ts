@@ -27,6 +27,7 @@ export const UNREAD_INTERVAL_MS = 10;
 const EXPECTS_READS_MS = 500;
 
 export class RemoteMachine implements DurableStateMachine<undefined, undefined, undefined> {
+  readonly zeroCopy = true;
   snapshots: SnapshotStore | undefined;
   /** Until then, each `apply` is confirmed, so that its error becomes the error of the start. */
   hasStarted = false;

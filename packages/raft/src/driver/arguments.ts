@@ -4,7 +4,7 @@
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { consistencies } from "@quorate/contracts/internal";
 import type { Configuration, MembershipChange } from "@quorate/core";
-import type { CallOptions, ChangeOptions, QueryOptions } from "../api.ts";
+import type { CallOptions, ChangeOptions, ProposeOptions, QueryOptions } from "../api.ts";
 
 const { count, duration, exactObject, flag, listOf, object, oneOf, optional, port, text } = schema;
 
@@ -44,11 +44,18 @@ export const clockSchema: schema.Schema = port("a clock", "now", "wallTime", "sc
 
 const machineMethods = port("a state machine", "apply", "query", "snapshot", "restore");
 const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
-const durableStore = object({ snapshots: optional(snapshotStoreSchema) });
+/** The node checks each result too, but the first snapshot may be due only after weeks. */
+const synchronous = schema.is(
+  "synchronous",
+  (method) => !Object.prototype.toString.call(method).includes("Async"),
+);
+const commonFields = { query: synchronous, zeroCopy: optional(flag) };
+const machineFields = object({ ...commonFields, snapshot: synchronous });
+const durableFields = object({ ...commonFields, snapshots: optional(snapshotStoreSchema) });
 
 export const stateMachineSchema: schema.Schema = (value, path) => {
-  if (!isDurable(value)) return machineMethods(value, path);
-  return durableMethods(value, path) ?? durableStore(value, path);
+  if (!isDurable(value)) return machineMethods(value, path) ?? machineFields(value, path);
+  return durableMethods(value, path) ?? durableFields(value, path);
 };
 
 /** Returns true for a state machine that stores its snapshots itself. */
@@ -87,6 +94,10 @@ const callFields: Readonly<Record<keyof CallOptions, schema.Schema>> = {
   signal: optional(schema.signal),
 };
 
+const proposeOptions = optional(
+  exactObject<ProposeOptions>({ ...callFields, forward: optional(flag) }),
+);
+
 /** The schema of the options of each kind of call. */
 export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", schema.Schema>> = {
   call: optional(exactObject<CallOptions>(callFields)),
@@ -117,7 +128,7 @@ export function checkCall(
   switch (method) {
     case "propose":
       checkCommand(first);
-      return checkArgument(optionsOf.call, "options", options);
+      return checkArgument(proposeOptions, "options", options);
     case "changeMembership":
       checkArgument(changesSchema, "changes", first);
       return checkArgument(optionsOf.change, "options", options);

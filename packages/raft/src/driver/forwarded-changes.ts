@@ -1,15 +1,14 @@
 // Forwards a membership change or a leadership transfer from any node to the leader. The request
 // is sent only once: a retried transfer would move the leadership again.
 
-import { QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
-import { type ErrorData, fieldsOf } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
-import { failureOf, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
+import { mayHaveRun, notLeader } from "../errors.ts";
 import { changesSchema, configurationSchema } from "./arguments.ts";
 import type { PendingChanges } from "./changes.ts";
 import { decodeJson, encodeJson } from "./json.ts";
+import { respondWith, resultOf } from "./leader-response.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
 
@@ -19,12 +18,11 @@ type Task = Omit<ChangeOptions, keyof CallOptions> & {
   readonly to?: NodeId | undefined;
 };
 type Request = Task & { readonly term: number; readonly timeoutMs: number };
-type Response<Result> = { readonly result?: Result; readonly failure?: ErrorData };
 
 /** See `peer-calls.ts`. */
 const CALL_TYPE = 0x80;
 
-const { anyObject, count, duration, flag, object, oneOf, optional, text } = schema;
+const { count, duration, flag, object, optional, text } = schema;
 const requestSchema = object<Request>({
   term: count,
   timeoutMs: duration,
@@ -32,14 +30,6 @@ const requestSchema = object<Request>({
   expectedIndex: optional(count),
   force: optional(flag),
   to: optional(text),
-});
-const failureSchema = object<ErrorData>({
-  code: text,
-  message: text,
-  hint: text,
-  retryable: flag,
-  outcome: oneOf("none", "unknown"),
-  details: anyObject,
 });
 const changedSchema = object<Changed>({
   index: count,
@@ -71,19 +61,13 @@ export class ForwardedChanges {
     return this.#send({ to }, transferredSchema, options);
   }
 
-  /** Runs the request of another node. Does not reject: errors are responses too. */
   async #respond(data: Uint8Array): Promise<Uint8Array> {
     // `decodeJson` validates the value.
     const request = decodeJson(data.subarray(1), requestSchema) as Request | undefined;
     if (request === undefined) {
       return new Uint8Array(0);
     }
-    try {
-      return encodeJson({ result: await this.#run(request) });
-    } catch (error) {
-      const failure = failureOf(error, "QUORATE_INTERNAL");
-      return encodeJson({ failure: fieldsOf(failure) });
-    }
+    return respondWith(() => this.#run(request));
   }
 
   #run({ term, changes, to, ...options }: Request): Promise<Changed | Transferred> {
@@ -110,15 +94,6 @@ export class ForwardedChanges {
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
     const request = Uint8Array.of(CALL_TYPE, ...encodeJson({ ...task, term, timeoutMs }));
     const bytes = await this.#peers.call(leaderId, request, options);
-    const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
-    // `decodeJson` validates the value.
-    const response = decodeJson(bytes, responseSchema) as Response<Result> | undefined;
-    if (response?.failure !== undefined) {
-      throw new QuorateError(response.failure);
-    }
-    if (response?.result === undefined) {
-      throw outcomeUnknown(`${leaderId} has sent no readable response`);
-    }
-    return response.result;
+    return resultOf<Result>(bytes, expected, leaderId);
   }
 }

@@ -4,9 +4,10 @@
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { BytePool } from "@quorate/contracts/adapter-kit";
 import { RecentMap } from "@quorate/contracts/internal";
-import type { Entry, Raft, Ready } from "@quorate/core";
+import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
 import type { Proposed } from "../api.ts";
-import { busy, notLeader, outcomeUnknown, transferring } from "../errors.ts";
+import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
+import type { Copy } from "./copy-data.ts";
 import type { Waiting } from "./waiting.ts";
 
 /** A command that the core has not received yet. */
@@ -14,6 +15,8 @@ export type Proposal<Result> = {
   readonly type: "proposal";
   readonly data: Uint8Array;
   readonly caller: Waiting<Proposed<Result>>;
+  /** The only term in which a forwarded proposal may be appended. */
+  readonly term?: number;
 };
 
 /** The caller of a proposal that is in the log, and the term of its entry. */
@@ -22,6 +25,7 @@ type Appended<Result> = { readonly term: number; readonly caller: Waiting<Propos
 /** The proposals of one node that have not ended. */
 export class Proposals<Result> {
   readonly #raft: Raft;
+  readonly #copy: Copy;
   /** The proposals that wait for the end of a disk write. They share the next write. */
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
@@ -33,8 +37,9 @@ export class Proposals<Result> {
   /** The size of the commands that this node appended in its latest term, and has not applied. */
   #unapplied = { term: 0, sizeBytes: 0 };
 
-  constructor(raft: Raft) {
+  constructor(raft: Raft, copy: Copy) {
     this.#raft = raft;
+    this.#copy = copy;
   }
 
   get size(): number {
@@ -42,7 +47,11 @@ export class Proposals<Result> {
   }
 
   /** Passes a proposal to the core, which appends it to the log or rejects it. */
-  submit({ data, caller }: Proposal<Result>): void {
+  submit({ data, caller, term: requiredTerm }: Proposal<Result>): void {
+    if (requiredTerm !== undefined && requiredTerm !== this.#raft.status().term) {
+      caller.reject(notLeader({ ...this.#raft.status(), leaderId: undefined }));
+      return;
+    }
     if (this.#isMachineBehind) {
       caller.reject(busy("unapplied proposals"));
       return;
@@ -52,9 +61,14 @@ export class Proposals<Result> {
       caller.reject(this.#rejection(result.reason, data.byteLength));
       return;
     }
-    const { index, term } = result;
+    const { term } = result;
     if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
     this.#unapplied.sizeBytes += data.byteLength;
+    this.follow(result, caller);
+  }
+
+  /** Ends a call when this node applies the index of its entry. */
+  follow({ index, term }: EntryId, caller: Waiting<Proposed<Result>>): void {
     const others = this.#byIndex.get(index);
     if (others === undefined) {
       this.#byIndex.set(index, [{ term, caller }]);
@@ -83,7 +97,7 @@ export class Proposals<Result> {
     for (const { term, caller } of waiting) {
       if (term === entry.term) {
         // Index and term identify an entry, so this is the caller's command, and it has a result.
-        caller.resolve({ index: entry.index, term, result: result as Result });
+        caller.resolve({ index: entry.index, term, result: this.#copy(result as Result) });
       } else {
         caller.reject(dropped(entry, term));
       }
@@ -167,14 +181,7 @@ export class Proposals<Result> {
     if (reason === "transferring") return transferring(this.#raft.status());
     if (reason === "busy") return busy("uncommitted proposals");
     const limitBytes = this.#raft.options.limits.maxCommandBytes;
-    const message = `the command has ${sizeBytes} bytes, the limit is ${limitBytes}`;
-    const hint = "split the command, or raise maxCommandBytes on every node";
-    return new QuorateError({
-      code: "QUORATE_TOO_LARGE",
-      message,
-      hint,
-      details: { sizeBytes, limitBytes },
-    });
+    return commandTooLarge({ sizeBytes, limitBytes });
   }
 
   #keep(proposal: Proposal<Result>): void {
@@ -205,11 +212,14 @@ function dropped({ index, term: committedTerm }: Entry, term: number): QuorateEr
 const pool = new BytePool();
 
 /**
- * Returns the command as a plain `Uint8Array` that will not change, which is how it arrives at the
- * other nodes. A `Buffer` is copied, because it has other methods. A view of a larger or shared
- * buffer is copied, because its owner is likely to overwrite it.
+ * Returns the command as a plain `Uint8Array` that will not change. The log keeps it for followers
+ * that lag, long after its proposal has resolved and its caller may have reused `data`.
+ *
+ * Even with `zeroCopy`, a `Buffer` is copied, because it has other methods than the bytes that
+ * arrive at the other nodes. So is a view, whose owner is likely to overwrite its buffer.
  */
-export function ownBytes(data: Uint8Array): Uint8Array {
+export function ownBytes(data: Uint8Array, zeroCopy: boolean): Uint8Array {
+  if (!zeroCopy) return pool.copy(data);
   const { buffer, byteLength } = data;
   const isWhole = buffer instanceof ArrayBuffer && buffer.byteLength === byteLength;
   return isWhole && Object.getPrototypeOf(data) === Uint8Array.prototype ? data : pool.copy(data);

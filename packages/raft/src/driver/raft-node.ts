@@ -34,6 +34,7 @@ import type {
   NodeEvent,
   NodeStatus,
   Proposed,
+  ProposeOptions,
   Queried,
   QueryOptions,
   Transferred,
@@ -50,20 +51,23 @@ import { measure, type Measurements, type Operation } from "../monitor/measureme
 import { SlownessEvents } from "../monitor/slowness-events.ts";
 import { checkCall, checkConstruction, optionsOf } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
+import { type Copy, copyData } from "./copy-data.ts";
 import { Broadcast, endlessLog, printEvent } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
+import { ForwardedProposals } from "./forwarded-proposals.ts";
 import { LogWork } from "./log-work.ts";
 import type { Input, Loop } from "./loop.ts";
+import { durableMachineOf } from "./machine.ts";
 import { type RaftNodeOptions, type RaftStartOptions, resolveOptions } from "./options.ts";
 import { coreOptions, type NodeLimits } from "./core-options.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
 import { isRaftMessage } from "./raft-message.ts";
 import { PendingReads } from "./reads.ts";
+import { ReadyCalls } from "./ready-calls.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { SnapshotWork } from "../snapshots/snapshots.ts";
-import { durableMachineOf } from "../snapshots/with-snapshots.ts";
 import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
 import { Turns } from "./turns.ts";
 import { Waiting } from "./waiting.ts";
@@ -81,6 +85,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly peerCalls: PeerCalls;
   readonly #options: RaftNodeOptions<Query, QueryResult, Result>;
   readonly #identity: StoreIdentity;
+  readonly #zeroCopy: boolean;
+  readonly #copy: Copy;
   readonly #raft: Raft;
   readonly #loop: Loop;
   readonly #turns: Turns;
@@ -90,9 +96,11 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #snapshots: SnapshotWork | undefined;
   readonly #archive: ArchiveWork | undefined;
   readonly #proposals: Proposals<Result>;
+  readonly #forwardedProposals: ForwardedProposals<Result>;
+  readonly #readyCalls: ReadyCalls;
   readonly #reads: PendingReads<Query, QueryResult>;
   readonly #changes: PendingChanges;
-  readonly #forwarded: ForwardedChanges | undefined;
+  readonly #forwardedChanges: ForwardedChanges | undefined;
   readonly #events = new Broadcast<NodeEvent>();
   readonly #statuses = new StatusFeed(() => this.currentStatus());
   readonly #operations: Measurements["operations"] | undefined;
@@ -188,6 +196,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       if (!isRoutine) this.#loop.publish(event);
     }
     this.#proposals.perform(ready, now);
+    this.#forwardedProposals.perform(ready, now);
     this.#changes.perform(ready);
 
     // If this turn has started IO, `#run` applies the entries before the next input or turn. The
@@ -203,6 +212,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
 
     this.#snapshots?.perform(ready);
     this.#reads.perform(ready);
+    this.#readyCalls.perform(ready);
     this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
     this.#statuses.onAwaitingVoters(this.#members.isAwaitingVoters);
   }
@@ -230,14 +240,17 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#nextExpiryMs = now + EXPIRY_CHECK_MS;
     this.#isExpiryPlanned = false;
     this.#proposals.expire(now);
+    this.#forwardedProposals.expire(now);
     this.#reads.expire(now);
+    this.#readyCalls.expire(now);
     this.#changes.expire(now);
   }
 
   #nextDeadline(): number {
+    const proposals = this.#proposals.size + this.#forwardedProposals.size;
+    const reads = this.#reads.size + this.#readyCalls.size;
     // The check stays planned when the calls end. Otherwise each read would move the timer twice.
-    this.#isExpiryPlanned ||=
-      this.#proposals.size + this.#reads.size > 0 || this.#changes.isPending;
+    this.#isExpiryPlanned ||= proposals + reads > 0 || this.#changes.isPending;
     const expiryMs = this.#isExpiryPlanned ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
     return Math.min(this.#raft.nextDeadline(), this.#members.nextDeadline(), expiryMs);
   }
@@ -264,12 +277,23 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   // The public methods
 
   /**
-   * Replicates a command. Resolves with the state machine's result when the command is committed,
-   * and applied on this node.
+   * Resolves when a majority has confirmed a leader, this node has applied all that was committed
+   * before the call, and its vote counts if it is to have one.
    *
-   * `data` reaches every state machine as a plain `Uint8Array`. The call copies a `Buffer`, shared
-   * memory and a view of a larger buffer. It does not copy an array that has a buffer of its own,
-   * so never change such an array afterwards.
+   * Waits without limit, unless `timeoutMs` is given. After that time it rejects with
+   * `QUORATE_NO_LEADER` or `QUORATE_MEMBER_BEHIND`. It also rejects if the node stops.
+   */
+  async ready(options: CallOptions = {}): Promise<void> {
+    checkArgument(optionsOf.call, "options", options);
+    this.#beginCall(options);
+    await this.#readyCalls.add(options).catch(rethrowAtCaller);
+  }
+
+  /**
+   * Replicates a command. Resolves with the state machine's result when the command is committed,
+   * and applied on this node. Only the leader takes a proposal, unless it has `forward`.
+   *
+   * The call copies `data` and the plain data in the result, unless the machine has `zeroCopy`.
    *
    * - The command has no effect after `QUORATE_NOT_LEADER` (see `details.leaderId`),
    *   `QUORATE_NO_LEADER`, `QUORATE_BUSY`, `QUORATE_STORAGE_FULL`, `QUORATE_TOO_LARGE`,
@@ -277,24 +301,21 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
    * - The command may still take effect after an error with `outcome: "unknown"`:
    *   `QUORATE_PROPOSAL_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a failure of the node.
    */
-  propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<Result>> {
+  propose(data: Uint8Array, options?: ProposeOptions): Promise<Proposed<Result>> {
     try {
       checkCall("propose", data, options);
       this.#beginCall(options);
-      if (this.#log.isDiskLow && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
     } catch (error) {
       this.#writes?.failed(error);
       return Promise.reject(error);
     }
     const caller = new Waiting<Proposed<Result>>(this.#loop.clock.now(), options, "unknown");
     caller.operation = this.#writes;
-    const proposal = { type: "proposal", data: ownBytes(data), caller } as const;
-    // Group commit: the proposals that arrive during a disk write share the next write. Batches
-    // therefore grow with the load, and a single proposal is not delayed.
-    if (this.#log.isWriting && this.#raft.isLeader) {
-      this.#proposals.enqueue(proposal);
+    if (options?.forward === true && !this.#raft.isLeader) {
+      this.#turns.scheduleTurn();
+      this.#forwardedProposals.send(data, caller);
     } else {
-      this.#input(proposal);
+      this.#proposeHere({ type: "proposal", data: ownBytes(data, this.#zeroCopy), caller });
     }
     return caller.promise.catch(rethrowAtCaller);
   }
@@ -321,7 +342,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       return Promise.reject(error);
     }
     const { consistency = "linearizable" } = options;
-    const result = measure(this.#operations?.[consistency], () => this.#reads.run(query, options));
+    const run = () => this.#reads.run(this.#copy(query), options);
+    const result = measure(this.#operations?.[consistency], run);
     return result.catch(rethrowAtCaller);
   }
 
@@ -489,8 +511,22 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     if (options?.signal?.aborted === true) throw aborted(options.signal.reason, "none");
   }
 
+  /** Passes a proposal of this node or of a follower to the core. */
+  #proposeHere(proposal: Proposal<Result>): void {
+    const { isLeader } = this.#raft;
+    if (isLeader && this.#log.isDiskLow) {
+      proposal.caller.reject(storageFull(this.#identity.nodeId));
+    } else if (isLeader && this.#log.isWriting) {
+      // Group commit: the proposals that arrive during a disk write share the next write. Batches
+      // therefore grow with the load, and a single proposal is not delayed.
+      this.#proposals.enqueue(proposal);
+    } else {
+      this.#input(proposal);
+    }
+  }
+
   #routeOfChanges(): PendingChanges | ForwardedChanges {
-    return this.#raft.isLeader ? this.#changes : (this.#forwarded ?? this.#changes);
+    return this.#raft.isLeader ? this.#changes : (this.#forwardedChanges ?? this.#changes);
   }
 
   // Start and stop
@@ -568,6 +604,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     const { identity, restored, lastApplied, snapshotBytes, metadata } = recovered;
     this.#options = options;
     this.#identity = identity;
+    this.#zeroCopy = options.stateMachine.zeroCopy === true;
+    this.#copy = this.#zeroCopy ? (value) => value : copyData;
     this.#raft = new Raft(coreOptions(options, identity), restored);
     const loop = this.#newLoop();
     const replica = this.#newReplica(machine, lastApplied);
@@ -578,7 +616,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       turn: () => this.#run(() => this.#turn()),
     });
     this.#log = new LogWork(loop);
-    this.#proposals = new Proposals(this.#raft);
+    this.#proposals = new Proposals(this.#raft, this.#copy);
+    this.#readyCalls = new ReadyCalls(loop, this);
     this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
     this.#changes = new PendingChanges(loop);
     this.#members = new Members(loop, {
@@ -593,8 +632,9 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       random,
     });
     this.peerCalls = this.#newPeerCalls(random);
+    this.#forwardedProposals = this.#newForwardedProposals();
     if (options.forwardsChanges === true) {
-      this.#forwarded = new ForwardedChanges(this.#raft, this.#changes, this.peerCalls);
+      this.#forwardedChanges = new ForwardedChanges(this.#raft, this.#changes, this.peerCalls);
     }
     const store = machine.snapshots;
     if (store !== undefined) {
@@ -640,10 +680,26 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
       resume: (work) => this.#resume(work),
-      onEntry: (entry, result) => this.#proposals.onApplied(entry, result),
+      copy: this.#copy,
+      onEntry: (entry, result) => {
+        this.#proposals.onApplied(entry, result);
+        this.#forwardedProposals.onApplied(entry, result);
+      },
       onApplied: (entries) => this.#onApplied(entries),
       onInstalled: (index) => this.#proposals.onSnapshotInstalled(index),
       onIdle: () => this.#reads.serveWaiting(),
+    });
+  }
+
+  #newForwardedProposals(): ForwardedProposals<Result> {
+    return new ForwardedProposals(this.#loop, {
+      peerCalls: this.peerCalls,
+      proposals: this.#proposals,
+      copy: this.#copy,
+      propose: (proposal) => this.#proposeHere(proposal),
+      lastApplied: () => this.#replica.last.index,
+      lastLedTerm: () => this.#changes.lastLedTerm,
+      conditions: () => this.#members.conditions,
     });
   }
 
@@ -705,6 +761,8 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.peerCalls.rejectAll();
     this.#reads.rejectAll(() => this.#stoppedError("none"));
     this.#proposals.rejectAll((outcome) => this.#stoppedError(outcome));
+    this.#forwardedProposals.rejectAll(() => this.#stoppedError("unknown"));
+    this.#readyCalls.rejectAll(() => this.#stoppedError("none"));
     this.#changes.rejectAll(() => this.#stoppedError("unknown"));
   }
 

@@ -3,11 +3,12 @@
 // The machine does one thing at a time. While it applies entries or installs a snapshot
 // asynchronously, all other work for the machine waits here.
 
-import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
+import type { DurableStateMachine, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import { inEmptyContext, applyCommands } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";
+import type { Copy } from "./copy-data.ts";
 
 /** The node, as its replica uses it. */
 type Host<Result> = {
@@ -19,6 +20,7 @@ type Host<Result> = {
   readonly onInstalled: (index: number) => void;
   /** Called between two asynchronous tasks, while the machine can serve queries. */
   readonly onIdle: () => void;
+  readonly copy: Copy;
 };
 
 /** Work that waits for the machine. */
@@ -37,6 +39,8 @@ export class Replica<Query, QueryResult, Result> {
   /** At most one install, and after it at most one `persist`. */
   #tasks: Task[] = [];
   #applying: Promise<void> | undefined;
+  /** True while a machine without `zeroCopy` persists. It serves queries, but must not change. */
+  #isFrozen = false;
   #stopError: Error | undefined;
 
   constructor(
@@ -58,6 +62,7 @@ export class Replica<Query, QueryResult, Result> {
    * Applies the waiting entries, unless the machine is busy. An asynchronous machine ends later.
    */
   apply(): void {
+    if (this.#isFrozen) return;
     const entries = this.#committed;
     if (entries.length === 0 || this.isBusy) return;
     this.#committed = [];
@@ -87,6 +92,22 @@ export class Replica<Query, QueryResult, Result> {
     this.#runTasks();
   }
 
+  /**
+   * Makes the present state durable. An ordinary `persist` awaits a file before it reads the state.
+   * Commands that were applied meanwhile would be in the snapshot, and take effect again after a
+   * restart. So they wait, unless the machine has `zeroCopy`.
+   */
+  persist(position: SnapshotPosition): Promise<StoredSnapshot> {
+    const persisting = inEmptyContext(() => this.machine.persist(position));
+    if (this.machine.zeroCopy === true) return persisting;
+    this.#isFrozen = true;
+    const unfreeze = (): void => {
+      this.#isFrozen = false;
+      this.#runTasks();
+    };
+    return Promise.resolve(persisting).finally(() => this.#host.resume(unfreeze));
+  }
+
   /** Calls `work` as soon as the machine is not busy, if possible at once. */
   whenIdle<Value>(work: () => Promise<Value>): Promise<Value> {
     if (this.#stopError !== undefined) return Promise.reject(this.#stopError);
@@ -100,7 +121,7 @@ export class Replica<Query, QueryResult, Result> {
   serve(query: Query, consistency: Consistency): Queried<QueryResult> {
     const { index, term } = this.last;
     const result = inEmptyContext(() => this.machine.query(query));
-    return { result, index, term, consistency };
+    return { result: this.#host.copy(result), index, term, consistency };
   }
 
   /** Begins no more work, and rejects the work that waits. */
@@ -157,6 +178,6 @@ export class Replica<Query, QueryResult, Result> {
   }
 
   #runTasks(): void {
-    while (!this.isBusy && this.#tasks.length > 0) this.#tasks.shift()?.run();
+    while (!this.isBusy && !this.#isFrozen && this.#tasks.length > 0) this.#tasks.shift()?.run();
   }
 }

@@ -11,7 +11,6 @@ import {
   type SnapshotStore,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { inEmptyContext } from "@quorate/contracts/internal";
 import type { Entry, Ready } from "@quorate/core";
 import type { IncomingSnapshot, SnapshotTuning } from "../api.ts";
 import type { Loop } from "../driver/loop.ts";
@@ -249,7 +248,7 @@ export class SnapshotWork {
     const { totalBytes } = this.#volume;
     const configuration = raft.configurationAt(index);
     const position = { clusterId: clusterId(), index, term, configuration };
-    const stored = await inEmptyContext(() => replica.machine.persist(position));
+    const stored = await replica.persist(position);
     this.#noteLatest(stored, totalBytes);
     return stored;
   }

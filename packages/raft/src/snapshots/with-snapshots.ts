@@ -12,14 +12,12 @@ import {
   type SnapshotStore,
   type StateMachine,
   type StoredSnapshot,
-  systemClock,
 } from "@quorate/contracts";
-import { isDurable } from "../driver/arguments.ts";
-import type { RaftNodeOptions } from "../driver/options.ts";
 import { chunksOf, restoreFailed, CHUNK_BYTES, SnapshotChunks } from "./bytes.ts";
 
 /**
- * Returns a durable machine that keeps its snapshots in `parts.store`.
+ * Returns a durable machine that keeps its snapshots in `parts.store`. `machine` must follow the
+ * rules of `zeroCopy`.
  *
  * `persist` and `install` reject with `QUORATE_SNAPSHOT_FAILED` if `snapshot` or `restore` throws
  * an error that is not a `QuorateError`.
@@ -31,18 +29,10 @@ export function withSnapshots<Query, QueryResult, Result>(
   return new SnapshottingMachine(machine, parts);
 }
 
-/** Returns the machine that a node with these options drives. */
-export function durableMachineOf<Query, QueryResult, Result>(
-  options: RaftNodeOptions<Query, QueryResult, Result>,
-): DurableStateMachine<Query, QueryResult, Result> {
-  const { stateMachine, snapshots, clock = systemClock } = options;
-  if (isDurable(stateMachine)) return stateMachine;
-  return withSnapshots(stateMachine, { store: snapshots?.store, clock });
-}
-
 class SnapshottingMachine<Query, QueryResult, Result>
   implements DurableStateMachine<Query, QueryResult, Result>
 {
+  readonly zeroCopy = true;
   readonly snapshots: SnapshotStore | undefined;
   readonly #machine: StateMachine<Query, QueryResult, Result>;
   readonly #clock: Clock;

@@ -16,6 +16,7 @@ const CHUNK_BYTES = 64 * 1024;
  * A state of many chunks that counts its commands, and records the calls of its methods in order.
  */
 class LargeState implements StateMachine<"all", readonly string[], number> {
+  readonly zeroCopy = true;
   readonly #chunks: number;
   readonly done: string[] = [];
   #count = 0;

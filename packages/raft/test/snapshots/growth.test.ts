@@ -14,6 +14,7 @@ afterEach(() => cluster?.close());
 
 /** A state whose size only the test changes. */
 class SizedState implements StateMachine<"all", readonly string[], number> {
+  readonly zeroCopy = true;
   sizeMiB: number;
 
   constructor(sizeMiB: number) {

@@ -105,6 +105,15 @@ export class TestCluster {
     throw new Error("no leader within 5 s");
   }
 
+  /** Elects a leader, and returns it with a follower that is ready. */
+  async roles() {
+    const leaderId = await this.elect();
+    const followerId = this.ids.find((id) => id !== leaderId) ?? "";
+    const follower = this.node(followerId);
+    await this.clock.settle(follower.ready());
+    return { leaderId, leader: this.node(leaderId), followerId, follower };
+  }
+
   isolate(id: string): void {
     for (const other of this.ids) {
       this.network.cut({ from: id, to: other });

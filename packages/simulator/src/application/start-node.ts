@@ -78,6 +78,7 @@ async function startRaft({ machine: state, ...setup }: RaftSetup, parts: Applica
   const { options, machine, ports, host, batches } = parts;
   const { process } = host;
   const checked = host.watch<Call, unknown, undefined>({
+    zeroCopy: true,
     apply: (entries) =>
       process.isAlive ? batches.apply({ machine, state }, entries) : state.apply(entries),
     query: state.query.bind(state),

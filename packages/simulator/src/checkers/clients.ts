@@ -3,6 +3,7 @@
 import type { Configuration, NodeId } from "@quorate/contracts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { Checkers, ClientCommand, ObservedNode } from "./checker.ts";
+import { asProposed } from "./command-identity.ts";
 import { isCurrent, isQuorum } from "./configurations.ts";
 import { ReadRequests } from "./read-requests.ts";
 
@@ -25,15 +26,15 @@ export const clientCheckers: Checkers = {
     return {
       onCommit: (_node, { index, data, kind }) => {
         if (kind !== "command") return;
-        const earlier = getOrInsert(committedAt, data, index);
+        const earlier = getOrInsert(committedAt, asProposed(data), index);
         if (earlier !== index) {
           report(`one command is committed twice: at index ${earlier} and at index ${index}`);
         }
-        expectNotBoth(rejected.get(data), index);
+        expectNotBoth(rejected.get(asProposed(data)), index);
       },
       onAcknowledged: (command, { index, term }) => {
         const entry = committed.get(index)?.entry;
-        if (entry?.data === command.data && entry.term === term) return;
+        if (entry?.term === term && asProposed(entry.data) === command.data) return;
         report(
           `${describe(command)} was acknowledged at ${index}:${term}, ` +
             "but is not the committed entry at that index",
@@ -58,7 +59,7 @@ export const clientCheckers: Checkers = {
         if (command.retryable !== undefined) attempts.set(command.data, command);
       },
       onApply: ({ id }, { index, data }, result) => {
-        const command = attempts.get(data);
+        const command = attempts.get(asProposed(data));
         if (command?.retryable === undefined) return;
         const { operation, retryable, isOver } = command;
         const expired = Math.min(index, expiredAt.get(operation) ?? index);

@@ -92,6 +92,8 @@ export class Machine implements ObservedNode {
   settings: NodeSettings | undefined;
   /** An additional delay of every turn of the node, in ms. */
   turnDelayMs = 0;
+  /** The latest call that this node has sent to another node. */
+  lastRequest: Uint8Array | undefined;
   readonly #cluster: MachineContext;
   readonly #random: SeededRandom;
   #boots = 0;
@@ -377,6 +379,7 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
+          if (message.type === "callRequest") this.lastRequest = message.data;
           // An older copy or a reverted process breaks promises that the node made later. Peers
           // must ignore its messages, so the checkers treat them as never sent.
           if (isOlderCopy || boot.isReverted) return;

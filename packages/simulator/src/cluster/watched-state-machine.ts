@@ -6,7 +6,12 @@
 // needs many chunks.
 
 import type { CommittedCommand, EntryId, SnapshotContent, StateMachine } from "@quorate/contracts";
-import { snapshotBytes, snapshotChunks, applyCommands } from "@quorate/contracts/internal";
+import {
+  applyCommands,
+  guardMachine,
+  snapshotBytes,
+  snapshotChunks,
+} from "@quorate/contracts/internal";
 
 /** The size of the applied index at the start of a snapshot's header. */
 const INDEX_BYTES = 8;
@@ -35,6 +40,8 @@ type Watcher = {
 };
 
 export class WatchedStateMachine implements Machine {
+  /** Checkers identify a command by its array, so the copies are made behind this wrapper. */
+  readonly zeroCopy = true;
   /** If true, the next `apply` throws after half of its commands. That half is not reported. */
   throwsNext = false;
   /** The error that the user's state machine threw in `apply`. */
@@ -47,13 +54,13 @@ export class WatchedStateMachine implements Machine {
   readonly #watcher: Watcher;
 
   constructor(machine: Machine, watcher: Watcher) {
-    this.#machine = machine;
+    this.#machine = guardMachine(machine);
     this.#watcher = watcher;
   }
 
   /** Replaces the wrapped state machine. Must be called before the node starts. */
   readonly watch = <Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> => {
-    this.#machine = machine;
+    this.#machine = guardMachine(machine);
     // The wrapper passes all calls on, so it has the types of `machine`.
     return this as never;
   };
@@ -89,7 +96,7 @@ export class WatchedStateMachine implements Machine {
     this.#checkIdle("snapshot");
     const header = new Uint8Array(this.#headerBytes);
     new DataView(header.buffer).setFloat64(0, this.appliedIndex);
-    // Read the user's chunks lazily, so that a run detects a snapshot that mixes two states.
+    // The chunks stay lazy, so that a run detects a `zeroCopy` snapshot that mixes two states.
     return behind(header, this.#machine.snapshot());
   }
 

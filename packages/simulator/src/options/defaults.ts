@@ -49,6 +49,7 @@ export function expandOptions(
     raft,
     ...expandVariety({ ...options, raft }, tuningSource, options.raft === undefined),
     ...expandBootstrap(options, tuningSource),
+    forwardsProposals: expandForwarding(options, tuningSource),
     snapshots,
     clients,
     thinkMs,
@@ -117,6 +118,16 @@ function expandBootstrap(
     if (typeof value !== "boolean") throw invalidOption(`${name} is not a boolean`);
   }
   return bootstrap;
+}
+
+function expandForwarding(
+  options: Pick<AnyOptions, "faults" | "forwardsProposals">,
+  random: SeededRandom,
+): boolean {
+  const isSwarm = (options.faults ?? "swarm") === "swarm";
+  const { forwardsProposals = random.chance(0.35) && isSwarm } = options;
+  if (typeof forwardsProposals === "boolean") return forwardsProposals;
+  throw invalidOption("forwardsProposals is not a boolean");
 }
 
 /** Validates a script, which may come from a file or a link. */

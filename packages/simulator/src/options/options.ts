@@ -53,6 +53,11 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    */
   readonly mixedSettings?: boolean;
   /**
+   * Clients send every second write to a random node, with the option `forward`. Default: the seed
+   * chooses if it chooses the faults, and otherwise false.
+   */
+  readonly forwardsProposals?: boolean;
+  /**
    * A delay that begins after the recovery, and under which the cluster must replace its leader
    * within 60 s; `false` for none. Default: the seed chooses if `faults` is `swarm`, else none.
    */
@@ -126,6 +131,15 @@ export type Bootstrap = "startsAlone" | "bootstrapUntil" | "changingLists" | "ma
 
 /** The serializable options of a run, with their defaults filled in. */
 export type Settings = Required<
-  Pick<AnyOptions, Sizes | "raft" | "snapshots" | "mixedSettings" | "lastingDelay" | Bootstrap>
+  Pick<
+    AnyOptions,
+    | Sizes
+    | "raft"
+    | "snapshots"
+    | "mixedSettings"
+    | "lastingDelay"
+    | "forwardsProposals"
+    | Bootstrap
+  >
 > &
   Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };

@@ -34,10 +34,13 @@ export function received(
 }
 
 /**
- * Replaces the decoded data of each entry by the array that was sent, if their bytes are equal. The
- * checkers identify a command by its array, because two commands may have the same bytes.
+ * Replaces the decoded data of an entry or a call by the array that was sent, if they are equal.
+ * The checkers identify a command by its array, because two commands may have the same bytes.
  */
 function withSameData(read: Message, sent: Message): Message {
+  if (read.type === "callRequest" && sent.type === "callRequest") {
+    return isSameBytes(read.data, sent.data) ? { ...read, data: sent.data } : read;
+  }
   if (read.type !== "appendRequest" || sent.type !== "appendRequest") return read;
   const entries = read.entries.map((entry, position) => {
     const { data } = sent.entries[position] ?? entry;

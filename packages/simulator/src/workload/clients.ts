@@ -12,6 +12,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
+import { FORWARDING_HOPS, proposeAnywhere } from "./forwarding.ts";
 import type { HistoryEvent } from "./history.ts";
 import type { Json, Operation, Workload } from "./operation.ts";
 
@@ -124,6 +125,8 @@ export class Clients {
   }
 
   start(): void {
+    const { settings, world } = this.#cluster;
+    if (settings.forwardsProposals) world.settleAfterEveryEvent(FORWARDING_HOPS);
     for (const client of this.#clients) this.#think(client);
   }
 
@@ -177,7 +180,7 @@ export class Clients {
       client: client.number,
       isOver: () => !this.#open.has(call),
     };
-    if (!isWrite && mayForward(call)) client.target = client.random.pick(machines);
+    if (this.#mayForward(call)) client.target = client.random.pick(machines);
     let isOver = false;
     const end = (reply: Reply): void => {
       if (!isOver) this.#onReply(call, reply);
@@ -217,15 +220,19 @@ export class Clients {
         this.#reject(attempt);
         return;
       }
-      inspector.notify("onAttempt", command);
       const onResult = ({ index, term, result }: Proposed<unknown>): void => {
         inspector.notify("onAcknowledged", command, { index, term });
         respond({ result, index });
       };
-      process.reply(node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS }), onResult, onError);
+      inspector.notify("onAttempt", command);
+      const proposed = this.#mayForward(call)
+        ? proposeAnywhere({ target, node, data: command.data, timeoutMs: CALL_TIMEOUT_MS }, world)
+        : node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS });
+      process.reply(proposed, onResult, onError);
       return;
     }
-    const read = { client: command.client, isForwarded: mayForward(call), arrivedMs: world.nowMs };
+    const isForwarded = this.#mayForward(call);
+    const read = { client: command.client, isForwarded, arrivedMs: world.nowMs };
     const onQueried = ({ result, index, consistency }: Queried<unknown>): void => {
       const seen = { seenBefore: seenBefore[target.clusterId] ?? 0, consistency, index };
       inspector.notify("onRead", target, { ...read, ...seen });
@@ -234,8 +241,14 @@ export class Clients {
     // If the node allows lease reads, every second read is one.
     const consistency =
       target.settings?.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
-    const options = { consistency, forward: read.isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
+    const options = { consistency, forward: isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
     process.reply(node.query(operation.query, options), onQueried, onError);
+  }
+
+  /** Returns true for a call that goes to a random node, which may forward it to its leader. */
+  #mayForward({ operation, number }: Call): boolean {
+    if (!("command" in operation)) return number % 3 === 0;
+    return this.#cluster.settings.forwardsProposals && number % 2 === 0;
   }
 
   #onError(attempt: Attempt, error: unknown): void {
@@ -369,9 +382,4 @@ function joinCluster(call: Call, clusterId: string): boolean {
   call.clusterId ??= clusterId;
   if (call.clusterId !== clusterId) call.hasMetOtherCluster = true;
   return call.clusterId === clusterId;
-}
-
-/** Returns true for every third read, which goes to a random node and may be forwarded. */
-function mayForward({ number }: Call): boolean {
-  return number % 3 === 0;
 }

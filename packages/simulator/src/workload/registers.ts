@@ -17,6 +17,7 @@ export type RegisterResult = { readonly changed: boolean };
  * that was never written.
  */
 export class Registers implements StateMachine<string, Json, RegisterResult> {
+  readonly zeroCopy = true;
   #values = new Map<string, Json>();
 
   apply(commands: readonly CommittedCommand[]): readonly RegisterResult[] {

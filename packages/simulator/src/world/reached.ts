@@ -29,6 +29,12 @@ export const nothingReached = {
   failStops: 0,
   /** A proposal was replaced by another entry, and its client received that error. */
   proposalsDropped: 0,
+  /** A follower forwarded a proposal, and returned its result. */
+  proposalsForwarded: 0,
+  /** A forwarded proposal ended with an unknown outcome. */
+  forwardedUnknown: 0,
+  /** A snapshot replaced the entry of a forwarded proposal before its follower had applied it. */
+  forwardedInSnapshot: 0,
   /** Clients retried an operation. Only in workloads with retryable operations. */
   retries: 0,
   /** An operation ended with an unknown outcome. */

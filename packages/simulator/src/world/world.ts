@@ -78,8 +78,8 @@ export class World {
   }
 
   /** Assumes from now on that every event settles promises. */
-  settleAfterEveryEvent(): void {
-    this.#hopsOfEvent = APPLICATION_HOPS;
+  settleAfterEveryEvent(hops: number = APPLICATION_HOPS): void {
+    this.#hopsOfEvent = Math.max(hops, this.#hopsOfEvent);
   }
 
   /** Ends `run` after the current event. */

@@ -20,7 +20,8 @@ async function run(seed: number): Promise<void> {
     return;
   }
   const nodes = seed % 2 === 0 ? 3 : 5;
-  await simulate({ seed, nodes, faults, shrinkRuns: 0, ...registers() });
+  const forwardsProposals = workload === "forwarding";
+  await simulate({ seed, nodes, faults, forwardsProposals, shrinkRuns: 0, ...registers() });
 }
 
 let finding: Finding = { found: false, seeds: Number(seeds) };

@@ -8,8 +8,11 @@ export type Mutant = {
   readonly edits: readonly Edit[];
   /** True if so few seeds detect the mistake that every test run can include it. */
   readonly isFast?: boolean;
-  /** The application in `test/ledger`, or `simulateDeploys`. Default: registers. */
-  readonly workload?: "ledger" | "deploys";
+  /**
+   * The application in `test/ledger`, `simulateDeploys`, or registers with forwarded proposals.
+   * Default: registers.
+   */
+  readonly workload?: "ledger" | "deploys" | "forwarding";
   /** Narrows the deploys that the seeds choose. */
   readonly deploys?: Omit<DeployOptions, "seed">;
   /** The faults to inject, if those that the seeds choose would need too many runs. */

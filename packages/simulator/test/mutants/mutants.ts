@@ -2,6 +2,7 @@
 import { callMutants } from "./call-mutants.ts";
 import { coreMutants } from "./core-mutants.ts";
 import { deployMutants } from "./deploy-mutants.ts";
+import { forwardingMutants } from "./forwarding-mutants.ts";
 import { identityMutants } from "./identity-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
@@ -17,5 +18,6 @@ export const mutants: readonly Mutant[] = [
   ...deployMutants,
   ...membershipMutants,
   ...stateMutants,
+  ...forwardingMutants,
   ...callMutants,
 ];

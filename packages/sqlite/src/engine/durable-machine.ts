@@ -35,6 +35,7 @@ export function withDatabase<Query, QueryResult, Result>(
   };
   const durable = withSnapshots(withPages, { store: skippingPages(store, engine), clock });
   return {
+    zeroCopy: true,
     snapshots: store,
     apply: (commands) => durable.apply(commands),
     query: (query) => durable.query(query),

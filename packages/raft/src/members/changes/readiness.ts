@@ -68,7 +68,7 @@ async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Wa
   caller.reject(stopped(id, "none", ending.reason));
 }
 
-function notInPlace(id: string): QuorateError {
+export function notInPlace(id: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
     message:

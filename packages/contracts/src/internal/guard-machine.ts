@@ -1,0 +1,124 @@
+// Stands between a node and a state machine without `zeroCopy`, so that ordinary JavaScript cannot
+// make the nodes diverge. The machine shares no bytes with the log or with a stored snapshot, and
+// each of its methods has done all of its work when it ends.
+
+import { BytePool } from "../adapter-kit/byte-pool.ts";
+import { QuorateError } from "../errors.ts";
+import type { CommittedCommand, SnapshotContent, StateMachine } from "../state-machine.ts";
+import { applyCommands } from "./apply-commands.ts";
+import { concatBytes } from "./bytes.ts";
+import { snapshotChunks } from "./snapshot-content.ts";
+
+type Calls<Q, A, R> = Pick<StateMachine<Q, A, R>, "apply" | "query">;
+
+/** Returns a machine that follows the rules of `zeroCopy`, whether or not `machine` does. */
+export function guardMachine<Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> {
+  if (machine.zeroCopy === true) return machine;
+  return {
+    ...guardCalls(machine),
+    snapshot: () => copyAtOnce(machine.snapshot()),
+    restore: (chunks, last) => restoreWhole(chunks, (whole) => machine.restore(whole, last)),
+  };
+}
+
+/** Guards the two methods that a `DurableStateMachine` has too. */
+export function guardCalls<Q, A, R>(machine: Calls<Q, A, R>): Calls<Q, A, R> {
+  const copying = {
+    apply: (commands: readonly CommittedCommand[]) => machine.apply(commands.map(copyCommand)),
+  };
+  return {
+    apply(commands) {
+      const results = applyCommands(copying, commands);
+      return results instanceof Promise ? results.then(checkResults) : checkResults(results);
+    },
+    query: (query) => checkQueryResult(machine.query(query)),
+  };
+}
+
+/**
+ * The log keeps the original for followers that lag, so the machine must not be able to change it.
+ * The copy has its own buffer. Otherwise `new DataView(data.buffer)` would read the bytes around
+ * the command, which differ on each node.
+ */
+function copyCommand({ index, term, data }: CommittedCommand): CommittedCommand {
+  return { index, term, data: new Uint8Array(data) };
+}
+
+/** With `commands.map(async …)`, each node would apply the commands in an order of its own. */
+function checkResults<Result>(results: readonly Result[]): readonly Result[] {
+  const unfinished = results.filter(isUnfinished);
+  if (unfinished.length === 0) return results;
+  ignoreRejections(unfinished);
+  throw new QuorateError({
+    code: "QUORATE_APPLY_FAILED",
+    message: "apply of the state machine returned a promise or an iterator as a command's result",
+    hint:
+      "return finished values. For asynchronous work, make apply itself async, " +
+      "and await one command after the other",
+  });
+}
+
+/** An unfinished query would read the state later, in the middle of an `apply` or a `restore`. */
+function checkQueryResult<Result>(result: Result): Result {
+  if (!isUnfinished(result)) return result;
+  ignoreRejections([result]);
+  throw new QuorateError({
+    code: "QUORATE_STATE_INVALID",
+    message: "query of the state machine returned a promise or an iterator",
+    hint: "return a finished value, such as [...map.keys()], without async",
+  });
+}
+
+function isUnfinished(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const has = (method: PropertyKey) => typeof Reflect.get(value, method) === "function";
+  return has("then") || has(Symbol.asyncIterator) || (has("next") && has(Symbol.iterator));
+}
+
+/** No caller receives these promises, and an unhandled rejection would end the process. */
+function ignoreRejections(values: readonly unknown[]): void {
+  void Promise.allSettled(values);
+}
+
+/**
+ * The node applies further commands while it writes a snapshot. If those reached the snapshot,
+ * through a generator or an array of the state, a restart would apply them a second time.
+ */
+function copyAtOnce(content: SnapshotContent): readonly Uint8Array[] {
+  const pool = new BytePool();
+  return Array.from(snapshotChunks(content), (chunk) => pool.copy(chunk));
+}
+
+/**
+ * Passes a copy of the snapshot to `restore` as one chunk. With several chunks, a machine that
+ * decodes each chunk would pass its small tests, and later corrupt the characters at the cuts.
+ */
+async function restoreWhole(
+  chunks: AsyncIterable<Uint8Array>,
+  restore: (whole: AsyncIterable<Uint8Array>) => Promise<void>,
+): Promise<void> {
+  // The reading is not awaited here, so that it outlasts a `restore` that does not wait for it.
+  const reading = readAll(chunks);
+  ignoreRejections([reading]);
+  let isRead = false;
+  await restore({
+    async *[Symbol.asyncIterator]() {
+      const bytes = await reading;
+      isRead = true;
+      if (bytes.byteLength > 0) yield bytes;
+    },
+  });
+  if (isRead || (await reading).byteLength === 0) return;
+  // The node would apply the next commands to the old state.
+  throw new QuorateError({
+    code: "QUORATE_SNAPSHOT_FAILED",
+    message: "restore of the state machine ended before it had read the snapshot",
+    hint: 'make restore async, and await its chunks, such as with buffer of "node:stream/consumers"',
+  });
+}
+
+async function readAll(chunks: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  const parts: Uint8Array[] = [];
+  for await (const chunk of chunks) parts.push(chunk);
+  return concatBytes(parts);
+}

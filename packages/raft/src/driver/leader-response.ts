@@ -1,0 +1,40 @@
+// The leader's response to a forwarded proposal or change: its result or its error, as JSON.
+
+import { QuorateError } from "@quorate/contracts";
+import { schema } from "@quorate/contracts/adapter-kit";
+import { type ErrorData, fieldsOf } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import { failureOf, outcomeUnknown } from "../errors.ts";
+import { decodeJson, encodeJson } from "./json.ts";
+
+type Response<Result> = { readonly result?: Result; readonly failure?: ErrorData };
+
+const { anyObject, flag, object, oneOf, optional, text } = schema;
+const failureSchema = object<ErrorData>({
+  code: text,
+  message: text,
+  hint: text,
+  retryable: flag,
+  outcome: oneOf("none", "unknown"),
+  details: anyObject,
+});
+
+/** Runs the request of another node. Does not reject: errors are responses too. */
+export async function respondWith(run: () => Promise<unknown>): Promise<Uint8Array> {
+  try {
+    return encodeJson({ result: await run() });
+  } catch (error) {
+    const failure = failureOf(error, "QUORATE_INTERNAL");
+    return encodeJson({ failure: fieldsOf(failure) });
+  }
+}
+
+/** Returns the result in a response, or throws its error. */
+export function resultOf<Result>(bytes: Uint8Array, expected: schema.Schema, from: NodeId): Result {
+  const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
+  // `decodeJson` validates the value.
+  const response = decodeJson(bytes, responseSchema) as Response<Result> | undefined;
+  if (response?.failure !== undefined) throw new QuorateError(response.failure);
+  if (response?.result === undefined) throw outcomeUnknown(`${from} has sent no readable response`);
+  return response.result;
+}

@@ -1,0 +1,68 @@
+// Turns the option `stateMachine` into the machine that a node drives. Unless the user's machine
+// has `zeroCopy`, a guard stands between the two.
+
+import {
+  type DurableStateMachine,
+  QuorateError,
+  type StateMachine,
+  systemClock,
+} from "@quorate/contracts";
+import { guardCalls, guardMachine } from "@quorate/contracts/internal";
+import { withSnapshots } from "../snapshots/with-snapshots.ts";
+import { isDurable } from "./arguments.ts";
+import type { RaftNodeOptions } from "./options.ts";
+
+/** Throws `QUORATE_OPTIONS_INVALID` if another node has already changed the machine. */
+export function durableMachineOf<Q, A, R>(
+  options: RaftNodeOptions<Q, A, R>,
+): DurableStateMachine<Q, A, R> {
+  const { stateMachine: machine, snapshots, clock = systemClock } = options;
+  if (!isDurable(machine)) {
+    return withSnapshots(forOneNode(machine), { store: snapshots?.store, clock });
+  }
+  if (machine.zeroCopy === true) return machine;
+  return {
+    ...guardCalls(machine),
+    snapshots: machine.snapshots,
+    persist: (position) => machine.persist(position),
+    install: (snapshot) => machine.install(snapshot),
+  };
+}
+
+/** Marks the node that has changed each machine. */
+const owners = new WeakMap<object, symbol>();
+
+/**
+ * A node applies its log to an empty machine. In a machine that a restarted node uses again, or
+ * that two nodes share, each command would take effect twice.
+ */
+function forOneNode<Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> {
+  if (owners.has(machine)) throw usedByOtherNode();
+  const guarded = guardMachine(machine);
+  const owner = Symbol();
+  const claim = (): void => {
+    if (!owners.has(machine)) owners.set(machine, owner);
+    if (owners.get(machine) !== owner) throw usedByOtherNode();
+  };
+  return {
+    apply(commands) {
+      claim();
+      return guarded.apply(commands);
+    },
+    query: (query) => guarded.query(query),
+    snapshot: () => guarded.snapshot(),
+    restore(chunks, last) {
+      claim();
+      return guarded.restore(chunks, last);
+    },
+  };
+}
+
+function usedByOtherNode(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: "another node has already called apply or restore of this stateMachine",
+    hint: "create a new, empty state machine for each call of RaftNode.start",
+    details: { option: "stateMachine" },
+  });
+}

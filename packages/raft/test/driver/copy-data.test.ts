@@ -1,0 +1,31 @@
+// A copy equals its original, and shares no plain data with it.
+import { expect, test } from "vitest";
+import { copyData } from "../../src/driver/copy-data.ts";
+
+test("a change of the original does not reach the copy, at any depth", () => {
+  const around = (bytes: Buffer) => ({
+    list: [new Map([[bytes, new Set([bytes])]])],
+    bare: Object.assign(Object.create(null), { bytes, date: new Date(1) }),
+  });
+  const bytes = Buffer.of(1);
+  const copy = copyData(around(bytes));
+  bytes.fill(2);
+  expect(copy).toStrictEqual(around(Buffer.of(1)));
+});
+
+test.each([new Error("no such key"), new URL("file:///"), () => {}, null])(
+  "%s is passed on as it is",
+  (value) => expect(copyData([value])[0]).toBe(value),
+);
+
+test("a cycle stays a cycle", () => {
+  const cycle: unknown[] = [];
+  cycle.push(cycle);
+  const copy = copyData(cycle);
+  expect(copy[0]).toBe(copy);
+});
+
+test("hostile JSON neither overflows the stack nor sets a prototype", () => {
+  const json = `{"__proto__": ${"[".repeat(20_000)}${"]".repeat(20_000)}}`;
+  expect(Object.getPrototypeOf(copyData(JSON.parse(json)))).toBe(Object.prototype);
+});

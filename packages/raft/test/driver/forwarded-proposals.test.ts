@@ -1,0 +1,160 @@
+// With `forward`, a follower takes a proposal. Its command takes effect at most once, and its
+// outcome is true, whatever happens to the request and to the response.
+import type { Message } from "@quorate/contracts";
+import { memorySnapshotStore } from "@quorate/memory";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { rejectionOf, TestCluster, type TestNode, word } from "../support/cluster.ts";
+
+const forward = { forward: true };
+const unknown = { code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" };
+
+let cluster: TestCluster;
+let leader: TestNode;
+let follower: TestNode;
+let leaderId: string;
+let followerId: string;
+let mustHold: (message: Message) => boolean;
+/** Each function sends a message that was held back. */
+let held: (() => void)[];
+
+beforeEach(async () => {
+  cluster = new TestCluster(3);
+  mustHold = () => false;
+  held = [];
+  for (const id of cluster.ids) await start(id);
+  ({ leader, leaderId, follower, followerId } = await cluster.roles());
+});
+afterEach(() => cluster.close());
+
+function start(id: string): Promise<TestNode> {
+  const transport = cluster.network.transport(id);
+  const send = transport.send.bind(transport);
+  transport.send = (message) => {
+    if (mustHold(message)) held.push(() => send(message));
+    else send(message);
+  };
+  const snapshots = { store: memorySnapshotStore(cluster.disks.get(id)), retainEntries: 0 };
+  return cluster.start(id, { transport, snapshots });
+}
+
+async function sendHeld(): Promise<void> {
+  mustHold = () => false;
+  for (const send of held) send();
+  await cluster.clock.run(100);
+}
+
+async function words(): Promise<readonly string[]> {
+  await cluster.clock.settle(follower.ready());
+  return (await follower.query("all", { consistency: "stale" })).result;
+}
+
+const isEntryFor = (id: string, { type, to }: Message) => type === "appendRequest" && to === id;
+
+test("every node takes proposals, and each caller gets the result of its own command", async () => {
+  const calls = cluster.ids.map((id) => cluster.node(id).propose(word(id), forward));
+  const proposed = await cluster.clock.settle(Promise.all(calls));
+  const all = await words();
+  expect(proposed.map(({ result }) => all[result - 1])).toEqual(cluster.ids);
+});
+
+test("the result is kept if the follower applies the command before the response", async () => {
+  mustHold = ({ type }) => type === "callResponse";
+  const proposed = follower.propose(word("a"), forward);
+  await cluster.clock.run(100);
+  await cluster.clock.settle(leader.propose(word("b")));
+  expect(await words()).toEqual(["a", "b"]);
+  await sendHeld();
+  expect(await proposed).toMatchObject({ result: 1 });
+});
+
+test("the call waits for the follower's own apply after the response", async () => {
+  mustHold = (message) => isEntryFor(followerId, message);
+  const proposed = follower.propose(word("a"), forward);
+  const read = proposed.then(() => follower.query("all", { consistency: "stale" }));
+  await cluster.clock.run(100);
+  await sendHeld();
+  expect(await read).toMatchObject({ result: ["a"] });
+});
+
+test.each([
+  ["before", true],
+  ["after", false],
+])("a snapshot that covers the entry %s the response gives unknown", async (_, isLate) => {
+  const isResponse = ({ type }: Message) => isLate && type === "callResponse";
+  mustHold = (message) => isEntryFor(followerId, message) || isResponse(message);
+  const failure = rejectionOf(follower.propose(word("a"), forward));
+  await cluster.clock.run(50);
+  await cluster.clock.settle(leader.takeSnapshot());
+  mustHold = isResponse;
+  expect(await words()).toEqual(["a"]);
+  await sendHeld();
+  expect(await failure).toMatchObject({ ...unknown, message: expect.stringMatching(/snapshot/) });
+});
+
+test("a request that arrives twice is appended once", async () => {
+  mustHold = ({ type }) => type === "callRequest";
+  const proposed = follower.propose(word("a"), forward);
+  await sendHeld();
+  await sendHeld();
+  await proposed;
+  expect(await words()).toEqual(["a"]);
+});
+
+test("a late request has no effect when its leader leads again", async () => {
+  mustHold = ({ type }) => type === "callRequest";
+  const failure = rejectionOf(follower.propose(word("a"), forward));
+  await cluster.clock.settle(leader.transferLeadership(followerId));
+  await cluster.clock.settle(follower.transferLeadership(leaderId));
+  await sendHeld();
+  expect(await failure).toMatchObject(unknown);
+  expect(await words()).toEqual([]);
+});
+
+test("a leader that has stepped down rejects the request without effect", async () => {
+  mustHold = ({ type }) => type === "callRequest";
+  const failure = rejectionOf(follower.propose(word("a"), forward));
+  await cluster.clock.settle(leader.transferLeadership(followerId));
+  await sendHeld();
+  expect(await failure).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
+});
+
+test("the loss of the leader gives unknown without a timeout, and nothing is sent again", async () => {
+  mustHold = ({ type }) => type === "callResponse";
+  const failure = rejectionOf(follower.propose(word("a"), { ...forward, timeoutMs: Infinity }));
+  await cluster.clock.run(100);
+  await leader.close();
+  expect(await cluster.clock.settle(failure)).toMatchObject(unknown);
+  expect(await words()).toEqual(["a"]);
+});
+
+test("a timeout, an abort and a close give unknown", async () => {
+  mustHold = ({ type }) => type === "callRequest";
+  const abort = new AbortController();
+  const failures = [{ timeoutMs: 10 }, { signal: abort.signal }, {}].map((options) =>
+    rejectionOf(follower.propose(word("a"), { ...forward, ...options })),
+  );
+  abort.abort();
+  await cluster.clock.run(100);
+  await follower.close();
+  expect(await Promise.all(failures)).toMatchObject([
+    unknown,
+    { code: "QUORATE_ABORTED", outcome: "unknown" },
+    { code: "QUORATE_CLOSED", outcome: "unknown" },
+  ]);
+});
+
+test("a follower without a leader rejects the proposal without effect", async () => {
+  cluster.isolate(followerId);
+  await cluster.clock.run(2000);
+  const failure = await rejectionOf(follower.propose(word("a"), forward));
+  expect(failure).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
+});
+
+test("a follower sends neither too large a command nor too many bytes", async () => {
+  mustHold = ({ type }) => type === "callRequest";
+  const send = (mib: number) => rejectionOf(follower.propose(new Uint8Array(mib << 20), forward));
+  expect(await send(2)).toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });
+  const failures = Array.from({ length: 9 }, () => send(1));
+  expect(await failures[8]).toMatchObject({ code: "QUORATE_BUSY", outcome: "none" });
+  expect(held).toHaveLength(8);
+});

@@ -1,0 +1,274 @@
+// Ordinary JavaScript in a state machine or in its caller is either right, or rejected with the name
+// of the method.
+import { buffer, text } from "node:stream/consumers";
+import type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
+import { memorySnapshotStore } from "@quorate/memory";
+import { afterEach, describe, expect, test } from "vitest";
+import type { RaftNode } from "../../src/index.ts";
+import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+
+type Node = RaftNode<unknown, unknown, unknown>;
+type Commands = readonly CommittedCommand[];
+
+let cluster: TestCluster;
+afterEach(() => cluster.close());
+
+/** Adds up the first bytes of its commands. It passes on its state wherever it can. */
+class Sum implements StateMachine<unknown, unknown, unknown> {
+  state: Uint8Array = new Uint8Array(1);
+
+  apply(commands: Commands): unknown[] {
+    return commands.map(({ data }) => this.add(data[0]));
+  }
+  add(amount = 0): Uint8Array {
+    return this.state.fill((this.state[0] ?? 0) + amount);
+  }
+  query(): unknown {
+    return this.state;
+  }
+  snapshot(): Uint8Array {
+    return this.state;
+  }
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    for await (const chunk of chunks) this.state = chunk;
+  }
+}
+
+type Changes = Record<string, unknown> & ThisType<Sum>;
+
+function startWith(id: string, machine: object): Promise<Node> {
+  const snapshots = { store: memorySnapshotStore(cluster.disks.get(id)) };
+  const options = { stateMachine: machine as never, onEvent: () => {} };
+  return cluster.start(id, "persist" in machine ? options : { ...options, snapshots }) as never;
+}
+
+/** Starts or restarts a node. */
+async function start(id: string, changes: Changes = {}): Promise<Node> {
+  await cluster.nodes.get(id)?.close();
+  return startWith(id, Object.assign(new Sum(), changes));
+}
+
+async function startAlone(changes: Changes = {}): Promise<Node> {
+  cluster = new TestCluster(1);
+  const node = await start("n1", changes);
+  await cluster.clock.settle(node.ready());
+  return node;
+}
+
+async function sumAt(node: Node): Promise<number | undefined> {
+  await cluster.clock.settle(node.ready());
+  const { result } = await node.query(undefined, { consistency: "stale" });
+  return (result as Uint8Array)[0];
+}
+
+const add = (node: Node, amount: number) =>
+  cluster.clock.settle(node.propose(Uint8Array.of(amount)));
+
+describe("commands", () => {
+  test.each<[string, Changes]>([
+    ["only reads them", {}],
+    [
+      "overwrites them",
+      {
+        apply(commands: Commands) {
+          return commands.map(({ data }) => [this.add(data[0]), data.fill(0)]);
+        },
+      },
+    ],
+    [
+      "reads their whole buffer",
+      {
+        apply(commands: Commands) {
+          return commands.map(({ data }) => this.add(new DataView(data.buffer).getUint8(0)));
+        },
+      },
+    ],
+    [
+      "takes them out of their list",
+      {
+        apply(commands: CommittedCommand[]) {
+          return commands.splice(0).map(({ data }) => this.add(data[0]));
+        },
+      },
+    ],
+  ])("from one reused array reach a late follower, if the machine %s", async (_, changes) => {
+    cluster = new TestCluster(3);
+    for (const id of cluster.ids) await start(id, changes);
+    const { leader, followerId } = await cluster.roles();
+    await cluster.node(followerId).close();
+    const bytes = new Uint8Array(1);
+    for (const amount of [1, 2, 3, 4])
+      await cluster.clock.settle(leader.propose(bytes.fill(amount)));
+    expect(await sumAt(await start(followerId, changes))).toBe(10);
+  });
+
+  test("are not copied for a machine with zeroCopy", async () => {
+    const apply = (commands: Commands) => commands.map(({ data }) => data);
+    const node = await startAlone({ zeroCopy: true, apply });
+    const bytes = Uint8Array.of(1);
+    expect((await cluster.clock.settle(node.propose(bytes))).result).toBe(bytes);
+  });
+
+  test("whose results are promises stop the node", async () => {
+    const apply = (commands: Commands) => commands.map(() => Promise.reject(new Error("late")));
+    await expect(add(await startAlone({ apply }), 1)).rejects.toThrow(/apply .* a promise/);
+  });
+});
+
+describe("queries and results", () => {
+  test("can be changed by their caller without changing the state", async () => {
+    const node = await startAlone();
+    for (const { result } of [
+      await add(node, 1),
+      await cluster.clock.settle(node.query(undefined)),
+    ]) {
+      (result as Uint8Array).fill(99);
+    }
+    expect(await sumAt(node)).toBe(1);
+  });
+
+  test("a query that waits keeps its value", async () => {
+    const node = await startAlone({ query: (key: Uint8Array) => key[0] });
+    const key = Uint8Array.of(1);
+    const queried = node.query(key);
+    key.fill(2);
+    expect(await cluster.clock.settle(queried)).toMatchObject({ result: 1 });
+  });
+
+  test.each([
+    ["a promise", () => Promise.reject(new Error("late"))],
+    ["an iterator", () => new Map().keys()],
+  ])("a query that returns %s is rejected, and the node continues", async (_, query) => {
+    const node = await startAlone({ query });
+    await expect(cluster.clock.settle(node.query(undefined))).rejects.toThrow("query of the state");
+    expect(node.currentStatus().state).toBe("running");
+  });
+});
+
+describe("snapshots", () => {
+  const PADDING_BYTES = 600_000;
+
+  async function restoreLastByte(this: Sum, chunks: AsyncIterable<Uint8Array>) {
+    this.state = Uint8Array.from((await buffer(chunks)).subarray(-1));
+  }
+
+  test.each<[string, Changes]>([
+    ["the state's own array", { state: new Uint8Array(PADDING_BYTES) }],
+    [
+      "a generator",
+      {
+        *snapshot() {
+          yield new Uint8Array(PADDING_BYTES);
+          yield this.state.slice();
+        },
+      },
+    ],
+  ])("from %s contain no later command", async (_, changes) => {
+    const node = await startAlone(changes);
+    await add(node, 1);
+    await cluster.clock.settle(Promise.all([node.takeSnapshot(), node.propose(Uint8Array.of(2))]));
+    const restarted = await cluster.clock.settle(start("n1", { restore: restoreLastByte }));
+    expect(await sumAt(restarted)).toBe(3);
+  });
+
+  test("may reuse one array for their chunks", async () => {
+    const node = await startAlone({
+      *snapshot() {
+        const chunk = this.state.slice();
+        yield chunk;
+        yield chunk.fill(99);
+      },
+    });
+    await add(node, 1);
+    await cluster.clock.settle(node.takeSnapshot());
+    expect(await sumAt(await start("n1"))).toBe(1);
+  });
+
+  test("stay as they are if the machine keeps their bytes as its state", async () => {
+    const node = await startAlone();
+    await cluster.clock.settle(node.takeSnapshot());
+    const restarted = await start("n1");
+    await cluster.clock.settle(restarted.ready());
+    await add(restarted, 1);
+    expect(await sumAt(await start("n1"))).toBe(1);
+  });
+
+  test("are not cut within a character", async () => {
+    const node = await startAlone({ snapshot: () => word("€".repeat(100_000)) });
+    await cluster.clock.settle(node.takeSnapshot());
+    let restored = "";
+    async function restore(chunks: AsyncIterable<Uint8Array>) {
+      for await (const chunk of chunks) restored += new TextDecoder().decode(chunk);
+    }
+    await cluster.clock.settle(start("n1", { restore }));
+    expect(new Set(restored)).toEqual(new Set("€"));
+  });
+
+  test.each([
+    ["a string", "{}"],
+    ["strings", ["{", "}"]],
+    ["a promise", Promise.resolve(word("{}"))],
+    ["another typed array", new Float64Array(1)],
+  ])("that are %s are rejected", async (_, content) => {
+    const node = await startAlone({ snapshot: () => content });
+    await expect(cluster.clock.settle(node.takeSnapshot())).rejects.toThrow("snapshot() must be");
+  });
+
+  test.each([
+    ["ignores", async () => {}],
+    ["does not await", async (chunks: AsyncIterable<Uint8Array>) => void text(chunks)],
+  ])("that restore %s fail the start", async (_, restore) => {
+    const node = await startAlone();
+    await cluster.clock.settle(node.takeSnapshot());
+    await expect(start("n1", { restore })).rejects.toThrow("restore of the state machine ended");
+  });
+
+  test("of a durable machine that first opens its file contain no later command", async () => {
+    cluster = new TestCluster(1);
+    const opening = Promise.withResolvers<void>();
+    const store = memorySnapshotStore(cluster.disks.get("n1"));
+    const sum = new Sum();
+    const node = await startWith("n1", {
+      snapshots: store,
+      apply: (commands) => sum.apply(commands),
+      query: () => sum.query(),
+      async persist(position) {
+        await opening.promise;
+        const writer = await store.create(position);
+        await writer.write(sum.state.slice());
+        return writer.commit();
+      },
+      install: async () => {},
+    } satisfies DurableStateMachine<unknown, unknown, unknown>);
+    await cluster.clock.settle(node.ready());
+    const calls = Promise.all([node.takeSnapshot(), node.propose(Uint8Array.of(2))]);
+    await cluster.clock.run(100);
+    opening.resolve();
+    await cluster.clock.settle(calls);
+    expect(await sumAt(await start("n1"))).toBe(2);
+  });
+});
+
+describe("the start", () => {
+  test.each([
+    ["query", async () => {}],
+    ["snapshot", async () => {}],
+    ["snapshot", async function* () {}],
+  ])("rejects an async %s", async (name, method) => {
+    await expect(startAlone({ [name]: method })).rejects.toThrow(
+      `stateMachine.${name} must be synchronous, not an async function`,
+    );
+  });
+
+  test("rejects the machine of an earlier start", async () => {
+    cluster = new TestCluster(1);
+    const machine = new Sum();
+    const node = await startWith("n1", machine);
+    await cluster.clock.settle(node.ready());
+    await add(node, 1);
+    await node.close();
+    expect(await rejectionOf(startWith("n1", machine))).toMatchObject({
+      hint: expect.stringContaining("a new, empty state machine"),
+    });
+  });
+});

@@ -1,0 +1,50 @@
+// `ready` resolves when the node can take calls, and says why it cannot.
+import { afterEach, expect, test } from "vitest";
+import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+
+let cluster: TestCluster;
+afterEach(() => cluster.close());
+
+test("every node of a new cluster takes a proposal as soon as it is ready", async () => {
+  cluster = await TestCluster.started(3);
+  const calls = [...cluster.nodes.values()].map(async (node) => {
+    await node.ready();
+    return (await node.propose(word("a"), { forward: true })).result;
+  });
+  expect(new Set(await cluster.clock.settle(Promise.all(calls)))).toEqual(new Set([1, 2, 3]));
+});
+
+test("a follower whose leader is gone is ready only under the next leader", async () => {
+  cluster = await TestCluster.started(3);
+  const { leaderId, follower } = await cluster.roles();
+  cluster.isolate(leaderId);
+  const status = await cluster.clock.settle(follower.ready().then(() => follower.currentStatus()));
+  expect([leaderId, undefined]).not.toContain(status.leaderId);
+});
+
+test("a restarted node is ready when it has the writes that it missed", async () => {
+  cluster = await TestCluster.started(3);
+  const { leader, follower, followerId } = await cluster.roles();
+  await follower.close();
+  await cluster.clock.settle(leader.propose(word("a")));
+  const node = await cluster.start(followerId);
+  const read = node.ready().then(() => node.query("all", { consistency: "stale" }));
+  expect(await cluster.clock.settle(read)).toMatchObject({ result: ["a"] });
+});
+
+test("without a majority, only a timeout, an abort or a close ends the wait", async () => {
+  cluster = new TestCluster(3);
+  const node = await cluster.start("n1", { onEvent: () => {} });
+  const abort = new AbortController();
+  const failures = [{ timeoutMs: 100 }, { signal: abort.signal }, {}].map((options) =>
+    rejectionOf(node.ready(options)),
+  );
+  await cluster.clock.run(6000);
+  abort.abort();
+  await node.close();
+  expect(await Promise.all(failures)).toMatchObject([
+    { code: "QUORATE_NO_LEADER", message: expect.stringContaining("n2") },
+    { code: "QUORATE_ABORTED" },
+    { code: "QUORATE_CLOSED" },
+  ]);
+});

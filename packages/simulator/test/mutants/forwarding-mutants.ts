@@ -1,0 +1,58 @@
+// Mistakes in the proposals that a follower forwards to its leader.
+import type { Mutant } from "./mutant.ts";
+
+const forwarding = { package: "raft", file: "driver/forwarded-proposals.ts" } as const;
+
+export const forwardingMutants: readonly Mutant[] = [
+  {
+    name: "appends a forwarded proposal that arrives twice",
+    isFast: true,
+    workload: "forwarding",
+    edits: [
+      {
+        package: "raft",
+        file: "driver/peer-calls.ts",
+        find: "if (!this.#received.add(from, requestId)) return;",
+        replace: "",
+      },
+    ],
+  },
+  {
+    name: "takes a forwarded proposal of an earlier term",
+    isFast: true,
+    workload: "forwarding",
+    faults: { crash: 60, replay: 0.2 },
+    edits: [
+      { ...forwarding, find: "term !== this.#host.lastLedTerm()", replace: "false" },
+      { ...forwarding, find: "data, caller, term }", replace: "data, caller }" },
+    ],
+  },
+  {
+    name: "forwards a proposal again when its response is lost",
+    isFast: true,
+    workload: "forwarding",
+    edits: [
+      {
+        ...forwarding,
+        find: "call(leaderId, request, options);",
+        replace:
+          "call(leaderId, request, { timeoutMs: 300 })" +
+          ".catch(() => this.#host.peerCalls.call(leaderId, request, options));",
+      },
+    ],
+  },
+  {
+    name: "reports no effect for a forwarded proposal whose leader is lost",
+    isFast: true,
+    workload: "forwarding",
+    faults: { crashMidTurn: 120, isolate: 60, slowApply: 0.3 },
+    edits: [{ ...forwarding, find: "outcomeUnknown(`", replace: "busy(`" }],
+  },
+  {
+    name: "reports no effect for a forwarded proposal that a snapshot has replaced",
+    isFast: true,
+    workload: "forwarding",
+    faults: { loss: 0.2, delay: 0.3 },
+    edits: [{ ...forwarding, find: "outcomeUnknown(message, entry)", replace: "busy(message)" }],
+  },
+];
