@@ -577,6 +577,9 @@ importers:
       hono:
         specifier: 'catalog:'
         version: 4.13.19
+      msgpackr:
+        specifier: 'catalog:'
+        version: 2.1.3
       quorate:
         specifier: workspace:^
         version: link:../packages/quorate

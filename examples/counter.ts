@@ -1,4 +1,4 @@
-// The state machine of embed.ts and simulate.ts: a number, and commands that add to it.
+// The state machine of simulate.ts: a number, and commands that add to it.
 
 import { buffer } from "node:stream/consumers";
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";

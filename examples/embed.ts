@@ -1,34 +1,26 @@
-// Replicate your own state machine, here a counter on three nodes in one process. In production,
-// each machine starts one node, with a durable storage and a transport over the network.
+// Raft alone: three nodes in one process replicate a sum. In production, each machine starts one
+// node, with a durable storage and a transport over the network, as in key-value.ts.
 
+import { text } from "node:stream/consumers";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { RaftNode } from "@quorate/raft";
-import { add, Counter } from "./counter.ts";
+import { RaftNode, type StateMachine } from "@quorate/raft";
 
-const members = { n1: {}, n2: {}, n3: {} }; // a network in memory needs no addresses
+const members = { a: {}, b: {}, c: {} };
 const network = memoryNetwork();
-const nodes = await Promise.all(
-  Object.keys(members).map((id) =>
-    RaftNode.start({
-      id,
-      members,
-      storage: memoryLogStorage(),
-      transport: network.transport(id),
-      stateMachine: new Counter(),
-    }),
-  ),
-);
-// Only the leader accepts proposals, so wait until a node wins the election.
-const leader = await Promise.any(
-  nodes.map(async (node) => {
-    for await (const { role } of node.status()) if (role === "leader") return node;
-    throw new Error("closed before it was elected");
-  }),
-);
-const { result, index } = await leader.propose(add(1));
-console.log(`committed at index ${index}: the counter is ${result}`);
+function startNode(id: string) {
+  let sum = 0;
+  const stateMachine: StateMachine<"sum", number, number> = {
+    apply: (commands) => commands.map(({ data }) => (sum += data[0] ?? 0)),
+    query: () => sum,
+    snapshot: () => Buffer.from(String(sum)),
+    restore: async (chunks) => void (sum = Number(await text(chunks))),
+  };
+  const adapters = { storage: memoryLogStorage(), transport: network.transport(id) };
+  return RaftNode.start({ id, members, stateMachine, ...adapters });
+}
+const nodes = await Promise.all(Object.keys(members).map(startNode));
 for (const node of nodes) {
-  const { result: value } = await node.query("value", { consistency: "stale", minIndex: index });
-  console.log(`${node.currentStatus().id} has ${value}`);
+  await node.ready();
+  console.log((await node.propose(Uint8Array.of(2), { forward: true })).result); // 2, 4, 6
 }
 await Promise.all(nodes.map((node) => node.close()));

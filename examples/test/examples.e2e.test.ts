@@ -50,7 +50,6 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   "recipes/work-queue.ts": ["task 1: welcome ada@example.org"],
   "recipes/rate-limit.ts": ["1: allowed", "2: allowed", "3: too many requests"],
   "recipes/flags.ts": ["enabled: []", 'enabled: ["new-checkout"]'],
-  "embed.ts": [/^committed at index \d+: the counter is 1$/, "n1 has 1", "n2 has 1", "n3 has 1"],
   "swap-storage.ts": ["files: 1, and after a restart 2", "SQLite: 1, and after a restart 2"],
   "swap-transport.ts": ["in memory: 1", "over TCP: 1", "over NATS: 1"],
   "simulate.ts": [1, 2, 3, 4, 5].map(
@@ -92,6 +91,7 @@ test("every example has a test", () => {
     "container.ts",
     "counter.ts",
     "free-addresses.ts",
+    "key-value.ts",
     "map.ts",
     "recipes/flags-page.ts",
     "serve-shop.ts",
@@ -99,6 +99,6 @@ test("every example has a test", () => {
     "shop.ts",
   ];
   // The test of the repository's README runs these programs.
-  const inReadme = ["log-alone.ts", "one-lock.ts", "own-state.ts", "sqlite.ts"];
+  const inReadme = ["embed.ts", "one-lock.ts", "own-state.ts", "sqlite.ts"];
   expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts, ...inReadme].toSorted());
 });

@@ -1,5 +1,5 @@
-// Applications of three real processes: map.ts, the first program in the README of @quorate/locks,
-// and a deploy of container.ts.
+// Applications of three real processes: map.ts, key-value.ts, the first program in the README of
+// @quorate/locks, and a deploy of container.ts.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { findFreePorts } from "@quorate/demo/ports";
+import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 vi.setConfig({ testTimeout: 240_000 });
@@ -46,6 +47,34 @@ function processes() {
     }, 120_000);
   return { directory, start, stop, line };
 }
+
+test.each(["TCP", "NATS"])("key-value.ts over %s loses no write with its leader", async (kind) => {
+  await using broker = kind === "NATS" ? await NatsServer.start() : undefined;
+  const { directory, start, stop, line } = processes();
+  const ports = await findFreePorts(6);
+  const env = { HTTP_PORTS: ports.slice(0, 3).join(), RAFT_PORTS: ports.slice(3).join() };
+  const program = join(folder, "key-value.ts");
+  for (const id of ids) start(id, [program, id, broker?.url ?? "tcp"], env, directory);
+  for (const id of ids) await line(([own, verb]) => own === id && verb === "serves");
+  /** Retries during an election. */
+  const request = (id: string, key: string, init: RequestInit = {}) =>
+    vi.waitFor(async () => {
+      const response = await fetch(`http://127.0.0.1:${ports[ids.indexOf(id)]}/${key}`, init);
+      const body = await response.text();
+      expect(response.status, body).toBeLessThan(500);
+      return { body, leaderId: response.headers.get("Raft-Leader") ?? "" };
+    }, 120_000);
+
+  for (const id of ids) await request(id, id, { method: "PUT", body: id });
+  const { leaderId } = await request("a", "a");
+  expect(await stop(leaderId, "SIGKILL")).toContain("SIGKILL");
+
+  for (const id of ids.filter((each) => each !== leaderId)) {
+    await request(id, "later", { method: "PUT", body: id });
+    const read = await Promise.all([...ids, "later"].map((key) => request(id, key)));
+    expect(read.map(({ body }) => body)).toEqual([...ids, id]);
+  }
+});
 
 test("each of the three processes of map.ts sees the keys of all", async () => {
   const { directory, start, line } = processes();

@@ -26,7 +26,7 @@ const commands = blocksOf(readme, "sh")
   .filter((line) => line.startsWith("npx "));
 
 const programs = [
-  { file: "examples/log-alone.ts", prints: ["1", "2"] },
+  { file: "examples/embed.ts", prints: ["2\n4\n6", "2\n4\n6"] },
   { file: "examples/own-state.ts", prints: ["1\n1", "2\n2"] },
   { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] },
   {
