@@ -17,11 +17,13 @@ import {
   claim,
   type ClaimName,
   claimName,
+  exactInput,
   jobRules,
   type ListOptions,
   listOptions,
   natural,
   inputSchema,
+  standardSchema,
   text,
 } from "./inputs.ts";
 import * as jobs from "./jobs.ts";
@@ -60,7 +62,11 @@ type PublicDefinition<T extends Definition["tables"]> = Definition<
   },
   {
     /** See `Locks.inspect`. */
-    get: (tables: ReadableTables<T>, name: string) => queries.LockInfo | undefined;
+    get: (
+      tables: ReadableTables<T>,
+      name: string,
+      context: Context,
+    ) => queries.LockInfo | undefined;
     /** See `Locks.list`. */
     list: (tables: ReadableTables<T>, options: ListOptions, context: Context) => queries.LockPage;
     /** See `Locks.inspectJob`. */
@@ -74,7 +80,7 @@ type PublicDefinition<T extends Definition["tables"]> = Definition<
   }
 >;
 
-const tokenFloor = inputSchema<{ above: number }>({
+const tokenFloor = exactInput<{ above: number }>({
   above: schema.wholeNumber({ from: 0, to: MAX_TOKEN_FLOOR }),
 });
 
@@ -99,7 +105,7 @@ const rules = defineState({
     ),
     release: checked(inputSchema<ClaimName>(claimName), queue.release),
     check: checked(
-      inputSchema<queue.HeldLock>({ name: text, token: natural }),
+      exactInput<queue.HeldLock>({ name: text, token: natural }),
       asOwner(queue.check),
     ),
     startRun: checked(runStart, jobs.startRun),
@@ -109,20 +115,20 @@ const rules = defineState({
       jobs.finishRun,
     ),
     revoke: checked(
-      inputSchema<queue.RevokeInput>({ name: text, immediately: schema.optional(schema.flag) }),
+      exactInput<queue.RevokeInput>({ name: text, immediately: schema.optional(schema.flag) }),
       asOwner(queue.revoke),
     ),
     raiseTokens: checked(tokenFloor, asOwner(raiseTokens)),
-    resetJob: checked(inputSchema<{ name: string }>({ name: text }), asOwner(jobs.resetJob)),
+    resetJob: checked(exactInput<{ name: string }>({ name: text }), asOwner(jobs.resetJob)),
   },
   adminCommands: ["revoke", "raiseTokens", "resetJob"],
   onRestore: queue.onRestore,
   queries: {
     hasClaim: queue.hasClaim,
-    get: queries.get,
-    list: checked(inputSchema<ListOptions>(listOptions), queries.list),
-    job: queries.job,
-    listJobs: checked(inputSchema<ListOptions>(listOptions), queries.listJobs),
+    get: checked(standardSchema<string>(text), queries.get),
+    list: checked(exactInput<ListOptions>(listOptions), queries.list),
+    job: checked(standardSchema<string>(text), queries.job),
+    listJobs: checked(exactInput<ListOptions>(listOptions), queries.listJobs),
   },
 });
 

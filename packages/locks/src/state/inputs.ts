@@ -48,13 +48,22 @@ export const listOptions = {
   limit: schema.optional(schema.wholeNumber({ from: 1, to: 1000 })),
 };
 
-/** Returns the schema of an object with these fields. */
+/** Returns the schema of an object with these fields, and possibly others. */
 export function inputSchema<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
-  const findMismatch = schema.object<T>(fields);
+  return standardSchema(schema.object<T>(fields));
+}
+
+/** For the inputs that users write themselves, in which a misspelled field must not be ignored. */
+export function exactInput<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
+  return standardSchema(schema.exactObject<T>(fields));
+}
+
+export function standardSchema<T>(findMismatch: schema.Schema): StandardSchema<T> {
   const validate = (value: unknown) => {
     const mismatch = findMismatch(value, "");
     if (mismatch === undefined) return { value: value as T }; // the check above has passed
-    return { issues: [{ path: [mismatch.path], message: `must be ${mismatch.expected}` }] };
+    const path = [mismatch.isName ? `the field ${String(mismatch.value)}` : mismatch.path];
+    return { issues: [{ path, message: `must be ${mismatch.expected}` }] };
   };
   return { "~standard": { version: 1, vendor: "quorate", validate } };
 }

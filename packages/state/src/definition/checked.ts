@@ -31,6 +31,7 @@ const schemasByCommand = new WeakMap<object, StandardSchema>();
 /**
  * Returns the command with a schema for its input. The leader checks the input, and the command
  * gets the output of the schema, including its defaults. The schema must be synchronous.
+ * A query can be checked too: the node that runs it applies the schema.
  *
  * If the input is invalid, the caller gets `QUORATE_INPUT_INVALID` with `details.issues`.
  *

@@ -1,4 +1,4 @@
-// Checks the input of a call on the leader, with the schema that `checked` gave to its command.
+// Checks the input of a call, with the schema that `checked` gave to its command or query.
 
 import { type SchemaIssue, schemaOf, type SchemaResult } from "../definition/checked.ts";
 import { checkSynchronous, RejectionError, shortened } from "./failures.ts";

@@ -4,9 +4,11 @@
 import type { EngineContext } from "@quorate/contracts";
 import { copyData } from "../data/plain-data.ts";
 import type { Context } from "../definition/definition.ts";
+import type { Call } from "../protocol/call.ts";
 import type { RecordStore } from "../store/record-store.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { checkSynchronous } from "./failures.ts";
+import { checkInput } from "./input.ts";
 import type { OpenTables, UserFunction } from "./release.ts";
 import { QueryTable } from "./table-handle.ts";
 
@@ -16,18 +18,20 @@ export type Reading = {
   readonly observer: ReadObserver | undefined;
 };
 
-/**
- * Returns a copy of the result. Throws `QUORATE_INPUT_INVALID/notPlainData`, or the query's own
- * error.
- */
-export function runQuery({ run, tables }: UserFunction, input: unknown, reading: Reading): unknown {
+/** Returns a copy of the result. Throws `QUORATE_INPUT_INVALID`, or the query's own error. */
+export function runQuery(
+  { run, tables }: UserFunction,
+  { path, input }: Call,
+  reading: Reading,
+): unknown {
   const scope = { isOpen: true, elapsedMs: reading.context.elapsedMs, observer: reading.observer };
   const opened: OpenTables = {};
   for (const { alias, name } of tables) {
     opened[alias] = new QueryTable(reading.store.table(name), scope);
   }
   try {
-    const returned = run(opened, copyData(input), contextOf(reading));
+    const valid = checkInput(path, run, copyData(input));
+    const returned = run(opened, valid, contextOf(reading));
     checkSynchronous(returned, "the query");
     return copyData(returned);
   } finally {

@@ -143,7 +143,7 @@ export class TableEngine implements Engine<Call> {
    * Serves a query from the committed state, and reports to `observer` what the query reads.
    *
    * Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_RELEASE_OUTDATED`,
-   * `QUORATE_INPUT_INVALID/notPlainData`, or the query's own error.
+   * `QUORATE_INPUT_INVALID`, or the query's own error.
    */
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
     if (path === emptyQuery.path) return undefined;
@@ -153,7 +153,7 @@ export class TableEngine implements Engine<Call> {
     if (path === rowsPath) return readRows(tables, input, { store, context, observer });
     const query = queries.get(path);
     if (query === undefined) throw unknownName("query", path, queries.keys());
-    return this.#around(() => runQuery(query, input, { store, context, observer }));
+    return this.#around(() => runQuery(query, { path, input }, { store, context, observer }));
   }
 
   snapshot(): Iterable<Uint8Array> {
