@@ -11,6 +11,7 @@
 import type { Call } from "@quorate/state";
 import {
   unwrap,
+  type CallBatch,
   CallBundler,
   CallerSession,
   type CallRequest,
@@ -93,7 +94,7 @@ export class Commands {
 
   /** Sends a command or a batch as a request of its own, and resolves with its result. */
   submit(
-    call: Call | readonly Call[],
+    call: Call | CallBatch,
     options: ClientCallOptions = {},
     traceparent?: string,
   ): Promise<unknown> {

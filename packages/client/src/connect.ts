@@ -146,7 +146,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     this.read = queries as Reads<S, ClientReadOptions>;
     this.watch = watches as Watches<S, ClientWatchOptions>;
     this.changes = feeds as Changes<S, ClientChangesOptions>;
-    this.batch = batchCaller(planned as PlannedCalls<S>, (calls, given?: ClientCallOptions) => {
+    this.batch = batchCaller(planned as PlannedCalls<S>, (calls, given: ClientCallOptions) => {
       checkArgument(argumentSchemas.call, "options", given);
       return sendBatch(calls, given);
     });

@@ -41,6 +41,7 @@ import type {
 } from "@quorate/state";
 import {
   batchCaller,
+  type CallBatch,
   CallBundler,
   callers,
   type CallRequest,
@@ -217,8 +218,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       parts.monitor.observeWrite(callCommand(call, options ?? {})).catch(this.#rethrow),
     );
     const planners = callers(state, "plan", (call) => call);
-    this.batch = batchCaller(planners, (calls, options) =>
-      parts.monitor.observeWrite(callBatch(calls, options ?? {})).catch((error: unknown) => {
+    this.batch = batchCaller(planners, (calls, options: StateCallOptions) =>
+      parts.monitor.observeWrite(callBatch(calls, options)).catch((error: unknown) => {
         throw this.monitor.names.inError(error);
       }),
     );
@@ -513,7 +514,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   async #call(
-    call: Call | readonly Call[],
+    call: Call | CallBatch,
     options: StateCallOptions,
     traceparent?: string,
   ): Promise<unknown> {

@@ -105,13 +105,16 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await expect(
       writer.batch(({ counters }) => [counters.add(hit), counters.reset("hits")]),
     ).rejects.toMatchObject(forbidden);
+    await expect(
+      writer.batch(({ counters }) => [counters.reset("hits")], { atomic: true }),
+    ).rejects.toMatchObject(forbidden);
     expect(
       (await ask("app-token", "/v1/call/counters/%72eset", { method: "POST", body: '"hits"' }))
         .status,
     ).toBe(403);
     await client(port, { token: "operator-token" }).call.counters.reset("hits");
-    expect(audit).toHaveLength(4);
-    expect(audit[3]).toMatchObject({
+    expect(audit).toHaveLength(5);
+    expect(audit[4]).toMatchObject({
       client: "operator",
       action: "counters.reset",
       input: '"hits"',

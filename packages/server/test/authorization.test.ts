@@ -55,12 +55,13 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     const attempts = await Promise.allSettled([
       ann.call.counters.add(addTo("bob")),
       ann.batch((call) => [call.counters.add(addTo("ann")), call.counters.add(addTo("bob"))]),
+      ann.batch((call) => [call.counters.add(addTo("bob"))], { atomic: true }),
       ann.read.counters.get("bob"),
       ann.watch.counters.get("bob").next(),
       ann.changes.counters.counters().next(),
       ann.transferLeadership(),
     ]);
-    expect(attempts).toMatchObject(Array.from({ length: 6 }, () => ({ reason: forbidden })));
+    expect(attempts).toMatchObject(Array.from({ length: 7 }, () => ({ reason: forbidden })));
     expect(await node.read.counters.all()).toEqual({ ann: 1 });
   });
 

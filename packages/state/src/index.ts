@@ -11,6 +11,7 @@
 
 export type {
   Batch,
+  BatchOptions,
   Calls,
   Change,
   Changes,

@@ -18,7 +18,7 @@ export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
 export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
-export { copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
+export { type CallBatch, callsIn, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {
   type Completion,
   decodeCompletion,

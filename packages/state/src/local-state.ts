@@ -13,7 +13,7 @@ import type { CommandFailure } from "./engine/failures.ts";
 import { migratePath } from "./engine/migrations.ts";
 import { type StateSize, TableEngine } from "./engine/table-engine.ts";
 import { resolveLimits, type StateLimits } from "./limits.ts";
-import { type Call, copyCall, encodeBody } from "./protocol/call.ts";
+import { type Call, type CallBatch, copyCall, encodeBody } from "./protocol/call.ts";
 import { decodeCompletion } from "./protocol/completion.ts";
 import { unwrap, type CallResult, resultOf } from "./protocol/result.ts";
 
@@ -32,7 +32,7 @@ export type LocalStateOptions = {
 /** A state that runs in this process, and has the same functions as the state of a cluster. */
 export type LocalState<S extends State> = {
   readonly call: Calls<S, never>;
-  readonly batch: Batch<S, never>;
+  readonly batch: Batch<S>;
   readonly read: Reads<S, never>;
   /** The change feed. The deletion of an expired record appears when the state is next used. */
   readonly changes: Changes<S>;
@@ -69,12 +69,13 @@ export function localState<S extends State>(
   const planners = callers(state, "plan", (each) => each);
   const watchChanges = localWatch(() => log.currentEngine());
   const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(unwrap));
-  const batch: Batch<S, never> = (plan) =>
+  const batch: Batch<S> = (plan, batchOptions) =>
     withCauses(async (causes) => {
-      const submitBatch = batchCaller<S, never>(planners, (calls) =>
-        log.submit(calls, causes).then(unwrap),
-      );
-      const results = await submitBatch(plan);
+      const submitBatch = batchCaller<S, unknown>(planners, (calls, others) => {
+        checkArgument(schema.onlyKeys("atomic"), "options", others);
+        return log.submit(calls, causes).then(unwrap);
+      });
+      const results = await submitBatch(plan, batchOptions);
       for (const result of results) {
         if (result.status === "rejected") addCause(result.reason, causes);
       }
@@ -124,7 +125,7 @@ class LocalLog {
     });
   }
 
-  async submit(call: Call | readonly Call[], causes: unknown[]): Promise<CallResult> {
+  async submit(call: Call | CallBatch, causes: unknown[]): Promise<CallResult> {
     const body = encodeBody(call);
     // If a command makes this call, the call must run after that command, as it does in a cluster.
     await Promise.resolve();

@@ -102,8 +102,9 @@ test.each([
   expect(await read.counters.get("hits")).toBeUndefined();
 });
 
-test("the leader rejects more than 1,000 calls from a client that does not check", () => {
-  const completion = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
+test.each([false, true])("the leader rejects more than 1,000 calls (atomic: %s)", (isAtomic) => {
+  const calls = Array.from({ length: 1001 }, () => add);
+  const completion = new Member(state).runBody({ calls, isAtomic });
   expect(completion).toMatchObject({
     code: "QUORATE_INPUT_INVALID",
     details: { reason: "malformedBytes" },
@@ -121,3 +122,61 @@ test.each([
     outcome: "unknown",
   });
 });
+
+const atomic = { atomic: true };
+const note = (length: number) => ({ path: "notes.write", input: "x".repeat(length) });
+const largeResult = { path: "notes.repeat", input: 2 ** 20 };
+
+test.each([
+  { calls: [add, { path: "notes.writeAndReject" }], code: "NO", step: 1 },
+  { calls: [add, { path: "notes.fail" }], code: "QUORATE_COMMAND_FAILED", step: 1 },
+  { calls: [add, { path: "notes.repeat", input: "" }], code: "QUORATE_INPUT_INVALID", step: 1 },
+  {
+    calls: [add, note(9000)],
+    limits: { maxStateBytes: 8000 },
+    code: "QUORATE_STATE_FULL",
+    step: 1,
+  },
+  { calls: [add, largeResult, add], code: "QUORATE_TOO_LARGE", step: 2 },
+  { calls: [add, largeResult], limits: { maxEffectBytes: 2 ** 20 }, code: "QUORATE_TOO_LARGE" },
+])("an atomic batch that meets $code leaves no trace", ({ calls, limits = {}, ...rejected }) => {
+  const leader = new Member(state, { limits });
+  const follower = new Member(state);
+  leader.runBody(add);
+  expect(leader.runBody({ calls, isAtomic: true })).toMatchObject(rejected);
+  leader.runBody(add);
+  leader.commit(follower);
+  expect(follower.read("counters.get", "hits")).toBe(2);
+  expect(follower.read("notes.read")).toBeUndefined();
+  expect(leader.revision).toBe(2);
+});
+
+test("an atomic batch rejects with the error and the index of its rejected call", async () => {
+  const sent = localState(state).batch((call) => [add, call.notes.writeAndReject()], atomic);
+  const details = { step: 1, rejection: { why: "because" } };
+  await expect(sent).rejects.toMatchObject({ code: "NO", outcome: "none", details });
+});
+
+test("the calls of an atomic batch see earlier writes, and share no revision", async () => {
+  const { batch, call } = localState(state);
+  const results = await batch((plan) => [add, add, plan.notes.revision()], atomic);
+  expect(results).toMatchObject([{ value: 1 }, { value: 2 }, { value: 3 }]);
+  expect(await call.notes.revision()).toBe(4);
+});
+
+test("the change feed has an atomic batch as one item", async () => {
+  const { batch, changes } = localState(state);
+  const feed = changes.counters.counters();
+  await feed.next();
+  await batch((call) => [add, call.counters.add({ name: "other", by: 1 })], atomic);
+  expect((await feed.next()).value.writes).toMatchObject([{ key: "hits" }, { key: "other" }]);
+  await feed.return?.();
+});
+
+test.each([{ atomc: true }, { atomic: "yes" }, true])(
+  "the options %j are rejected",
+  async (bad) => {
+    const sent = localState(state).batch(() => [add], bad as never);
+    await expect(sent).rejects.toEqual(coded("QUORATE_ARGUMENT_INVALID"));
+  },
+);

@@ -4,6 +4,7 @@ import type { EngineContext } from "@quorate/contracts";
 import type { TableEngineOptions } from "../src/engine/table-engine.ts";
 import type { Call, State, StateLimits } from "../src/index.ts";
 import {
+  type CallBatch,
   type Completion,
   decodeCompletion,
   encodeBody,
@@ -34,7 +35,7 @@ export class Member {
     return this.runBody({ path, input });
   }
 
-  runBody(call: Call | readonly Call[]): Completion {
+  runBody(call: Call | CallBatch): Completion {
     const { completion, revisions } = this.engine.run(encodeBody(call), this.context);
     this.revision += revisions;
     return decodeCompletion(completion);

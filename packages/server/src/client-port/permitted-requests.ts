@@ -2,6 +2,7 @@
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 import {
+  callsIn,
   callsOf,
   decodeCall,
   decodeRequest,
@@ -97,7 +98,7 @@ async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Prom
     const message = `calls of the engine ${request.engine} cannot be authorized`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
-  const user = await permissions.require(callActions(callsOf(request).flat()));
+  const user = await permissions.require(callActions(callsOf(request).flatMap(callsIn)));
   if (request.type !== "call" || request.key === undefined) return bytes;
   return encodeRequest({ ...request, key: keyOfUser(user, request.key) });
 }

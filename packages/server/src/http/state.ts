@@ -4,10 +4,12 @@
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyError, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
-import type { Call, State } from "@quorate/state";
+import type { BatchOptions, Call, State } from "@quorate/state";
 import {
   batchCaller,
+  type CallBatch,
   callers,
+  callsIn,
   type CallIdentity,
   type CallResult,
   checkState,
@@ -58,6 +60,7 @@ type RouteCaller<Input, Result> = undefined extends Input
   : (input: Input, c: Context) => Result;
 
 const bodySchema = schema.object({});
+const batchOptionNames = schema.onlyKeys("atomic");
 
 /**
  * Returns the commands and queries of a state as typed functions for Hono handlers. Throws
@@ -86,16 +89,24 @@ export async function callCommand(c: Context, call: Call): Promise<unknown> {
 /**
  * Runs 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each command has its own
  * result, so a rejected command does not undo the others. Rejects if the batch as a whole fails.
+ *
+ * With `atomic`, a rejected command undoes the others. The batch then rejects with the error of
+ * that command, and `details.step` is its index.
  */
 export async function callBatch(
   c: Context,
   calls: readonly Call[],
+  options: BatchOptions = {},
 ): Promise<readonly PromiseSettledResult<unknown>[]> {
   const { service } = scopeOf(c);
+  checkArgument(batchOptionNames, "options", options);
   const run = traced(service.node, runRequest);
-  const submit = batchCaller<object, never>({}, (checked) => run(checked, c));
+  const submit = batchCaller<object, unknown>({}, (checked) => run(checked, c));
   // The types of the commands are unknown here.
-  const results: readonly PromiseSettledResult<unknown>[] = await submit(() => calls as []);
+  const results: readonly PromiseSettledResult<unknown>[] = await submit(
+    () => calls as [],
+    options,
+  );
   return results.map((result) =>
     result.status === "rejected"
       ? { ...result, reason: explainRejection(service, result.reason) }
@@ -196,7 +207,7 @@ function withContextLast(run: (c: Context, call: Call) => Promise<unknown>) {
 }
 
 async function runRequest(
-  call: Call | readonly Call[],
+  call: Call | CallBatch,
   c: Context,
   traceparent: string | undefined,
 ): Promise<unknown> {
@@ -207,7 +218,7 @@ async function runRequest(
   const hasLeft = () => hadClient && !scope.writes.areSeveral && hasClientLeft(c);
   const { node } = scope.service;
   const { permissions } = scope.caller;
-  const calls = "path" in call ? [call] : call;
+  const calls = callsIn(call);
   let name: CallIdentity = callIdentityOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
   const traceparents = traceparentsOf(traceparent);
@@ -257,8 +268,8 @@ function latestDetails(c: Context): ResponseDetails {
 /** Turns the details of a command's rejection into fields of the problem. */
 function explainRejection(service: Service, error: QuorateError): QuorateError {
   if (!("rejection" in error.details)) return error;
-  const given = error.details["rejection"];
-  const details = typeof given === "object" ? { ...given } : {};
+  const { rejection: given, ...ofBatch } = error.details;
+  const details = typeof given === "object" ? { ...given, ...ofBatch } : ofBatch;
   const described = service.describeRejection(error.code, given);
   if (described !== undefined) {
     return copyError(error, { message: described, hint: "", details });

@@ -10,6 +10,7 @@ import type { Queried, QueryOptions } from "@quorate/raft";
 import type { Call, Data, State } from "@quorate/state";
 import {
   type CallResult,
+  callsIn,
   callsOf,
   callSpan,
   decodeCall,
@@ -72,7 +73,7 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
       if (!mayCall(request.request, caller.control.adminCommands)) {
         return caller.requireCommands([]);
       }
-      return caller.requireCommands(callsOf(decodeRequest(request.request)).flat());
+      return caller.requireCommands(callsOf(decodeRequest(request.request)).flatMap(callsIn));
     case "query":
     case "watch":
     case "cancel":

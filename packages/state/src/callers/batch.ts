@@ -4,26 +4,33 @@
 // and the network treat a batch like a single call.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { rethrowAtCaller } from "@quorate/contracts/internal";
-import { type Call, maxBatchCalls } from "../protocol/call.ts";
+import { type Call, type CallBatch, maxBatchCalls } from "../protocol/call.ts";
 import { type Completion, decodeCompletions, errorOf } from "../protocol/completion.ts";
-import type { Batch, PlannedCalls } from "./caller-types.ts";
+import type { Batch, BatchOptions, PlannedCalls } from "./caller-types.ts";
+
+const optionsSchema = schema.object<BatchOptions>({ atomic: schema.optional(schema.flag) });
 
 /**
  * Returns the function `batch` of a node, a client or a local state.
  *
  * @param planners The commands of the state, as functions that return their `Call`.
- * @param submit Sends the calls as one request, and resolves with its result.
+ * @param submit Sends the calls as one request, and resolves with its result. It must reject
+ *   unknown options, because a misspelled `atomic` would let a part of the batch take effect.
  */
 export function batchCaller<S, Options>(
   planners: PlannedCalls<S>,
-  submit: (calls: readonly Call[], options: Options | undefined) => Promise<unknown>,
+  submit: (batch: CallBatch, options: Options) => Promise<unknown>,
 ): Batch<S, Options> {
-  const batch = async (plan: (call: PlannedCalls<S>) => unknown, options?: Options) => {
+  const batch = async (plan: (call: PlannedCalls<S>) => unknown, options: BatchOptions = {}) => {
+    checkArgument(optionsSchema, "options", options);
     if (typeof plan !== "function") throw invalidPlan();
     const calls = checkedCalls(plan(planners));
     if (calls.length === 0) return [];
-    const result = await submit(calls, options).catch(rethrowAtCaller);
+    const { atomic: isAtomic = false, ...others } = options;
+    const callOptions = others as Options; // `submit` checks them
+    const result = await submit({ calls, isAtomic }, callOptions).catch(rethrowAtCaller);
     return decodeCompletions(result, calls.length).map(settledResultOf);
   };
   return batch as Batch<S, Options>; // each result has the type of its command

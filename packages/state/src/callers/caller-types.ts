@@ -39,12 +39,21 @@ export type PlannedCalls<S> = {
     : never;
 };
 
+/** Options of a batch, besides those of a call. */
+export type BatchOptions = {
+  /** If one call is rejected, no call has an effect, and the batch rejects. Default false. */
+  readonly atomic?: boolean | undefined;
+};
+
 /**
  * Sends up to 1,000 calls as one request. They run in order, with no other command or query in
  * between, and take effect once.
  *
  * Resolves like `Promise.allSettled`, with a result for each call. A rejection undoes only its own
- * call. If a command is unknown or an input fails its schema, the batch rejects and no call runs.
+ * call, unless the batch is `atomic`.
+ *
+ * The batch rejects without an effect if a command is unknown, an input fails its schema, or a call
+ * of an atomic batch is rejected. The error is that of the call, with its index in `details.step`.
  * It also rejects for the same reasons as a single call, and with `QUORATE_ARGUMENT_INVALID`.
  *
  * @example
@@ -54,9 +63,9 @@ export type PlannedCalls<S> = {
  * ]);
  * if (hits.status === "fulfilled") console.log(hits.value);
  */
-export type Batch<S, Options> = <const Planned extends readonly PlannedCall[]>(
+export type Batch<S, Options = unknown> = <const Planned extends readonly PlannedCall[]>(
   plan: (call: PlannedCalls<S>) => Planned,
-  options?: Options,
+  options?: Options & BatchOptions,
 ) => Promise<{
   -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["result"]>[0]>;
 }>;

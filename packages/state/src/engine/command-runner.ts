@@ -8,13 +8,14 @@ import { Encoder } from "../data/encoder.ts";
 import type { Context } from "../definition/definition.ts";
 import { resultOrRejection, isRejection } from "../definition/rejection.ts";
 import type { StateLimits } from "../limits.ts";
-import { decodeBody, type PlainCall } from "../protocol/call.ts";
+import { type CallBatch, decodeBody, type PlainCall } from "../protocol/call.ts";
 import {
   type Completion,
   dependsOnRelease,
   encodeCompletion,
   type Rejected,
   rejectedWith,
+  writeCompletion,
 } from "../protocol/completion.ts";
 import type { CommandFailure } from "./failures.ts";
 import { checkSynchronous, commandFailed, RejectionError, unknownName } from "./failures.ts";
@@ -117,13 +118,14 @@ export class CommandRunner {
   }
 
   // Checks all calls first, so that an invalid batch has no effect at all.
-  #runBatch(body: readonly PlainCall[], progress: Progress): EngineRun {
+  #runBatch(batch: CallBatch<PlainCall>, progress: Progress): EngineRun {
     const calls: CheckedCall[] = [];
-    for (const each of body) {
+    for (const each of batch.calls) {
       const call = this.#check(each);
-      if ("type" in call) return rejectedRun(call);
+      if ("type" in call) return rejectedRun({ ...call, step: calls.length });
       calls.push(call);
     }
+    if (batch.isAtomic) return this.#runAtomically(calls, progress);
     const completions = new Encoder();
     for (const call of calls) {
       const isFull = completions.length >= MAX_BATCH_COMPLETION_BYTES;
@@ -131,6 +133,52 @@ export class CommandRunner {
     }
     const completion = encodeCompletion({ type: "ok", value: completions.takePooled() });
     return { completion, revisions: progress.revisions };
+  }
+
+  /**
+   * Runs the calls in one transaction, so the change feed gets their writes as one item. Each call
+   * still has its own revision, because commands may use the revision as a unique key.
+   */
+  #runAtomically(calls: readonly CheckedCall[], progress: Progress): EngineRun {
+    const { pending, context } = progress;
+    const transaction = this.#begin(progress);
+    const completions = new Encoder();
+    try {
+      for (const [step, call] of calls.entries()) {
+        const isFull = completions.length >= MAX_BATCH_COMPLETION_BYTES;
+        if (isFull) return rejectedRun({ ...batchFull, step });
+        const completion = this.#runStep(call, transaction, this.#contextOf(context, step));
+        if (completion.type === "rejected") {
+          const run = rejectedRun({ ...completion, step });
+          transaction.checkEffectBytes(run.completion.length);
+          return run;
+        }
+        writeCompletion(completions, completion);
+      }
+      const completion = encodeCompletion({ type: "ok", value: completions.takePooled() });
+      const writeBytes = pending.appendCallEffects(context.revision + calls.length - 1);
+      transaction.checkEffectBytes(writeBytes + completion.length);
+      pending.keepCall();
+      return { completion, revisions: writeBytes > 0 ? calls.length : 0 };
+    } catch (error) {
+      return rejectedRun(this.#rejectionFor({ path: "batch", error }));
+    } finally {
+      this.closeTables();
+      pending.rollBackCall();
+    }
+  }
+
+  #runStep(call: CheckedCall, transaction: Transaction, context: Context): Completion {
+    const bytesBefore = transaction.effectBytes;
+    this.#options.onStart?.(call.path);
+    try {
+      return completionOf(call, transaction, context);
+    } catch (error) {
+      return this.#undoFailed({ path: call.path, error }, transaction.pending);
+    } finally {
+      // The effects shrink if a call overwrites a larger value of an earlier call.
+      this.#options.onRun?.(call.path, Math.max(0, transaction.effectBytes - bytesBefore));
+    }
   }
 
   #check({ path, input }: PlainCall): CheckedCall | Rejected {
@@ -158,11 +206,8 @@ export class CommandRunner {
   /** Runs one call, and keeps or rolls back its writes. Returns the bytes of its completion. */
   #runCall(call: CheckedCall, progress: Progress): Uint8Array {
     const { pending } = progress;
-    const { maxStateBytes, maxEffectBytes } = this.#options.limits;
-    const allowance = { maxStateBytes, maxEffectBytes, usedEffectBytes: progress.effectBytes };
-    const transaction = new Transaction(pending, progress.context.elapsedMs, allowance);
+    const transaction = this.#begin(progress);
     const revision = progress.context.revision + progress.revisions;
-    this.#transaction = transaction;
     this.#options.onStart?.(call.path);
     let bytes: Uint8Array;
     let writeBytes = 0;
@@ -181,12 +226,7 @@ export class CommandRunner {
       transaction.checkEffectBytes(writeBytes + bytes.length);
       pending.keepCall();
     } catch (error) {
-      this.closeTables();
-      pending.rollBackCall();
-      const rejected = this.#rejectionFor({ path: call.path, error });
-      if (rejected.code === "QUORATE_STATE_FULL") {
-        this.sizeBytesAtRejection = pending.sizeBytes;
-      }
+      const rejected = this.#undoFailed({ path: call.path, error }, pending);
       bytes = encodeCompletion(rejected);
       writeBytes = 0;
     }
@@ -194,6 +234,24 @@ export class CommandRunner {
     progress.effectBytes += writeBytes + bytes.length;
     this.#options.onRun?.(call.path, writeBytes + bytes.length);
     return bytes;
+  }
+
+  #begin({ pending, context, effectBytes }: Progress): Transaction {
+    const { maxStateBytes, maxEffectBytes } = this.#options.limits;
+    const allowance = { maxStateBytes, maxEffectBytes, usedEffectBytes: effectBytes };
+    this.#transaction = new Transaction(pending, context.elapsedMs, allowance);
+    return this.#transaction;
+  }
+
+  /** Rolls back the transaction of a command that has thrown, and returns its rejection. */
+  #undoFailed(failure: CommandFailure, pending: PendingState): Rejected {
+    this.closeTables();
+    pending.rollBackCall();
+    const rejected = this.#rejectionFor(failure);
+    if (rejected.code === "QUORATE_STATE_FULL") {
+      this.sizeBytesAtRejection = pending.sizeBytes;
+    }
+    return rejected;
   }
 
   #rejectionFor(failure: CommandFailure): Rejected {
@@ -216,13 +274,13 @@ export class CommandRunner {
   }
 }
 
-/** Returns the result for a request that was rejected before any command ran. */
+/** Returns the result for a request that was rejected as a whole. */
 export function rejectedRun(rejected: Rejected): EngineRun {
   const completion = encodeCompletion(rejected);
   return { completion, revisions: 0, dependsOnRelease: dependsOnRelease(rejected) };
 }
 
-function decodeOrReject(request: Uint8Array): PlainCall | readonly PlainCall[] | Rejected {
+function decodeOrReject(request: Uint8Array): PlainCall | CallBatch<PlainCall> | Rejected {
   try {
     return decodeBody(request);
   } catch (error) {

@@ -44,7 +44,7 @@ export class Transaction {
    * A lower bound on the size of the call's effects. Checking it at each write stops a command
    * before its writes exhaust the memory.
    */
-  #effectBytes = 0;
+  effectBytes = 0;
   #overwrittenBytes = 0;
 
   constructor(pending: PendingState, elapsedMs: number, allowance: Allowance) {
@@ -91,8 +91,8 @@ export class Transaction {
     const overwrittenBytes = isFirst ? 0 : (earlier.record?.value.length ?? 0);
     const headerBytes = isFirst ? table.name.length + key.length + WRITE_HEADER_BYTES : 0;
     const addedBytes = headerBytes + valueBytes - overwrittenBytes;
-    this.checkEffectBytes(this.#effectBytes + addedBytes);
-    this.#effectBytes += addedBytes;
+    this.checkEffectBytes(this.effectBytes + addedBytes);
+    this.effectBytes += addedBytes;
     this.#overwrittenBytes += overwrittenBytes;
   }
 }

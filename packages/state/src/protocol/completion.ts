@@ -3,8 +3,10 @@
 //
 //   ok         0 · value
 //   rejected   1 · code · details · message
+//              2 · step · code · details · message
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { Data } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
@@ -17,11 +19,13 @@ export type Rejected = {
   readonly details: Data | undefined;
   /** Present if Quorate has rejected the call, and absent if the command has. */
   readonly message?: string;
+  /** Present if one call has caused the rejection of its whole batch: its position, from 0. */
+  readonly step?: number;
 };
 
 export type Completion = { readonly type: "ok"; readonly value: Data | undefined } | Rejected;
 
-const kinds = { ok: 0, rejected: 1 } as const;
+const kinds = { ok: 0, rejected: 1, rejectedAtStep: 2 } as const;
 
 /** The bytes of the most frequent completion, encoded once. */
 const withoutValue = bytesOf((writer) => writer.values(kinds.ok, undefined));
@@ -86,25 +90,42 @@ export function decodeCompletions(value: unknown, minCount: number): Completion[
 }
 
 export function writeCompletion(writer: Encoder, completion: Completion): void {
-  writer.byte(kinds[completion.type]);
   if (completion.type === "ok") {
+    writer.byte(kinds.ok);
     writer.value(completion.value);
-  } else {
-    writer.values(completion.code, completion.details, completion.message);
+    return;
   }
+  const { step, code, details, message } = completion;
+  writer.byte(step === undefined ? kinds.rejected : kinds.rejectedAtStep);
+  if (step !== undefined) writer.value(step);
+  writer.values(code, details, message);
 }
 
 export function readCompletion(reader: Decoder): Completion {
   const kind = reader.byte();
   if (kind === kinds.ok) return { type: "ok", value: reader.value() };
-  if (kind !== kinds.rejected) reader.fail(`unknown kind of completion ${kind}`);
+  if (kind === kinds.rejected) return readRejected(reader);
+  if (kind !== kinds.rejectedAtStep) reader.fail(`unknown kind of completion ${kind}`);
+  const step = reader.wholeNumber(0);
+  return { ...readRejected(reader), step };
+}
+
+function readRejected(reader: Decoder): Rejected {
   const rejected = { type: "rejected", code: reader.string(), details: reader.value() } as const;
   const message = reader.value();
   return typeof message === "string" ? { ...rejected, message } : rejected;
 }
 
 /** Returns the error that a caller gets for a rejection. */
-export function errorOf({ code, details, message }: Rejected): QuorateError {
+export function errorOf(rejected: Rejected): QuorateError {
+  const error = errorOfCall(rejected);
+  const { step } = rejected;
+  if (step === undefined) return error;
+  const message = `step ${step} of the batch: ${error.message}`;
+  return copyError(error, { message, details: { ...error.details, step } });
+}
+
+function errorOfCall({ code, details, message }: Rejected): QuorateError {
   if (message === undefined) return rejectionError(code, details);
   const named =
     typeof details === "object" ? Object.fromEntries(Object.entries(details ?? {})) : {};

@@ -11,7 +11,7 @@ import { schema } from "@quorate/contracts/adapter-kit";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
 import { decodeBundle, maxBundleCalls } from "./bundle.ts";
-import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
+import { type Call, type CallBatch, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 
 /** The id of a session, and the secret that proves that the caller has opened it. */
 export type SessionName = { readonly session: number; readonly secret: string };
@@ -119,7 +119,7 @@ export const keySchema: schema.Schema = schema.is(
  * retry takes effect again. Throws `QUORATE_INPUT_INVALID/notPlainData`.
  */
 export function encodeCall(
-  call: Call | readonly Call[],
+  call: Call | CallBatch,
   name: CallIdentity & Pick<CallRequest, "traceparents"> = {},
 ): Uint8Array {
   const plain = copyCallOrBatch(call);
@@ -146,7 +146,7 @@ export function decodeCall(bytes: Uint8Array): Call {
  * Returns the calls to tables in a request: a call, a batch, the calls of a bundle, or none. Throws
  * `QUORATE_INPUT_INVALID/malformedBytes`.
  */
-export function callsOf(request: Request): readonly (Call | readonly Call[])[] {
+export function callsOf(request: Request): readonly (Call | CallBatch)[] {
   if (request.type !== "call" || request.engine !== TABLES) return [];
   const bodies = request.isBundle ? decodeBundle(request.body) : [request.body];
   return bodies.map((body) => decodeBody(body));

@@ -1,6 +1,6 @@
 // The spans of commands, queries and batches, after OpenTelemetry's conventions for databases.
 
-import type { Call } from "../protocol/call.ts";
+import { type Call, type CallBatch, callsIn } from "../protocol/call.ts";
 import { isTracing, Span, type TracedNode } from "./span.ts";
 
 /** Sends a call. `traceparent` names the span that the receiving node continues. */
@@ -11,7 +11,7 @@ type Send<Calls, Options, Result> = (
 ) => Promise<Result>;
 
 /** Returns a function that calls `send` in a span. A client has no `node`. */
-export function traced<Calls extends Call | readonly Call[], Options, Result>(
+export function traced<Calls extends Call | CallBatch, Options, Result>(
   node: TracedNode | undefined,
   send: Send<Calls, Options, Result>,
 ): (call: Calls, options: Options) => Promise<Result> {
@@ -24,15 +24,16 @@ export function traced<Calls extends Call | readonly Call[], Options, Result>(
 
 /** Starts the span of a caller or, with the caller's `traceparent`, that of the serving node. */
 export function callSpan(
-  call: Call | readonly Call[],
+  call: Call | CallBatch,
   node: TracedNode | undefined,
   traceparent?: string,
 ): Span {
-  const name = "path" in call ? call.path : batchName(call.map(({ path }) => path));
+  const paths = callsIn(call).map(({ path }) => path);
+  const name = batchName(paths);
   const attributes = {
     "db.system.name": "quorate",
     "db.operation.name": name,
-    "db.operation.batch.size": "path" in call || call.length < 2 ? undefined : call.length,
+    "db.operation.batch.size": paths.length < 2 ? undefined : paths.length,
   };
   const kind = traceparent === undefined ? "client" : "server";
   return new Span(name, { kind, attributes, node, parent: traceparent });
