@@ -2,7 +2,8 @@
 
 export { counters } from "./state/counters.ts";
 export { registers } from "./state/registers.ts";
-export type { ExpectedRevision, Register, Revisions, Written } from "./state/registers.ts";
+export type { ExpectedRevision, Revisions } from "./state/conditions.ts";
+export type { Register, Written } from "./state/registers.ts";
 export { type ServiceState, serviceState } from "./state/service-state.ts";
 export { startService } from "./service.ts";
 export type { RunningService, ServiceOptions } from "./service.ts";

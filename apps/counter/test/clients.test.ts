@@ -62,22 +62,22 @@ test("registers are written on condition, and rejections carry the present state
   });
 });
 
-test("names and values that HTTP could not express are rejected", async () => {
-  const { call } = (await start()).client;
-  for (const name of ["", "ü".repeat(129)]) {
-    expect(await rejectedWith(call.counters.add({ name, by: 1 }))).toMatchObject({
-      code: "QUORATE_REQUEST_INVALID",
-      details: { reason: "name" },
-    });
-  }
-  await call.counters.add({ name: "ü".repeat(128), by: 1 });
-  expect(await rejectedWith(call.counters.add({ name: "hits", by: 0.5 }))).toMatchObject({
-    code: "QUORATE_COUNTER_RANGE",
-  });
-  const value = [new Uint8Array(1)] as never; // programs in JavaScript have no types
-  expect(await rejectedWith(call.registers.set({ key: "r", value }))).toMatchObject({
-    code: "QUORATE_REQUEST_INVALID",
-  });
+test("an atomic batch writes all its keys, or none if its check fails", async () => {
+  const { client } = await start();
+  const book = (name: string) =>
+    client.batch(
+      (call) => [
+        call.counters.add({ name }),
+        call.registers.check({ key: "seat", expected: "none" }),
+        call.registers.set({ key: "seat", value: name }),
+      ],
+      { atomic: true },
+    );
+  await book("alice");
+  const late = book("bob");
+  await expect(late).rejects.toMatchObject({ outcome: "none", details: { step: 1 } });
+  expect(await rejectedWith(late)).toMatchObject({ code: "QUORATE_PRECONDITION" });
+  expect(await client.read.counters.list()).toEqual({ entries: [["alice", 1]] });
 });
 
 test("a follower alone serves forwarded reads, and they see every earlier write", async () => {

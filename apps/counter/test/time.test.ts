@@ -1,7 +1,9 @@
-// Registers expire and idempotency keys age by the time of the cluster, whatever wall clocks show.
+// Records expire and idempotency keys age by the time of the cluster, whatever wall clocks show.
 
 import { memoryDisk, memoryLogStorage } from "@quorate/memory";
+import { decodeCompletion, encodeBody, resolveLimits, TableEngine } from "@quorate/state/internal";
 import { expect, test } from "vitest";
+import { counters } from "../src/state/counters.ts";
 import { run } from "./cli/run.ts";
 import { replyOf } from "./http/fake-node.ts";
 import { epochMs, ids, VirtualCluster } from "./monitoring/virtual-cluster.ts";
@@ -148,10 +150,30 @@ test("a watch on a register that expires gets its write and its deletion, and no
   expect(results).toEqual([{ value: 1, revision: 1, ttlMs: 3000 }, undefined]);
 });
 
-test.each([0, -1, 1.5, "1000", null, 1e15])("the time to live %j is rejected", async (ttlMs) => {
+test("the time of a counter starts with the counter, and later increments keep it", async () => {
   await using cluster = await VirtualCluster.start();
-  const rejected = { code: "QUORATE_REQUEST_INVALID", field: "ttlMs", status: 400 };
-  const put = await send(cluster, "PUT n1/v1/registers/k", { value: 1, ttlMs });
-  const call = await send(cluster, "POST n1/v1/call/registers/set", { key: "k", value: 1, ttlMs });
-  expect([put.json, call.json]).toMatchObject([rejected, rejected]);
+  await cli(cluster, "counter add tries --ttl-ms 2000");
+  await cluster.clock.run(1000);
+  await cli(cluster, "counter add tries");
+  expect((await cli(cluster, "counter ttl tries")).stdout).toMatch(/^9\d\d\n$/);
+  await cluster.lead("n2");
+  const add = () => send(cluster, "POST n2/v1/counters/tries/increments", { ttlMs: 60_000 });
+  expect((await add()).json).toMatchObject({ value: 3 });
+  await cluster.clock.run(1500);
+  expect((await send(cluster, "GET n3/v1/counters/tries?consistency=stale")).status).toBe(404);
+  await add();
+  expect((await send(cluster, "GET n2/v1/counters/tries")).json).toMatchObject({
+    value: 1,
+    remainingMs: expect.closeTo(60_000, -3),
+  });
+});
+
+test("an increment starts a new counter if the deletion of the old counter is due", () => {
+  const engine = new TableEngine({ counters }, { limits: resolveLimits({}) });
+  const add = encodeBody({ path: "counters.add", input: { name: "tries", ttlMs: 10 } });
+  const runs = [0, 9, 10, 19].map((elapsedMs, at) =>
+    engine.run(add, { revision: at + 1, now: 0, elapsedMs }),
+  );
+  const completions = runs.map(({ completion }) => decodeCompletion(completion));
+  expect(completions).toMatchObject([{ value: 1 }, { value: 2 }, { value: 1 }, { value: 2 }]);
 });

@@ -1,8 +1,9 @@
 // Checks and parses the arguments that the commands for counters and registers share.
 
-import { type CommandContext, parseJsonOrString } from "@quorate/cli";
+import { type CommandContext, parseJsonOrString, wholeNumber } from "@quorate/cli";
 import type { JsonValue } from "@quorate/server/http";
 import { InvalidArgumentError } from "commander";
+import { maxTtlMs, ttlRule } from "../state/inputs.ts";
 import type { ServiceState } from "../state/service-state.ts";
 
 export type Context = CommandContext<ServiceState>;
@@ -12,6 +13,8 @@ export function parseValue(text: string, flags: { readonly string?: true }): Jso
   if (flags.string) return text;
   return parseJsonOrString(text, "--string takes the whole value as a string.");
 }
+
+export const parseTtl = wholeNumber(1, { to: maxTtlMs, expected: ttlRule });
 
 export function parseInteger(text: string): number {
   const value = Number(text);

@@ -1,8 +1,8 @@
-// quorate-counter counter get|add|delete|list|watch
+// quorate-counter counter get|ttl|add|delete|list|watch
 
 import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
-import { type Context, parseInteger } from "./arguments.ts";
+import { type Context, parseInteger, parseTtl } from "./arguments.ts";
 import { addListCommands } from "./lists.ts";
 import { read } from "./reads.ts";
 
@@ -12,22 +12,26 @@ export function addCounterCommands(cli: Context): void {
   addReadOptions(counter.command("get <name>"))
     .description("print the counter's value")
     .action(async (name: string, flags: ReadFlags) => {
-      checkName(name);
-      const { result: value, ...position } = await read(cli, flags, (queries, options) =>
-        queries.counters.get(name, options),
-      );
-      if (value === undefined) throw notFound();
-      cli.print({ name, value, ...position }, `${value}\n`);
+      const found = await readCounter(cli, name, flags);
+      cli.print(found, `${found.value}\n`);
+    });
+
+  addReadOptions(counter.command("ttl <name>"))
+    .description("print the milliseconds until the counter expires, or null if it does not")
+    .action(async (name: string, flags: ReadFlags) => {
+      const found = await readCounter(cli, name, flags);
+      cli.print(found, `${found.remainingMs ?? null}\n`);
     });
 
   cli
     .addIdempotencyKey(counter.command("add <name>"))
     .argument("[by]", "the number to add; may be negative", parseInteger, 1)
     .description("add to the counter and print its new value")
-    .action(async (name: string, by: number) => {
+    .option("--ttl-ms <ms>", "if the counter is new, delete it after this time", parseTtl)
+    .action(async (name: string, by: number, { ttlMs }: { readonly ttlMs?: number }) => {
       checkName(name);
       const { result: value, ...position } = await cli.write((call) =>
-        call.counters.add({ name, by }),
+        call.counters.add({ name, by, ttlMs }),
       );
       cli.print({ name, value, ...position }, `${value}\n`);
     });
@@ -51,8 +55,13 @@ export function addCounterCommands(cli: Context): void {
   });
 }
 
-function notFound(): QuorateError {
-  return new QuorateError<string>({
+async function readCounter(cli: Context, name: string, flags: ReadFlags) {
+  checkName(name);
+  const { result: counter, ...position } = await read(cli, flags, (queries, options) =>
+    queries.counters.inspect(name, options),
+  );
+  if (counter !== undefined) return { name, ...counter, ...position };
+  throw new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
     message: "There is no such counter.",
     hint: "Check the name; a counter exists after its first increment.",

@@ -4,16 +4,14 @@ import {
   addReadOptions,
   checkName,
   UsageError,
-  wholeNumber,
   type WriteResult,
   type ReadFlags,
 } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
-import type { JsonValue } from "@quorate/server/http";
 import { type Command, Option } from "commander";
-import { maxTtlMs, ttlRule } from "../state/inputs.ts";
-import type { ExpectedRevision, Register, Written } from "../state/registers.ts";
-import { type Context, parseInteger, parseValue } from "./arguments.ts";
+import type { ExpectedRevision } from "../state/conditions.ts";
+import type { Register, Write, Written } from "../state/registers.ts";
+import { type Context, parseInteger, parseTtl, parseValue } from "./arguments.ts";
 import { addChangesCommand } from "./changes.ts";
 import { addListCommands } from "./lists.ts";
 import { read } from "./reads.ts";
@@ -23,12 +21,6 @@ type WriteFlags = {
   readonly ifAbsent?: true;
   readonly string?: true;
   readonly ttlMs?: number;
-};
-
-type Write = {
-  readonly key: string;
-  readonly value: JsonValue;
-  readonly ttlMs: number | undefined;
 };
 
 export function addRegisterCommands(cli: Context): void {
@@ -67,7 +59,7 @@ function addWriteCommands(cli: Context, register: Command): void {
     "--ttl-ms <ms>",
     "delete the register after this time; without it, the register does not expire",
   );
-  timeToLive.argParser(wholeNumber(1, { to: maxTtlMs, expected: ttlRule }));
+  timeToLive.argParser(parseTtl);
 
   cli
     .addIdempotencyKey(register.command("set <key> <value>"))

@@ -1,4 +1,4 @@
-// `POST /v1/batch`: many writes in one request. They run in order, and each has its own result.
+// `POST /v1/batch`: many writes in one request. With `atomic`, all take effect or none.
 
 import {
   respond,
@@ -14,54 +14,48 @@ import {
 
 import { Hono } from "hono";
 import * as v from "valibot";
-import { isName, nameRule } from "../state/inputs.ts";
-import type { Written } from "../state/registers.ts";
-import { integer } from "./counters.ts";
-import { timeToLive } from "./registers.ts";
+import { addFields } from "../state/counters.ts";
+import { compareFields, setFields, type Written } from "../state/registers.ts";
+import { inputOf } from "./input.ts";
 
 const maxWrites = 1000;
 
-const name = v.pipe(
-  v.string("must be a string"),
-  // URLs cannot carry "." and "..", so no other route could read them.
-  v.check(
-    (text) => isName(text) && text.isWellFormed() && text !== "." && text !== "..",
-    `must have ${nameRule.minBytes} to ${nameRule.maxBytes} bytes of UTF-8, and not be . or ..`,
-  ),
-);
+const flag = v.boolean("must be true or false");
+const atomic = optional(flag, "If a write is rejected, none has an effect. Default: false.");
+const ifAbsent = optional(flag, "Only if the register does not exist.");
 const ifMatch = optional(
   v.pipe(v.number("must be a revision, as a number"), v.safeInteger("must be a revision")),
   "Only if the register has this revision.",
 );
-const ifAbsent = optional(v.boolean("must be true or false"), "Only if it does not exist.");
-const put = { key: name, value: storableJson, ttlMs: timeToLive };
-const expected = optional(storableJson, "If absent, the register must not exist.");
-const kinds = v.variant(
-  "type",
-  [
-    writeOf("increment", { name, by: v.optional(integer, 1) }),
-    writeOf("put", { ...put, ifMatch, ifAbsent }),
-    writeOf("compare-and-set", { ...put, expected }),
-    writeOf("delete", { key: name, ifMatch }),
-    writeOf("delete-counter", { name }),
-  ],
-  "must be an object with the type increment, put, compare-and-set, delete or delete-counter",
-);
-type Write = v.InferOutput<typeof kinds>;
+const name = v.string();
+const conditional = { key: name, ifMatch, ifAbsent };
+const value = optional(storableJson, "The register must have this value.");
 
+/** The command for each type of write, and its fields for the OpenAPI document. */
+const types = {
+  increment: { path: "counters.add", fields: { name, ...addFields } },
+  put: { path: "registers.set", fields: { ...conditional, ...setFields } },
+  "compare-and-set": { path: "registers.compareAndSet", fields: { key: name, ...compareFields } },
+  delete: { path: "registers.delete", fields: { key: name, ifMatch } },
+  "delete-counter": { path: "counters.delete", fields: { name } },
+  check: { path: "registers.check", fields: { ...conditional, value } },
+};
+const described = Object.entries(types).map(([type, { fields }]) =>
+  v.strictObject({ type: v.literal(type), ...fields }),
+);
+
+const typeNames = Object.keys(types) as (keyof typeof types)[]; // the keys of a literal
+const typeRule = `must be an object with the type ${typeNames.join(", ")}`;
+/** Checks the fields that only this route has. The commands check the others. */
 const write = v.pipe(
-  kinds,
+  v.looseObject({ type: v.picklist(typeNames, typeRule), ifMatch, ifAbsent }, typeRule),
   v.check(
-    (each) => each.type !== "put" || each.ifMatch === undefined || each.ifAbsent !== true,
+    (each) => each.ifMatch === undefined || each.ifAbsent !== true,
     "has both ifMatch and ifAbsent",
   ),
 );
-const countRule = `must be an array of 1 to ${maxWrites} writes`;
-const writes = v.pipe(
-  v.array(write, countRule),
-  v.minLength(1, countRule),
-  v.maxLength(maxWrites, countRule),
-);
+type Write = v.InferOutput<typeof write>;
+
 const result = v.looseObject({
   status: v.pipe(v.number(), v.description("The status that this write alone would have.")),
   value: optional(storableJson, "The counter after an increment, or the value that differs."),
@@ -73,15 +67,17 @@ export const batchRoutes: Hono = new Hono();
 
 batchRoutes.post(
   "/",
+  // This comes first, so that the OpenAPI document gets the complete `body` of `operation`.
+  validateJson({ atomic, writes: listOf(write) }),
   operation({
-    summary: "Make many writes in order. A rejected write does not undo the others.",
+    summary: "Make many writes in order. With atomic, all of them take effect or none.",
     kind: "write",
+    body: { atomic, writes: listOf(v.variant("type", described)) },
     responses: { 200: responseSchema({ results: v.array(result) }) },
   }),
-  validateJson({ writes }),
   async (c) => {
-    const requested = c.req.valid("json").writes;
-    const completions = await callBatch(c, requested.map(callOf));
+    const { writes: requested, ...options } = c.req.valid("json");
+    const completions = await callBatch(c, requested.map(callOf), options);
     const results = requested.map((each, position) => {
       const completion = completions[position];
       return completion?.status === "fulfilled"
@@ -92,33 +88,29 @@ batchRoutes.post(
   },
 );
 
-/** A misspelled condition must not be ignored, so unknown fields are rejected. */
-function writeOf<Type extends string, Members extends v.ObjectEntries>(
-  type: Type,
-  members: Members,
-) {
-  return v.strictObject({ type: v.literal(type), ...members }, (issue) =>
-    issue.expected === "never" ? "is unknown" : "is missing",
-  );
+function listOf<Item extends v.GenericSchema>(item: Item) {
+  const rule = `must be an array of 1 to ${maxWrites} writes`;
+  return v.pipe(v.array(item, rule), v.minLength(1, rule), v.maxLength(maxWrites, rule));
 }
 
-function callOf(each: Write): Call {
-  switch (each.type) {
+/** A condition that its type does not have stays in the input, so that the command rejects it. */
+function callOf({ type, ...body }: Write): Call {
+  const { path } = types[type];
+  switch (type) {
+    case "put":
+    case "check": {
+      const { ifMatch: revision, ifAbsent: isAbsent, ...others } = body;
+      return { path, input: inputOf(others, { expected: isAbsent ? "none" : revision }) };
+    }
+    case "delete": {
+      const { ifMatch: revision, ...others } = body;
+      return { path, input: inputOf(others, { expected: revision }) };
+    }
     case "increment":
-      return { path: "counters.add", input: { name: each.name, by: each.by } };
+      return { path, input: inputOf({ by: 1, ...body }, {}) };
+    case "compare-and-set":
     case "delete-counter":
-      return { path: "counters.delete", input: { name: each.name } };
-    case "put": {
-      const { key, value, ttlMs } = each;
-      const revision = each.ifAbsent === true ? "none" : each.ifMatch;
-      return { path: "registers.set", input: { key, value, ttlMs, expected: revision } };
-    }
-    case "compare-and-set": {
-      const { type: _type, ...input } = each;
-      return { path: "registers.compareAndSet", input };
-    }
-    case "delete":
-      return { path: "registers.delete", input: { key: each.key, expected: each.ifMatch } };
+      return { path, input: inputOf(body, {}) };
   }
 }
 
@@ -131,6 +123,8 @@ function resultOf({ type }: Write, returned: unknown): object {
       const { revision, created } = returned as Written; // both commands return this type
       return { status: created ? 201 : 200, revision };
     }
+    case "check":
+      return { status: 200, revision: returned ?? null };
     case "delete":
     case "delete-counter":
       return { status: 204 };

@@ -8,32 +8,25 @@ import {
   respondEmpty,
   nameParam,
   operation,
+  optional,
   pageQuery,
-  requestError,
-  validateJson,
   validateQuery,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";
-import { counters } from "../state/counters.ts";
+import { addFields, counters } from "../state/counters.ts";
+import { inputOf, readFields } from "./input.ts";
 
 const { call, read } = callersOf({ counters });
 
 const counter = { name: v.string(), value: v.pipe(v.number(), v.integer()) };
 const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()) };
+const remainingMs = optional(v.number(), "The time until the counter is deleted, in ms.");
 const responses = { 200: responseSchema(counter) };
 
 /** The fields of a watch's events: for one counter, and for a page of counters. */
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
-
-/** JSON reads 1e999 as Infinity. Clamping lets the route reject it for its size, not its type. */
-export const integer = v.pipe(
-  v.number(notInteger),
-  v.toMinValue(-1e308),
-  v.toMaxValue(1e308),
-  v.integer(notInteger),
-);
 
 export const counterRoutes: Hono = new Hono();
 
@@ -46,11 +39,15 @@ counterRoutes.get(
 
 counterRoutes.get(
   "/:name",
-  operation({ summary: "Read a counter", kind: "read", responses }),
+  operation({
+    summary: "Read a counter",
+    kind: "read",
+    responses: { 200: responseSchema({ ...counter, remainingMs }) },
+  }),
   async (c) => {
     const name = nameParam(c, "name");
-    const value = await read.counters.get(name, c);
-    if (value !== undefined) return respond(c, { name, value });
+    const found = await read.counters.inspect(name, c);
+    if (found !== undefined) return respond(c, { name, ...found });
     throw new QuorateError<string>({
       code: "QUORATE_NOT_FOUND",
       message: "There is no such counter.",
@@ -62,16 +59,12 @@ counterRoutes.get(
 
 counterRoutes.post(
   "/:name/increments",
-  operation({ summary: "Add to a counter", kind: "write", responses }),
-  validateJson({ by: v.optional(integer, 1) }),
+  operation({ summary: "Add to a counter", kind: "write", body: addFields, responses }),
   async (c) => {
     const name = nameParam(c, "name");
-    const { by } = c.req.valid("json");
-    if (!Number.isSafeInteger(by)) {
-      const message = 'The field "by" is beyond ±(2^53−1).';
-      throw requestError("QUORATE_COUNTER_RANGE", message, { field: "by" });
-    }
-    const value = await call.counters.add({ name, by }, c);
+    // With the default in the input, `{}` and `{"by": 1}` can share an idempotency key.
+    const body = { by: 1, ...(await readFields(c)) };
+    const value = await call.counters.add(inputOf(body, { name }), c);
     return respond(c, { name, value });
   },
 );
@@ -87,14 +80,4 @@ counterRoutes.delete(
 
 export function counterPage({ entries, next }: Page<number>): object {
   return { counters: entries.map(([name, value]) => ({ name, value })), next: next ?? null };
-}
-
-function notInteger({ input }: { readonly input: unknown }): string {
-  return `must be an integer, found ${describeValue(input)}`;
-}
-
-function describeValue(value: unknown): string {
-  if (value === null || typeof value === "number") return String(value);
-  if (Array.isArray(value)) return "an array";
-  return typeof value === "object" ? "an object" : `a ${typeof value}`;
 }

@@ -14,30 +14,24 @@ import {
   requestError,
   storableJson,
   type Tags,
-  validateJson,
   validateQuery,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
-import { maxTtlMs, ttlRule } from "../state/inputs.ts";
+import type { ExpectedRevision, Revisions } from "../state/conditions.ts";
 import {
-  type ExpectedRevision,
+  compareFields,
   type InspectedRegister,
-  type Register,
   registers,
-  type Revisions,
+  setFields,
+  type Write,
   type Written,
 } from "../state/registers.ts";
+import { inputOf, readFields } from "./input.ts";
 
 const { call, read } = callersOf({ registers });
 
-const notTtl = `must be ${ttlRule}`;
-/** The field `ttlMs` of a write. */
-export const timeToLive = optional(
-  v.pipe(v.number(notTtl), v.integer(notTtl), v.minValue(1, notTtl), v.maxValue(maxTtlMs, notTtl)),
-  "The register is deleted after this time, in ms. Without it, the register does not expire.",
-);
 const stored = v.object({
   key: v.string(),
   value: storableJson,
@@ -86,12 +80,12 @@ registerRoutes.put(
     summary: "Set a register",
     kind: "write",
     evaluatesConditions: true,
+    body: setFields,
     responses: writeResponses,
   }),
-  validateJson({ value: storableJson, ttlMs: timeToLive }),
   async (c) => {
-    const { value, ttlMs } = c.req.valid("json");
-    const input = { key: nameParam(c, "key"), value, ttlMs, ...expectedRevisionOf(c) };
+    const body = await readFields(c);
+    const input = inputOf(body, { key: nameParam(c, "key"), expected: conditionOf(c) });
     const written = await withEtagOnRejection(c, call.registers.set(input, c));
     return respondToWrite(c, input, written);
   },
@@ -102,16 +96,11 @@ registerRoutes.post(
   operation({
     summary: "Set a register if it has the expected value",
     kind: "write",
+    body: compareFields,
     responses: writeResponses,
   }),
-  validateJson({
-    expected: optional(storableJson, "If absent, the register must not exist."),
-    value: storableJson,
-    ttlMs: timeToLive,
-  }),
   async (c) => {
-    const { expected, value, ttlMs } = c.req.valid("json");
-    const input = { key: nameParam(c, "key"), value, ttlMs, expected };
+    const input = inputOf(await readFields(c), { key: nameParam(c, "key") });
     const written = await withEtagOnRejection(c, call.registers.compareAndSet(input, c));
     return respondToWrite(c, input, written);
   },
@@ -126,7 +115,7 @@ registerRoutes.delete(
     responses: { 204: null },
   }),
   async (c) => {
-    const input = { key: nameParam(c, "key"), ...expectedRevisionOf(c) };
+    const input = { key: nameParam(c, "key"), expected: conditionOf(c) };
     await withEtagOnRejection(c, call.registers.delete(input, c));
     return respondEmpty(c);
   },
@@ -138,13 +127,13 @@ export function registerPage(listed: Page<InspectedRegister>): object {
 }
 
 /** Converts the headers If-Match and If-None-Match to the field `expected` of a command. */
-function expectedRevisionOf(c: Context): { expected?: ExpectedRevision } {
+function conditionOf(c: Context): ExpectedRevision | undefined {
   const { match, noneMatch } = conditionsOf(c);
-  if (match === undefined && noneMatch === undefined) return {};
+  if (match === undefined && noneMatch === undefined) return undefined;
   const expected: { oneOf?: Revisions; noneOf?: Revisions } = {};
   if (match !== undefined) expected.oneOf = revisionsOf(match);
   if (noneMatch !== undefined) expected.noneOf = revisionsOf(noneMatch);
-  return { expected };
+  return expected;
 }
 
 /** Tags are compared as strings: `"02"` is not the tag of any revision. */
@@ -156,7 +145,7 @@ function revisionsOf(tags: Tags): Revisions {
 
 function respondToWrite(
   c: Context,
-  { key, value, ttlMs }: { key: string; value: Register["value"]; ttlMs: number | undefined },
+  { key, value, ttlMs }: Write,
   { revision, created }: Written,
 ): Response {
   const status = created ? 201 : 200;

@@ -1,16 +1,18 @@
 // Registers: JSON values that can be written on condition, and can expire.
 
 import {
+  checked,
   defineState,
   isSameData,
-  type PageRequest,
   type ReadableTable,
   rejection,
   table,
   type WritableTable,
 } from "@quorate/state";
 import type { JsonValue } from "@quorate/server/http";
-import { isJson, isName, isTtl, nameRule, ttlRule } from "./inputs.ts";
+import * as v from "valibot";
+import { expectedRevision, isExpected } from "./conditions.ts";
+import { fields, json, pageRequest, recordName, timeToLive } from "./inputs.ts";
 
 export type Register = {
   readonly value: JsonValue;
@@ -21,102 +23,94 @@ export type Register = {
 };
 /** A register with the time until its deletion, in ms, if it expires. */
 export type InspectedRegister = Register & { readonly remainingMs?: number };
-/** A list of revisions. `any` matches every register that exists. */
-export type Revisions = readonly number[] | "any";
-/**
- * The condition of a write.
- *
- * - A number: the register must have this revision.
- * - `any`: the register must exist.
- * - `none`: the register must not exist.
- * - An object: the register must match `oneOf`, and must not match `noneOf`.
- */
-export type ExpectedRevision =
-  | number
-  | "any"
-  | "none"
-  | { readonly oneOf?: Revisions; readonly noneOf?: Revisions };
 /** The result of a write. `created` is true if the register did not exist before. */
 export type Written = { readonly revision: number; readonly created: boolean };
 
-/** The table, the commands and the queries of the registers. */
+/** The fields of `set`, besides the key and the condition. */
+export const setFields = {
+  value: json,
+  ttlMs: timeToLive("The register is deleted after this time, in ms. Default: it does not expire."),
+};
+/** The fields of `compareAndSet`, besides the key. */
+export const compareFields = {
+  ...setFields,
+  expected: v.optional(v.pipe(json, v.description("If absent, the register must not exist."))),
+};
+
+const setInput = fields({ key: recordName, ...setFields, expected: expectedRevision });
+const compareInput = fields({ key: recordName, ...compareFields });
+const deleteInput = fields({ key: recordName, expected: expectedRevision });
+const checkInput = fields({ key: recordName, expected: expectedRevision, value: v.optional(json) });
+
+/**
+ * The table, the commands and the queries of the registers. They reject a wrong input or an unknown
+ * field with `QUORATE_INPUT_INVALID`, and a condition that fails with `QUORATE_PRECONDITION`.
+ */
 export const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
-    set({ registers: all }, change: Change<ExpectedRevision>, { revision }) {
+    /** The register is deleted after `ttlMs`. Without that field, it no longer expires. */
+    set: checked(setInput, ({ registers: all }, change, { revision }) => {
       // Only a condition needs the old value, which may be large.
       if (change.expected === undefined) return write(all, change, revision);
       const register = all.get(change.key);
-      if (!isExpected(register, change.expected)) return unexpected(register);
+      if (!isExpected(register?.revision, change.expected)) return unexpected(register);
       return write(all, change, revision);
-    },
+    }),
     /** Compares values deeply. Without `expected`, the register must not exist. */
-    compareAndSet({ registers: all }, change: Change<JsonValue>, { revision }) {
+    compareAndSet: checked(compareInput, ({ registers: all }, change, { revision }) => {
       const register = all.get(change.key);
       if (!isSameData(register?.value, change.expected)) {
         return unexpected(register, register?.value);
       }
       return write(all, change, revision);
-    },
-    delete({ registers: all }, { key, expected }: Keyed & { expected?: ExpectedRevision }) {
+    }),
+    delete: checked(deleteInput, ({ registers: all }, { key, expected = "any" }) => {
       const register = all.get(key);
       // RFC 9110 13.2.1: a precondition is not evaluated if the request would fail without it.
       if (register === undefined) return rejection("QUORATE_NOT_FOUND");
-      if (!isExpected(register, expected)) return unexpected(register);
+      if (!isExpected(register.revision, expected)) return unexpected(register);
       all.delete(key);
       return undefined;
-    },
+    }),
+    /**
+     * Guards an atomic batch, and writes nothing. The register must have the `expected` revision,
+     * by default any, and also the `value` if that is given. Returns its revision, if it exists.
+     */
+    check: checked(checkInput, ({ registers: all }, { key, expected = "any", value }) => {
+      const register = all.get(key);
+      if (!isExpected(register?.revision, expected)) return unexpected(register);
+      if (value !== undefined && !isSameData(register?.value, value)) {
+        return unexpected(register, register?.value);
+      }
+      return register?.revision;
+    }),
   },
   queries: {
-    get: ({ registers: all }, key: string) => all.get(key),
-    list: ({ registers: all }, request: PageRequest | undefined) => all.page(request),
+    get: checked(recordName, ({ registers: all }, key) => all.get(key)),
+    list: checked(pageRequest, ({ registers: all }, request) => all.page(request)),
     // `inspect` adds the remaining time. `get` and `list` omit it, because a watch on those queries
     // would otherwise report a change all the time.
-    inspect({ registers: all }, key: string) {
+    inspect: checked(recordName, ({ registers: all }, key) => {
       const register = all.get(key);
       return register && inspected(all, key, register);
-    },
-    inspectPage({ registers: all }, request: PageRequest | undefined) {
+    }),
+    inspectPage: checked(pageRequest, ({ registers: all }, request) => {
       const page = all.page(request);
       const entries = page.entries.map(([key, each]) => [key, inspected(all, key, each)] as const);
       return { ...page, entries };
-    },
+    }),
   },
 });
 
-type Keyed = { readonly key: string };
-type Write = Keyed & {
-  readonly value: JsonValue;
-  /** The register is deleted after this time, in ms. Without it, the register no longer expires. */
-  readonly ttlMs?: number | undefined;
-};
-type Change<Expected> = Write & { readonly expected?: Expected | undefined };
+/** The fields that `set` and `compareAndSet` share. */
+export type Write = Omit<v.InferOutput<typeof setInput>, "expected">;
 
-function isExpected(
-  register: Register | undefined,
-  expected: ExpectedRevision | undefined,
-): boolean {
-  if (expected === undefined) return true;
-  if (typeof expected === "number") return register?.revision === expected;
-  if (expected === "any") return register !== undefined;
-  if (expected === "none") return register === undefined;
-  // A client can send any value. A condition that is not understood must not let a write pass.
-  const { oneOf, noneOf } = expected ?? {};
-  const lists = [oneOf, noneOf].filter((list) => list !== undefined);
-  if (lists.length === 0 || !lists.every((list) => list === "any" || Array.isArray(list))) {
-    return false;
-  }
-  const matches = (list: Revisions): boolean =>
-    register !== undefined && (list === "any" || list.includes(register.revision));
-  return (oneOf === undefined || matches(oneOf)) && !matches(noneOf ?? []);
-}
-
-function write(all: WritableTable<Register>, { key, value, ttlMs }: Write, revision: number) {
-  if (!isName(key)) return rejection("QUORATE_REQUEST_INVALID", nameRule);
-  if (!isJson(value)) return rejection("QUORATE_REQUEST_INVALID", { field: "value", rule: "JSON" });
-  if (ttlMs !== undefined && !isTtl(ttlMs)) {
-    return rejection("QUORATE_REQUEST_INVALID", { field: "ttlMs", rule: ttlRule });
-  }
+function write(
+  all: WritableTable<Register>,
+  { key, value, ttlMs }: Write,
+  revision: number,
+): Written {
   const created = !all.has(key);
   if (ttlMs === undefined) all.set(key, { value, revision });
   else all.set(key, { value, revision, ttlMs }, { ttlMs });

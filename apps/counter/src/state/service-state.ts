@@ -28,10 +28,6 @@ export function describeRejection({
         : "The register is not as expected: it does not exist.";
     case "QUORATE_NOT_FOUND":
       return "There is nothing with this name.";
-    case "QUORATE_REQUEST_INVALID":
-      return "reason" in details
-        ? `Names have ${details.minBytes} to ${details.maxBytes} bytes of UTF-8.`
-        : `The field "${details.field}" is not ${details.rule}.`;
     default:
       // The catalogue of errors describes the rejections of the locks.
       return undefined;

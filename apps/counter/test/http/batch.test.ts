@@ -72,23 +72,72 @@ test.each<[writes: unknown, detail: string]>([
   [Array.from({ length: 1001 }, () => hit), '"writes" must be an array of 1 to 1000 writes'],
   [[hit, null], '"writes[1]" must be an object with the type'],
   [[hit, { type: "read" }], '"writes[1].type" must be an object with the type'],
-  [[hit, { type: "increment" }], '"writes[1].name" is missing'],
-  [[hit, { ...hit, by: 0.5 }], '"writes[1].by" must be an integer'],
-  [[hit, { ...hit, name: ".." }], '"writes[1].name" must have 1 to 256 bytes'],
-  [[hit, { ...hit, name: "\ud800" }], '"writes[1].name" must have 1 to 256 bytes'],
-  [[hit, { type: "put", key: "k" }], '"writes[1].value" is missing'],
-  [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], '"writes[1].ifmatch" is unknown'],
-  [[hit, { type: "put", key: "k", value: 1, ttlMs: 0 }], '"writes[1].ttlMs" must be'],
+  [[hit, { type: "increment" }], "step 1 of the batch: counters.add: name: is missing"],
+  [[hit, { ...hit, by: 0.5 }], "by: must be an integer"],
+  [[hit, { ...hit, name: ".." }], "name: must be a string of 1 to 256 bytes"],
+  [[hit, { ...hit, name: "\ud800" }], "half a surrogate pair"],
+  [[hit, { type: "put", key: "k" }], "value: is missing"],
+  [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], "ifmatch: is unknown"],
+  [[hit, { type: "put", key: "k", value: 1, ttlMs: 0 }], "ttlMs: must be"],
   [[{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }], '"writes[0]" has both'],
+  [[hit, { ...hit, ifMatch: 1 }], "ifMatch: is unknown"],
+  [[hit, { type: "check", key: "k", expected: 1 }], '"expected" is unknown'],
 ])("a mistake rejects the whole batch: %#", async (writes, detail) => {
   const service = new FakeService();
   expect(await send(service, writes)).toMatchObject({
     status: 400,
     json: { detail: expect.stringContaining(detail), outcome: "none" },
   });
-  expect(service.proposals).toBe(0);
+  expect((await service.request("GET", "/v1/counters/hits")).status).toBe(404);
 });
 
 test("a condition in a header is rejected, because it would be ignored", async () => {
   expect((await send(new FakeService(), [hit], { "if-match": '"1"' })).status).toBe(400);
+});
+
+function sendAtomic(service: FakeService, writes: unknown, headers: Record<string, string> = {}) {
+  return service.request("POST", "/v1/batch", { body: { atomic: true, writes }, headers });
+}
+
+const put = { type: "put", key: "k", value: { a: 1 } };
+
+test.each([
+  [{ key: "k" }, 1],
+  [{ key: "k", ifMatch: 1, value: { a: 1 } }, 1],
+  [{ key: "other", ifAbsent: true }, null],
+])("the check %j lets an atomic batch write", async (check, revision) => {
+  const service = new FakeService();
+  await send(service, [put]);
+  const { json } = await sendAtomic(service, [{ type: "check", ...check }, hit]);
+  expect(json["results"]).toEqual([
+    { status: 200, revision },
+    { status: 200, value: 1 },
+  ]);
+  expect((await service.request("GET", "/v1/registers/k")).json).toMatchObject({ revision: 1 });
+});
+
+test.each([
+  [{ type: "check", key: "other" }, 412],
+  [{ type: "check", key: "k", ifMatch: 2 }, 412],
+  [{ type: "check", key: "k", ifAbsent: true }, 412],
+  [{ type: "check", key: "k", value: null }, 412],
+  [{ type: "delete", key: "other" }, 404],
+  [{ ...hit, by: Number.MAX_SAFE_INTEGER }, 422],
+])("%j undoes an atomic batch with %i", async (write, status) => {
+  const service = new FakeService();
+  await send(service, [put]);
+  const before = service.machine.stateHash();
+  const reply = await sendAtomic(service, [hit, write, put]);
+  expect(reply).toMatchObject({ status, json: { step: 1, outcome: "none" } });
+  expect(service.machine.stateHash()).toBe(before);
+});
+
+test("a key replays the rejection of an atomic batch, and fits no other batch", async () => {
+  const service = new FakeService();
+  const key = { "idempotency-key": "k" };
+  const writes = [hit, { type: "check", key: "k" }];
+  await sendAtomic(service, writes, key);
+  await send(service, [put]);
+  expect((await sendAtomic(service, writes, key)).json).toMatchObject({ status: 412, step: 1 });
+  expect((await send(service, writes, key)).json).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });

@@ -62,30 +62,30 @@ test("a sum out of range is 422 and changes nothing", async () => {
   });
 });
 
-test.each(["9007199254740992", "-9007199254740992", "1e300", "1e999"])(
-  "by = %s is out of range before it reaches the log",
+test.each(["9007199254740992", "-9007199254740992", "1e300"])(
+  "by = %s is out of range, and changes nothing",
   async (by) => {
     const reply = await service.request("POST", increments, { body: `{"by":${by}}` });
     expect(reply).toMatchObject({ status: 422, json: { code: "QUORATE_COUNTER_RANGE" } });
-    expect(service.proposals).toBe(0);
+    expect((await service.request("GET", "/v1/counters/hits")).status).toBe(404);
   },
 );
 
 test.each([
-  { by: '"1"', found: "a string" },
+  { by: '"1"', found: '"1"' },
   { by: "1.5", found: "1.5" },
   { by: "null", found: "null" },
-  { by: "[1]", found: "an array" },
-  { by: "{}", found: "an object" },
-  { by: "true", found: "a boolean" },
+  { by: "[1]", found: "Array" },
+  { by: "{}", found: "Object" },
+  { by: "true", found: "true" },
 ])("by = $by is 400 and names the member", async ({ by, found }) => {
   const reply = await service.request("POST", increments, { body: `{"by":${by}}` });
   expect(reply).toMatchObject({
     status: 400,
     json: {
-      code: "QUORATE_REQUEST_INVALID",
-      detail: `The field "by" must be an integer, found ${found}.`,
-      field: "by",
+      code: "QUORATE_INPUT_INVALID",
+      detail: `counters.add: by: must be an integer, found ${found}`,
+      issues: [{ path: "by" }],
     },
   });
 });
@@ -94,9 +94,9 @@ test("an unknown member is 400: a typing mistake must not add 1", async () => {
   const reply = await service.request("POST", increments, { body: { By: 5 } });
   expect(reply).toMatchObject({
     status: 400,
-    json: { detail: 'The field "By" is unknown; known: "by".', field: "By" },
+    json: { detail: "counters.add: By: is unknown; known: name, by, ttlMs" },
   });
-  expect(service.proposals).toBe(0);
+  expect((await service.request("GET", "/v1/counters/hits")).status).toBe(404);
 });
 
 test("conditions are rejected, because a counter cannot check them", async () => {

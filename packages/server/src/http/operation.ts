@@ -6,8 +6,9 @@ import type { MiddlewareHandler } from "hono";
 import { rejectIfClientLeft } from "./context.ts";
 import { conditionalRead, conditionHeaders } from "./requests/conditions.ts";
 import { sharedParameters } from "./requests/parameters.ts";
+import { checkSchemas } from "./requests/schemas.ts";
 import { rejectHeaders } from "./requests/validators.ts";
-import { type Declaration, declaring, type Responses } from "./route-list.ts";
+import { type Declaration, declaring, type Fields, type Responses } from "./route-list.ts";
 
 /** The description of a route. */
 export type Operation = {
@@ -20,8 +21,11 @@ export type Operation = {
   readonly kind?: "read" | "write" | "watch" | "changes";
   /** The handler evaluates `If-Match` and `If-None-Match` itself, with `conditionsOf`. */
   readonly evaluatesConditions?: boolean;
-  /** The media type of a body that the handler reads without `validateJson`. */
-  readonly body?: string;
+  /**
+   * Describes a body that the handler reads without `validateJson`, and does not check it: the
+   * media type, or a schema for each field of a JSON object.
+   */
+  readonly body?: string | Fields;
   /** For the kinds `watch` and `changes`, a schema describes each event. */
   readonly responses: Responses;
 };
@@ -30,7 +34,9 @@ const operationSchema = schema.exactObject<Operation>({
   summary: schema.text,
   kind: schema.optional(schema.oneOf("read", "write", "watch", "changes")),
   evaluatesConditions: schema.optional(schema.flag),
-  body: schema.optional(schema.text),
+  body: schema.optional((body, path) =>
+    typeof body === "object" ? schema.anyObject(body, path) : schema.text(body, path),
+  ),
   responses: schema.anyObject,
 });
 
@@ -39,6 +45,7 @@ const conditionNames = ["if-match", "if-none-match"];
 /** Returns the middleware that describes its route in `/openapi.json`. */
 export function operation(description: Operation): MiddlewareHandler {
   checkArgument(operationSchema, "description", description);
+  if (typeof description.body === "object") checkSchemas(description.body);
   const { kind, evaluatesConditions = false, ...described } = description;
   const { query = {}, headers = {} } = kind === undefined ? {} : sharedParameters[kind];
   const hasConditions = evaluatesConditions || kind === "read";
