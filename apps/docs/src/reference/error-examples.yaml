@@ -38,7 +38,7 @@ QUORATE_COMMAND_FAILED: >-
 QUORATE_COMMIT_STALLED: no entry was committed for 12000 ms
 QUORATE_CONFIG_INVALID: >-
   quorate.json: must be a JSON object
-QUORATE_COUNTER_RANGE: The counter is at 9007199254740991; the result would exceed ±(2^53−1).
+QUORATE_COUNTER_RANGE: The counter is at 9007199254740991; the result would exceed ±(2^53−1). Its value is unchanged.
 QUORATE_CURSOR_EXPIRED: >-
   the feed has the changes of table orders after revision 9200, but the cursor is at revision 4100
 QUORATE_DATA_LOCKED: The directory /var/lib/quorate is in use by process 4711.

@@ -19,7 +19,11 @@ type Facts = Record<"code" | "message" | "hint" | "outcome", Node | undefined>;
 
 export function occurrencesIn(source: Source): Occurrence[] {
   const nodes = nodesIn(source.program);
-  const found = nodes.flatMap((node) => [...factsAt(node), ...factsThroughHelper(node, source)]);
+  const found = nodes.flatMap((node) => [
+    ...factsAt(node),
+    ...factsThroughHelper(node, source),
+    ...factsOfRejections(node),
+  ]);
   return found.flatMap((facts) => {
     const code = stringOf(valueOf(facts.code, nodes));
     if (code?.startsWith("QUORATE_") !== true) return [];
@@ -63,6 +67,16 @@ function factsThroughHelper(call: Node, source: Source): Facts[] {
   });
 }
 
+/** Recognizes the cases of a service's `describeRejection`. */
+function factsOfRejections(node: Node): Facts[] {
+  if (node.type !== "FunctionDeclaration" || node.id?.name !== "describeRejection") return [];
+  const cases = nodesIn(node).filter((each) => each.type === "SwitchCase");
+  return cases.flatMap(({ test: code, consequent: [first] }) => {
+    if (code === null || first?.type !== "ReturnStatement" || first.argument === null) return [];
+    return [{ code, message: first.argument, hint: undefined, outcome: undefined }];
+  });
+}
+
 /** Replaces a variable with the value of its latest declaration in a block around it. */
 function valueOf(node: Node | undefined, nodes: readonly Node[]): Node | undefined {
   if (node?.type !== "Identifier") return node;
@@ -82,6 +96,7 @@ export function wordsOf(node: Node | undefined): string | undefined {
 
 function patternOf(node: Node): string {
   if (node.type === "Literal") return String(node.value);
+  if (node.type === "ParenthesizedExpression") return patternOf(node.expression);
   if (node.type === "TemplateLiteral") {
     const values = node.expressions.map(patternOf);
     return node.quasis.map(({ value }, at) => `${value.cooked}${values[at] ?? ""}`).join("");
