@@ -7,7 +7,7 @@
 // A slow attempt stays open while the next node is tried as well (a hedged request). That is safe
 // for a command, because the leader recognizes its identity: see `commands.ts`.
 
-import { backoffMs } from "@quorate/connection/internal";
+import { backoffMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import {
   Attempts,

@@ -1,7 +1,7 @@
 // One timer for all watches of a client that wait for their next attempt. With a timer for each,
 // a page with 100 watches would send hundreds of requests a second while its nodes are down.
 
-import { backoffMs } from "@quorate/connection/internal";
+import { backoffMs } from "@quorate/connection";
 import type { Clock, Random } from "@quorate/contracts";
 
 const PAUSE = { minMs: 25, maxMs: 500 };

@@ -4,6 +4,7 @@
 // OpenSSL depends on the order. It presents the first certificate of `cert`. It also prefers an
 // expired authority in `ca` to a valid certificate of the same name that the peer presents.
 
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { certificatesIn, privateKeyIn, unusable } from "./pem.ts";
 
 /** PEM strings, or their names in errors. */
@@ -40,6 +41,7 @@ export class CertificateArranger {
    * unreadable.
    */
   constructor(texts: PemStrings, sources: PemStrings = {}) {
+    checkArgument(schema.anyObject, "texts", texts);
     const { ca, cert, key } = texts;
     const names = { ...defaultSources, ...sources };
     this.#key = key === undefined ? undefined : privateKeyIn(key, names.key);

@@ -36,6 +36,8 @@ const pool = new BytePool();
 
 /** Returns the header for a payload that is sent separately. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
+  checkArgument(schema.text, "type", type);
+  checkArgument(schema.bytes, "payload", payload);
   const header = pool.allocate(headerBytes);
   fillHeader(header, type, payload);
   return header;
@@ -53,6 +55,8 @@ export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8
 
 /** Writes the header into the first bytes of `frame`. The payload must already follow them. */
 export function writeHeader(frame: Uint8Array, type: FrameType): void {
+  checkArgument(schema.bytes, "frame", frame);
+  checkArgument(schema.text, "type", type);
   fillHeader(frame, type, frame.subarray(headerBytes));
 }
 

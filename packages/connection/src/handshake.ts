@@ -5,7 +5,7 @@
 // its own fields. Unknown fields are ignored, so later versions can add some.
 
 import { QuorateError, reasonOf } from "@quorate/contracts";
-import { printable, schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument, printable, schema } from "@quorate/contracts/adapter-kit";
 import { encodeFrame } from "./frame.ts";
 
 /** The largest payload of a hello, welcome or rejection. */
@@ -31,6 +31,7 @@ export type Rejection = {
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long.
  */
 export function handshakeFrame(type: HandshakeType, content: object): Uint8Array {
+  checkArgument(schema.anyObject, "content", content);
   const payload = new TextEncoder().encode(JSON.stringify(content));
   if (payload.length <= maxHandshakeBytes) return encodeFrame(type, payload);
   throw new QuorateError({
@@ -44,6 +45,11 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
 
 /** Returns a rejection as a frame. A long `detail` is truncated. */
 export function rejectionFrame(rejection: Rejection): Uint8Array {
+  checkArgument(
+    schema.object({ code: schema.string, detail: schema.string }),
+    "rejection",
+    rejection,
+  );
   return handshakeFrame("rejection", {
     ...rejection,
     detail: rejection.detail.slice(0, maxDetailLength),
@@ -60,6 +66,8 @@ export function readHandshake<Content>(
   payload: Uint8Array,
   fields: Parameters<typeof schema.object<Content>>[0],
 ): Content {
+  checkArgument(schema.bytes, "payload", payload);
+  checkArgument(schema.anyObject, "fields", fields);
   const content = parse(payload);
   const mismatch = schema.object<Content>(fields)(content, "");
   if (mismatch === undefined) return content as Content; // Just validated.

@@ -1,13 +1,19 @@
 // Describes why a node cannot listen on an address, with a remedy.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { formatHostPort, type HostPort } from "@quorate/contracts/adapter-kit";
+import {
+  checkArgument,
+  formatHostPort,
+  type HostPort,
+  schema,
+} from "@quorate/contracts/adapter-kit";
 
 /**
  * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or
  * `QUORATE_OPTIONS_INVALID/address`. `option` names the setting that contains the address.
  */
 export function listenError(cause: unknown, address: HostPort, option: string): QuorateError {
+  checkArgument(schema.text, "option", option);
   const at = `Cannot listen on ${formatHostPort(address)} (${option})`;
   const code = codeOf(cause);
   if (code === "EADDRINUSE") {

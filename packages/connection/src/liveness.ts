@@ -2,6 +2,7 @@
 // connection has one timer.
 
 import type { Clock } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { FrameReader } from "./frame-reader.ts";
 
 /** How long the other end may take, in ms. */
@@ -38,6 +39,13 @@ type LivenessParts = {
   readonly onOverdue: (what: Overdue) => void;
 };
 
+const partsSchema = schema.object({
+  clock: schema.port("a clock", "now", "schedule"),
+  timeouts: schema.object({ handshakeMs: schema.duration }),
+  onCheck: schema.callback,
+  onOverdue: schema.callback,
+});
+
 /** Watches one connection. Create it together with the connection. */
 export class Liveness {
   readonly #parts: LivenessParts;
@@ -48,6 +56,7 @@ export class Liveness {
   #frame: { readonly number: number; readonly sinceMs: number } | undefined;
 
   constructor(parts: LivenessParts) {
+    checkArgument(partsSchema, "parts", parts);
     const { clock, timeouts } = parts;
     this.#parts = parts;
     this.#cancel = clock.schedule(clock.now() + timeouts.handshakeMs, () =>

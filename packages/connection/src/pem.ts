@@ -2,6 +2,7 @@
 // part could silently omit a certificate.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 const blockPattern =
   /-----BEGIN (?<label>[A-Z0-9 ]+)-----[^-]*(?:-(?!----)[^-]*)*-----END \k<label>-----/g;
@@ -22,6 +23,7 @@ type Block = { readonly label: string; readonly pem: string };
  *   cannot be read.
  */
 export function certificatesIn(text: string, source: string): readonly string[] {
+  checkArgument(schema.string, "text", text);
   const blocks = blocksIn(text, source);
   const certificates = blocks.filter(({ label }) => label === "CERTIFICATE");
   const unread = blocks.find(

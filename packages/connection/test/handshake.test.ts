@@ -6,7 +6,7 @@ import {
   readHandshake,
   readRejection,
   rejectionFrame,
-} from "@quorate/connection/internal";
+} from "@quorate/connection";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 

@@ -1,6 +1,6 @@
 // A PEM string is read completely, or the error names the part that cannot be read.
 
-import { certificatesIn } from "@quorate/connection/internal";
+import { certificatesIn } from "@quorate/connection";
 import { Authority } from "@quorate/testkit/certificates";
 import { describe, expect, test } from "vitest";
 import { privateKeyIn } from "../src/pem.ts";

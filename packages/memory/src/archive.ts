@@ -6,9 +6,9 @@ import {
   archiveFolder,
   archiveKey,
   checkArgument,
+  concatBytes,
   schema,
 } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
 
 /** Creates an archive that keeps its objects in `objects`, where a test can change them. */
 export function memoryArchive(objects: Map<string, Uint8Array> = new Map()): Archive {

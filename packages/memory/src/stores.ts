@@ -19,10 +19,10 @@ import {
   portable,
   readLog,
   schema,
+  snapshotBytes,
   type SnapshotDraft,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
-import { snapshotBytes } from "@quorate/contracts/internal";
 
 /**
  * The content of a log storage and a snapshot store. Pass the same object to new stores to simulate

@@ -3,8 +3,13 @@ import { once } from "node:events";
 import { connect as connectSocket, type TLSSocket } from "node:tls";
 import { connect } from "@quorate/client";
 import { helloFrame } from "@quorate/client/src/protocol/frames.ts";
-import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
-import { readRejection, type Rejection } from "@quorate/connection/internal";
+import {
+  encodeFrame,
+  FrameReader,
+  type FrameType,
+  readRejection,
+  type Rejection,
+} from "@quorate/connection";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { fullCodeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";

@@ -6,8 +6,7 @@
 import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { storageFailed } from "@quorate/contracts/adapter-kit";
-import { Channel } from "@quorate/contracts/internal";
+import { Channel, storageFailed } from "@quorate/contracts/adapter-kit";
 import type { WorkerMethods, WorkerRequest, WorkerStart } from "./worker.ts";
 
 const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite only with a flag.";

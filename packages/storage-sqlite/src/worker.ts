@@ -2,7 +2,7 @@
 // they must not run on the thread that sends heartbeats. Requests are processed in order.
 
 import { parentPort, workerData } from "node:worker_threads";
-import { Channel, type ChannelMessage } from "@quorate/contracts/internal";
+import { Channel, type ChannelMessage } from "@quorate/contracts/adapter-kit";
 import type { DatabasePlace } from "./database/database.ts";
 import { logDatabase, snapshotDatabase } from "./database/formats.ts";
 import { LogEngine } from "./log/log-engine.ts";

@@ -2,15 +2,16 @@
 // byte that violates the protocol.
 
 import type { Socket } from "node:net";
-import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
+  encodeFrame,
+  FrameReader,
   handshakeFrame,
   Liveness,
   maxHandshakeBytes,
   type Overdue,
   protocolVersion,
   rejectionFrame,
-} from "@quorate/connection/internal";
+} from "@quorate/connection";
 import type { Envelope } from "@quorate/contracts";
 import { formatHostPort, printable } from "@quorate/contracts/adapter-kit";
 import type { Context } from "./context.ts";

@@ -1,6 +1,6 @@
 // The pauses before a peer is dialled again.
 
-import { backoffMs } from "@quorate/connection/internal";
+import { backoffMs } from "@quorate/connection";
 
 type PauseBounds = Parameters<typeof backoffMs>[1];
 

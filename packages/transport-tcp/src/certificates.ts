@@ -7,8 +7,9 @@ import {
   CertificateFiles,
   certificateIdentity,
   type Credentials,
+  identitiesOf,
+  PeerTrust,
 } from "@quorate/connection/certificates";
-import { identitiesOf, PeerTrust } from "@quorate/connection/certificates/internal";
 import {
   type LoadedCertificate,
   QuorateError,

@@ -2,8 +2,9 @@
 // carries messages. `lane-link.ts` replaces it when it ends.
 
 import { connect, type Socket } from "node:net";
-import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
+  encodeFrame,
+  FrameReader,
   handshakeFrame,
   Liveness,
   maxHandshakeBytes,
@@ -11,7 +12,7 @@ import {
   protocolVersion,
   readRejection,
   type Rejection,
-} from "@quorate/connection/internal";
+} from "@quorate/connection";
 import { codeOf, type Lane } from "@quorate/contracts";
 import { formatHostPort, printable } from "@quorate/contracts/adapter-kit";
 import { checkPlainText, type TcpAddress } from "./address.ts";

@@ -1,7 +1,7 @@
 // The hello and the welcome between nodes, and the reasons for which a connection is refused or
 // closed.
 
-import { readHandshake } from "@quorate/connection/internal";
+import { readHandshake } from "@quorate/connection";
 import {
   codeOf,
   type Lane,

@@ -1,7 +1,7 @@
 // The connection to one peer for one lane. Reconnects, queues messages, and sends them once per
 // turn of the event loop.
 
-import { frameHeader } from "@quorate/connection/internal";
+import { frameHeader } from "@quorate/connection";
 import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { Backoff } from "./backoff.ts";
 import type { Context } from "./context.ts";

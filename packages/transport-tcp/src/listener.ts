@@ -3,7 +3,7 @@
 
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
-import { listenError, protocolVersion, rejectionFrame } from "@quorate/connection/internal";
+import { listenError, protocolVersion, rejectionFrame } from "@quorate/connection";
 import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";

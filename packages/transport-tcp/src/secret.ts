@@ -5,7 +5,7 @@ import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
 import type { Socket } from "node:net";
 import { connect, createSecureContext, createServer, TLSSocket } from "node:tls";
 import type { SecureContext, SecureContextOptions, Server } from "node:tls";
-import { readSecrets } from "@quorate/connection/internal";
+import { readSecrets } from "@quorate/connection";
 import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
 

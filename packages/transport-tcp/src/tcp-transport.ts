@@ -2,7 +2,7 @@
 // sends to.
 
 import { randomUUID } from "node:crypto";
-import { handshakeFrame } from "@quorate/connection/internal";
+import { handshakeFrame } from "@quorate/connection";
 import {
   type Discovery,
   type LoadedCertificate,

@@ -2,7 +2,7 @@
 // reconnect, and must deliver only messages that were sent.
 
 import { plainCodec } from "@quorate/conformance";
-import { handshakeFrame, headerBytes, rejectionFrame } from "@quorate/connection/internal";
+import { handshakeFrame, headerBytes, rejectionFrame } from "@quorate/connection";
 import type { Lane } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
 import { byDepth } from "@quorate/repo/depth";

@@ -2,7 +2,7 @@
 // operator may have written the secret itself in the place of the path.
 
 import { readFileSync } from "node:fs";
-import { readSecrets } from "@quorate/connection/internal";
+import { readSecrets } from "@quorate/connection";
 import { codeOf } from "@quorate/contracts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";

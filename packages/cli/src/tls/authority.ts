@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { CertificateArranger } from "@quorate/connection/internal";
+import { CertificateArranger } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
 import { writeOutputFile } from "../files/output-file.ts";

@@ -10,7 +10,7 @@
 
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
-import { identitiesOf, formatDistinguishedName } from "@quorate/connection/certificates/internal";
+import { identitiesOf, formatDistinguishedName } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../files/output-file.ts";
 import { readTextFile } from "../files/system-errors.ts";

@@ -1,13 +1,13 @@
 // Describes the certificates in a PEM file, so that an operator can see which one expires first.
 
 import { X509Certificate } from "node:crypto";
-import { certificatesIn } from "@quorate/connection/internal";
+import { certificatesIn } from "@quorate/connection";
 import {
   buildChains,
   firstToExpire,
   identitiesOf,
   formatDistinguishedName,
-} from "@quorate/connection/certificates/internal";
+} from "@quorate/connection/certificates";
 import { readTextFile } from "../files/system-errors.ts";
 
 /** What `quorate tls show` prints about a certificate. Times are in ISO 8601. */

@@ -5,7 +5,7 @@ import { X509Certificate } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createCredentials } from "@quorate/connection/certificates/internal";
+import { createCredentials } from "@quorate/connection/certificates";
 import { Authority } from "@quorate/testkit/certificates";
 import forge from "node-forge";
 import { beforeEach, expect, onTestFinished, test } from "vitest";

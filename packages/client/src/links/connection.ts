@@ -1,13 +1,14 @@
 // The connection to the client port of one node. It sends all requests of one turn of the event
 // loop in one frame, and queues the requests that exceed the node's `maxInFlight`.
 
-import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
+  encodeFrame,
+  FrameReader,
   Liveness,
   maxHandshakeBytes,
   type Overdue,
   readRejection,
-} from "@quorate/connection/internal";
+} from "@quorate/connection";
 import type { FrameLimits, FrameType } from "@quorate/connection";
 import { fullCodeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";

@@ -1,7 +1,7 @@
 // Channels over TCP and TLS, in Node, Deno and Bun. The platform's modules are loaded only when a
 // connection is dialled, so that browsers can load this file.
 
-import { type ArrangedCertificates, CertificateArranger } from "@quorate/connection/internal";
+import { type ArrangedCertificates, CertificateArranger } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 import { describeFailure } from "./link.ts";

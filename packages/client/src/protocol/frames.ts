@@ -4,13 +4,13 @@
 //   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
 
 import {
+  type FrameType,
   handshakeFrame,
   headerBytes,
   protocolVersion,
   readHandshake,
   writeHeader,
-} from "@quorate/connection/internal";
-import type { FrameType } from "@quorate/connection";
+} from "@quorate/connection";
 import { BytePool, schema } from "@quorate/contracts/adapter-kit";
 import { type EncodedRequest, notUnderstood, responseKind } from "./requests.ts";
 

@@ -5,6 +5,8 @@
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 import { messageOf } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { certificateSchema } from "./identity.ts";
 
 /** More links than any real chain has. */
 const maxChainLength = 8;
@@ -20,6 +22,11 @@ export type Chain = {
   readonly isTrusted: boolean;
 };
 
+const chainsSchema = schema.is(
+  "a result of buildChains",
+  (chains) => Array.isArray(chains) && chains.length > 0,
+);
+
 /**
  * Returns every chain from `own` through `intermediates` to an authority. If no chain reaches an
  * authority, returns the incomplete chains.
@@ -32,6 +39,9 @@ export function buildChains(
   intermediates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): readonly Chain[] {
+  checkArgument(certificateSchema, "own", own);
+  checkArgument(schema.listOf(certificateSchema), "intermediates", intermediates);
+  checkArgument(schema.listOf(certificateSchema), "authorities", authorities);
   const trusted: Chain[] = [];
   const untrusted: Chain[] = [];
   // The certificates that expire last are tried first, in case the search reaches its bound.
@@ -62,6 +72,8 @@ export function firstToExpire(
   chains: readonly Chain[],
   nowMs: number,
 ): { readonly subject: string; readonly validUntilMs: number } {
+  checkArgument(chainsSchema, "chains", chains);
+  checkArgument(schema.number, "nowMs", nowMs);
   const { links } = lastingChain(chains, nowMs);
   const first = links.reduce((found, next) => (endOf(next) < endOf(found) ? next : found));
   return { subject: formatDistinguishedName(first.subject), validUntilMs: endOf(first) };
@@ -95,6 +107,7 @@ function endOf({ validTo }: X509Certificate): number {
  * and, contrary to its types, undefined for an empty name.
  */
 export function formatDistinguishedName(name: string | undefined): string {
+  checkArgument(schema.optional(schema.string), "name", name);
   return name?.replaceAll("\n", ", ") ?? "without a subject";
 }
 
@@ -120,6 +133,7 @@ export class PeerTrust {
 
   /** `wallClock` returns the milliseconds since 1970. */
   constructor(wallClock: () => number) {
+    checkArgument(schema.callback, "wallClock", wallClock);
     this.#wallClock = wallClock;
   }
 

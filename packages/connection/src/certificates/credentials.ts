@@ -4,6 +4,7 @@
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { codeOf, type LoadedCertificate } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { CertificateArranger } from "../certificate-arranger.ts";
 import { certificatesIn, unusable } from "../pem.ts";
 import { buildChains, firstToExpire, formatDistinguishedName } from "./chain.ts";
@@ -79,6 +80,12 @@ export function createCredentials(
     readonly nowMs?: number;
   },
 ): Credentials {
+  checkArgument(schema.anyObject, "texts", texts);
+  checkArgument(
+    schema.object({ sources: schema.anyObject, uses: schema.anyObject }),
+    "details",
+    details,
+  );
   const { sources, uses, nowMs = Date.now() } = details;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
   const chain = readAll(texts.cert, sources.cert);

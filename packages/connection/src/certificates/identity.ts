@@ -8,6 +8,8 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 const scheme = "quorate://";
 
+export const certificateSchema: schema.Schema = schema.port("an X509Certificate", "checkIssued");
+
 /**
  * Returns the URI that identifies a node in its certificate. Letters, digits, "-", "_", "." and
  * "~" are unchanged; every other byte of a name in UTF-8 is percent-encoded.
@@ -28,6 +30,7 @@ export function certificateIdentity(server: {
 
 /** Returns the `quorate://` URIs in a certificate. */
 export function identitiesOf(certificate: X509Certificate): readonly string[] {
+  checkArgument(certificateSchema, "certificate", certificate);
   // Node escapes the commas inside a value, so one value cannot be mistaken for two.
   const names = (certificate.subjectAltName ?? "").split(", ");
   return names

@@ -1,6 +1,7 @@
 // Calls between two threads. The messages of one turn travel as one batch, and the other thread
 // handles them in the order in which they were sent.
 
+import * as schema from "../adapter-kit/schema.ts";
 import type { Clock } from "../clock.ts";
 import type { Outcome } from "../error-catalogue.ts";
 import type { QuorateError } from "../errors.ts";
@@ -34,6 +35,13 @@ type ChannelParts = {
   readonly completeBatch?: (batch: readonly ChannelMessage[]) => readonly ChannelMessage[];
 };
 
+const partsSchema = schema.object({
+  port: schema.port("a port", "post", "listen"),
+  clock: schema.port("a clock", "defer"),
+  methods: schema.anyObject,
+  onError: schema.callback,
+});
+
 /** `outcome` is reported if the call is aborted, or if the channel closes. Default `unknown`. */
 type Bounds = { readonly signal?: AbortSignal | undefined; readonly outcome?: Outcome };
 
@@ -52,6 +60,7 @@ export class Channel<Remote extends Methods> {
   #closedError: ((outcome: Outcome) => QuorateError) | undefined;
 
   constructor(parts: ChannelParts) {
+    schema.checkArgument(partsSchema, "parts", parts);
     this.#parts = parts;
     parts.port.listen((batch) => {
       for (const message of batch) {

@@ -2,7 +2,7 @@
 // that they share. Tests connect to it through channels in memory.
 
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client";
-import { rejectionFrame } from "@quorate/connection/internal";
+import { rejectionFrame } from "@quorate/connection";
 import type { Remote } from "../access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./connection.ts";
 import { type AddressOf, RequestHandler, type ServedNode } from "../node/request-handler.ts";

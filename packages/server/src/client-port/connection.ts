@@ -18,13 +18,16 @@ import {
   readHello,
   welcomeFrame,
 } from "@quorate/client/internal";
-import { type FrameLimits, encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import {
+  encodeFrame,
+  type FrameLimits,
+  FrameReader,
+  type FrameType,
   Liveness,
   maxHandshakeBytes,
   protocolVersion,
   rejectionFrame,
-} from "@quorate/connection/internal";
+} from "@quorate/connection";
 import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import { encodeFailure, isBundleRequest } from "@quorate/state/internal";

@@ -1,7 +1,7 @@
 // Opens the socket of either port.
 
 import type { AddressInfo, Server } from "node:net";
-import { listenError } from "@quorate/connection/internal";
+import { listenError } from "@quorate/connection";
 import type { HostPort } from "@quorate/contracts/adapter-kit";
 
 /** Resolves with the address at which the server listens. `option` names the setting in errors. */

@@ -6,8 +6,12 @@
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
-import { createCredentials, PeerTrust } from "@quorate/connection/certificates/internal";
-import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
+import {
+  type CertificateSet,
+  createCredentials,
+  type Credentials,
+  PeerTrust,
+} from "@quorate/connection/certificates";
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { Remote } from "../access/access-control.ts";
 

@@ -8,8 +8,7 @@ import {
   MessageWriter,
 } from "@quorate/client/internal";
 import { helloFrame } from "@quorate/client/src/protocol/frames.ts";
-import { FrameReader } from "@quorate/connection";
-import { readRejection } from "@quorate/connection/internal";
+import { FrameReader, readRejection } from "@quorate/connection";
 import { fullCodeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state/internal";
 import type { Cluster } from "./cluster.ts";
