@@ -243,6 +243,8 @@ export type Transport = {
    * network.
    */
   readonly isRemote?: boolean | undefined;
+  /** Risks in the options, such as missing encryption. A service prints them before it starts. */
+  readonly warnings?: readonly string[] | undefined;
   /** Undefined if the transport has no addresses, or requires all node ids in advance. */
   readonly discovery?: Discovery | undefined;
   /**

@@ -13,6 +13,7 @@ import { fullCodeOf, type TransportEvent } from "@quorate/contracts";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
+import { authenticatorOf, checkLoginFiles } from "./login-files.ts";
 
 /**
  * The callbacks run outside `OwnedSockets`, so sockets that they open are not destroyed with the
@@ -70,6 +71,7 @@ export class BrokerLink {
    */
   async start(): Promise<void> {
     const { connectTo, timeouts, limits } = this.#owner.settings;
+    if (!("connection" in connectTo)) checkLoginFiles(connectTo);
     this.#running =
       "connection" in connectTo ? this.#use(connectTo.connection) : this.#keepConnected(connectTo);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
@@ -319,10 +321,11 @@ export class BrokerLink {
     return minMs + Math.random() * (maxMs - minMs);
   }
 
-  #connectOptions(connectTo: BrokerOptions): ConnectionOptions {
+  #connectOptions({ credentialsFile, ...connectTo }: BrokerOptions): ConnectionOptions {
     const { connectMs, pingMs } = this.#owner.settings.timeouts;
     return {
       ...connectTo,
+      ...(credentialsFile !== undefined && { authenticator: authenticatorOf(credentialsFile) }),
       servers: [...connectTo.servers],
       name: this.#owner.clientName,
       noEcho: true,

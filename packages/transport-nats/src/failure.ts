@@ -43,7 +43,7 @@ export function startError(
     reason === "payloadLimit"
       ? `Set max_payload to at least ${neededBytes} in the broker's configuration, ` +
         "or lower limits.maxMessageBytes to the broker's max_payload on every node."
-      : "Check user, password and permissions in the broker's configuration; " +
+      : "Check the login and its permissions in the broker's configuration; " +
         "the README lists what is needed.";
   return new QuorateError({ code, reason, message: `${detail}.`, hint, cause });
 }
@@ -54,7 +54,13 @@ function describeCause(error: unknown): string {
     return "the connection was refused, no broker listens there (ECONNREFUSED)";
   }
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `the name was not found (${code})`;
-  if (code !== undefined) return code;
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
+    return `its certificate is for another host, so use a DNS name of that certificate (${code})`;
+  }
+  if (/SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)|CERT_SIGNATURE/.test(code ?? "")) {
+    return `its certificate is of an unknown authority, so set tls.ca to that authority (${code})`;
+  }
+  if (code !== undefined && !(error instanceof QuorateError)) return code;
   return error instanceof Error && error.message !== ""
     ? printable(error.message)
     : "the connection was lost";

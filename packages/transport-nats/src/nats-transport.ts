@@ -33,6 +33,7 @@ import {
   type NatsTransportOptions,
   readOptions,
   type Settings,
+  warningsOf,
 } from "./options.ts";
 import { Outflow } from "./outflow.ts";
 import { Subjects } from "./subjects.ts";
@@ -56,7 +57,7 @@ export type NatsTransport = Transport & {
  *
  * - `QUORATE_BROKER_FAILED/payloadLimit` if the broker's `max_payload` is below `maxMessageBytes`,
  * - `QUORATE_BROKER_FAILED/rejected` if the broker rejects the login or the subscription,
- * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject.
+ * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject, or a file is unusable.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker
  * beyond loopback has no `subjectPrefix`.
@@ -89,6 +90,8 @@ class RunningTransport implements NatsTransport {
   readonly #outboxes: Map<string, string | undefined> = new Map();
   /** The nodes to which messages are sent. Before the first `setPeers`, all nodes. */
   #peers: ReadonlySet<string> | undefined;
+  /** True if a rejected message was reported since the connection was established. */
+  #hasReportedRejection = false;
   #parts: Parts | undefined;
   #closing: Promise<void> | undefined;
 
@@ -115,6 +118,10 @@ class RunningTransport implements NatsTransport {
     return brokers.some(isRemoteAddress) || this.#discovery.hasFoundOtherMachine;
   }
 
+  get warnings(): readonly string[] {
+    return warningsOf(this.#settings);
+  }
+
   get isConnected(): boolean {
     return this.#closing === undefined && this.#parts?.link.isUp === true;
   }
@@ -135,6 +142,7 @@ class RunningTransport implements NatsTransport {
       clientName: `quorate ${clusterName} ${nodeId}`,
       onEvent: (event) => {
         if (event.type === "brokerDisconnected") outflow.clear();
+        if (event.type === "brokerConnected") this.#hasReportedRejection = false;
         this.#emit(event);
       },
       onPublishRejected: (subject, failure) => {
@@ -254,8 +262,11 @@ class RunningTransport implements NatsTransport {
   #reportPublishRejected(subject: string, failure: Failure): void {
     const peer = [...this.#outboxes].find(([, outbox]) => outbox === subject)?.[0] ?? subject;
     this.#reports.add(`publish ${subject}`, () =>
-      this.#emit({ type: "peerUnreachable", peer, ...failure }),
+      this.#emit({ type: "peerUnreachable", peer, ...failure, isRejection: true }),
     );
+    // A node does not print unreachable peers, but a missing permission needs an operator.
+    if (!this.#hasReportedRejection) this.#emit({ type: "incident", ...failure });
+    this.#hasReportedRejection = true;
   }
 
   #emit(event: TransportEvent): void {

@@ -8,6 +8,7 @@ import type {
 } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
 import { check, isRemoteAddress, schema, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
+import { withPathsAsFiles } from "./login-files.ts";
 
 /** Size limits of messages and queues. Messages that exceed a limit are dropped. */
 export type NatsLimits = {
@@ -83,11 +84,11 @@ export type NatsOwnConnection = {
    * `user:password@` or `token@`; `tls://` requires encryption.
    */
   readonly servers: string | readonly string[];
-  /**
-   * Login by key or credentials file, see `nkeyAuthenticator` and `credsAuthenticator` of
-   * `@nats-io/transport-node`.
-   */
+  /** The path of a `.creds` file, with the JWT and the seed of a user. */
+  readonly credentialsFile?: string;
+  /** Any other login, such as `nkeyAuthenticator` of `@nats-io/transport-node`. */
   readonly authenticator?: Authenticator;
+  /** Requires encryption. `ca`, `cert` and `key` are PEM strings, or the paths of PEM files. */
   readonly tls?: TlsOptions;
   readonly connection?: never;
 };
@@ -104,6 +105,7 @@ export type NatsTransportOptions = CommonOptions & (NatsOwnConnection | NatsShar
 /** The options of the client library that say where the brokers are and how to log in. */
 export type BrokerOptions = Omit<ConnectionOptions, "servers"> & {
   readonly servers: readonly string[];
+  readonly credentialsFile?: string;
 };
 
 /** Options with every default filled in. */
@@ -127,15 +129,39 @@ export const maxControlBytes: number = 16 * KiB;
 
 const { exactObject, onlyKeys, optional, port } = schema;
 
+const prefixSchema = schema.is(
+  'letters, digits, "_" and "-", with dots between',
+  (prefix) => typeof prefix === "string" && /^[\w-]+(\.[\w-]+)*$/.test(prefix),
+);
+
+/** Node also takes bytes, and lists of certificates. */
+const pem = optional(
+  schema.is("a PEM string or a path", (value) =>
+    [value].flat().every((part) => typeof part === "string" || part instanceof Uint8Array),
+  ),
+);
+
+const tlsSchema = exactObject({
+  ca: pem,
+  cert: pem,
+  key: pem,
+  caFile: optional(schema.text),
+  certFile: optional(schema.text),
+  keyFile: optional(schema.text),
+  handshakeFirst: optional(schema.flag),
+  servername: optional(schema.text),
+});
+
 /** Checks only the types. The functions below check the bounds and the addresses. */
 const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   // The error of a schema would contain the value, and with it a password.
   servers: () => undefined,
+  credentialsFile: optional(schema.text),
   authenticator: optional(schema.callback),
-  tls: optional(schema.anyObject),
+  tls: optional(tlsSchema),
   connection: optional(port("a connection", "publish", "subscribe")),
   codec: optional(port("a codec", "encode", "decode")),
-  subjectPrefix: optional(schema.text),
+  subjectPrefix: optional(prefixSchema),
   limits: optional(
     onlyKeys(
       "maxMessageBytes",
@@ -183,6 +209,13 @@ export function brokersOf(connectTo: Settings["connectTo"]): readonly string[] {
   return "connection" in connectTo ? [connectTo.connection.getServer()] : connectTo.servers;
 }
 
+export function warningsOf({ connectTo }: Settings): readonly string[] {
+  if ("connection" in connectTo || connectTo.tls !== undefined) return [];
+  if (!connectTo.servers.some(isRemoteAddress)) return [];
+  const risk = "any device in that network can read and change the data";
+  return [`NATS without tls:// beyond this machine: ${risk}`];
+}
+
 /**
  * Over TCP, `peers` and `secret` keep clusters apart. On a broker only the subjects do. With a
  * default, the empty nodes of staging would join production, and write to its data.
@@ -200,7 +233,7 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
 
 /** An open connection would ignore these options, so `tls` would not encrypt it. */
 function checkNoOwnConnection(options: object): void {
-  for (const name of ["servers", "authenticator", "tls"]) {
+  for (const name of ["servers", "credentialsFile", "authenticator", "tls"]) {
     if (Reflect.get(options, name) === undefined) continue;
     const message = `${name} has no effect together with connection: remove one.`;
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
@@ -247,6 +280,7 @@ function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
  */
 export function readOwnConnection({
   servers,
+  credentialsFile,
   authenticator,
   tls,
 }: NatsOwnConnection): BrokerOptions {
@@ -261,12 +295,17 @@ export function readOwnConnection({
   if (logins.some((other) => JSON.stringify(other) !== JSON.stringify(login))) {
     throw invalid("servers has different users or tokens: all brokers are given the same login.");
   }
+  if (credentialsFile !== undefined && authenticator !== undefined) {
+    const message = "credentialsFile and authenticator exclude each other: remove one.";
+    throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+  }
   const isTls = tls !== undefined || urls.some((url) => url.protocol === "tls:");
   return {
     servers: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
     ...login,
     ...(authenticator === undefined ? {} : { authenticator }),
-    ...(isTls ? { tls: tls ?? {} } : {}),
+    ...(credentialsFile === undefined ? {} : { credentialsFile }),
+    ...(isTls ? { tls: withPathsAsFiles(tls ?? {}) } : {}),
   };
 }
 

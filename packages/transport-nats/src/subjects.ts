@@ -6,7 +6,6 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 
 /** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
 const maxSubjectBytes = 1024;
-const prefixPattern = /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*$/;
 /** No name has this token, because `subjectToken` writes two hexadecimal digits after "=". */
 const DISCOVERY = "=nodes";
 
@@ -23,12 +22,6 @@ export class Subjects {
   }) {
     const cluster = subjectToken(details.clusterName);
     const self = subjectToken(details.nodeId);
-    if (!prefixPattern.test(details.prefix)) {
-      throw invalid(
-        `subjectPrefix "${details.prefix}" is not made of letters, digits, "_" and "-", ` +
-          "with dots between.",
-      );
-    }
     if (cluster === undefined) {
       throw invalid(`The cluster's name "${details.clusterName}" is empty or not text.`);
     }

@@ -34,11 +34,11 @@ test("a server subscribes to all senders and publishes under its own name", () =
   expect(subjects.senderToken("raft.prod.orders=2Eeu.n1.n=2E2")).toBe("n=2E2");
 });
 
+test.each(["", "raft.>", "raft..x", "raft x"])("rejects the prefix %j", (subjectPrefix) => {
+  expect(() => nats({ servers: "localhost", subjectPrefix })).toThrow("subjectPrefix must be");
+});
+
 test.each([
-  { prefix: "", clusterName: "c", nodeId: "n" },
-  { prefix: "raft.>", clusterName: "c", nodeId: "n" },
-  { prefix: "raft..x", clusterName: "c", nodeId: "n" },
-  { prefix: "raft x", clusterName: "c", nodeId: "n" },
   { prefix: "raft", clusterName: "", nodeId: "n" },
   { prefix: "raft", clusterName: "c", nodeId: "" },
   { prefix: "raft", clusterName: "c", nodeId: "n".repeat(2000) },

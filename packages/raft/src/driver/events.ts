@@ -84,6 +84,9 @@ export function toDo(hint: string): string {
 export function printEvent(event: NodeEvent): void {
   if (event.type === "condition" || event.type === "incident") printCondition(event);
   if (event.type === "conditionEnded") console.warn(`${event.code} has ended on this node.`);
+  if (event.type === "brokerUnreachable" || event.type === "brokerDisconnected") {
+    printCondition(event);
+  }
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
   if (event.type === "peerRejected" && fullCodeOf(event) !== "QUORATE_NODE_MISMATCH/peer") {
     printCondition({ ...event, detail: `rejected ${event.peer}: ${event.detail}` });

@@ -11,6 +11,7 @@ import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { clusterOf, list, otherStorage } from "./messages.ts";
 
 const REJECTION_HINT = "correct the secret, or the other setting that the error names";
+const BROKER_HINT = "check the broker, its permissions, and the connections to it";
 
 type ReasonAndHint = readonly [reason: string, hint: string | undefined];
 
@@ -50,6 +51,11 @@ export type Leaderless = {
 /** Explains why a node with data has no leader. */
 export function noLeader(node: Leaderless): Condition {
   const { id, voters, replaced, gap, isAlone, peers } = node;
+  if (peers.brokerFailure !== undefined) {
+    // The other voters probably run, so the advice to recover the cluster would lose writes.
+    const detail = `${id} has no leader, because it has no broker: ${peers.brokerFailure}`;
+    return { code: "QUORATE_NO_LEADER", detail, hint: BROKER_HINT };
+  }
   const silent = node.silent.filter((voter) => !replaced.includes(voter));
   const responding = voters.length - silent.length - replaced.length;
   const hasMajority = 2 * responding > voters.length;
@@ -112,6 +118,9 @@ function describeWaitReason(
     case "peerWaits":
       return [`${cause.peer} waits for a leader`, `see the condition of ${cause.peer}`];
     case "noResponse":
+      if (around.peers.brokerFailure !== undefined) {
+        return [`it has no broker: ${around.peers.brokerFailure}`, BROKER_HINT];
+      }
       return [
         `bootstrapping a cluster requires all ${node.initialVoters.length} voters. ` +
           `No response: ${describeSilent(cause.peers, around.peers)}`,
@@ -157,7 +166,7 @@ function describeWithBroker(cause: WaitReason): ReasonAndHint | undefined {
 
 function describeBrokerGap(gap: Gap): readonly [reason: string, hint: string] {
   if (gap.type === "pending") return ["not all nodes have responded through the broker", "wait"];
-  return [printable(gap.cause), "check the broker, its permissions, and the connections to it"];
+  return [printable(gap.cause), BROKER_HINT];
 }
 
 function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAndHint {

@@ -34,6 +34,8 @@ const KEEP_MS = 10_000;
 const MAX_NON_MEMBERS = 64;
 
 export class PeerRegistry {
+  /** Why the broker cannot be used. While it is set, the silence of a peer means nothing. */
+  brokerFailure: string | undefined;
   readonly #loop: Loop;
   readonly #peers = new Map<NodeId, Peer>();
   /** Extracts the peer address from an address in the form that the log stores. */
@@ -98,6 +100,7 @@ export class PeerRegistry {
 
   /** Records the cause of a failed connection, for the conditions. */
   noteFailure(event: TransportEvent): void {
+    if ("broker" in event) this.brokerFailure = "detail" in event ? event.detail : undefined;
     if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
     const peer = this.#peers.get(event.peer);
     if (peer !== undefined) peer.failure = "detail" in event ? event : undefined;

@@ -1,0 +1,65 @@
+// The credentials file and the certificates for the broker. They are read for every connection, so
+// a renewed file needs no restart. No error quotes a path, because an operator may have written the
+// secret itself in its place.
+
+import { readFileSync } from "node:fs";
+import { type Authenticator, credsAuthenticator, type TlsOptions } from "@nats-io/transport-node";
+import { codeOf, QuorateError } from "@quorate/contracts";
+
+const PEM_OPTIONS = ["ca", "cert", "key"] as const;
+const PEM_START = "-----BEGIN";
+
+export function authenticatorOf(credentialsFile: string): Authenticator {
+  return (nonce) => {
+    const credentials = read("credentialsFile", credentialsFile);
+    try {
+      return credsAuthenticator(credentials)(nonce);
+    } catch {
+      throw unusable("credentialsFile", "does not contain the JWT and the seed of a user");
+    }
+  };
+}
+
+/** The library would take a path in `ca` for a certificate, and then trust no broker. */
+export function withPathsAsFiles(tls: TlsOptions): TlsOptions {
+  const result = { ...tls };
+  for (const name of PEM_OPTIONS) {
+    const value = tls[name];
+    if (typeof value !== "string" || value.includes(PEM_START)) continue;
+    result[`${name}File`] = value;
+    delete result[name];
+  }
+  return result;
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID`. A wrong file would otherwise look like an absent broker. */
+export function checkLoginFiles(options: {
+  readonly credentialsFile?: string;
+  readonly tls?: TlsOptions | null;
+}): void {
+  const { credentialsFile, tls } = options;
+  if (credentialsFile !== undefined) authenticatorOf(credentialsFile)("a trial nonce");
+  for (const name of PEM_OPTIONS) {
+    const file = tls?.[`${name}File`];
+    if (file === undefined) continue;
+    const content = read(`tls.${name}`, file);
+    if (!content.includes(PEM_START)) throw unusable(`tls.${name}`, "is not in the format PEM");
+  }
+}
+
+function read(option: string, file: string): Buffer {
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    throw unusable(option, `cannot be read (${codeOf(error)})`);
+  }
+}
+
+function unusable(option: string, problem: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `The file in ${option}, for the NATS broker, ${problem}.`,
+    hint: "Correct the path or the file. A relative path begins at the working directory.",
+    details: { option },
+  });
+}
