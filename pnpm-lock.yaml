@@ -288,6 +288,12 @@ importers:
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@quorate/codec-json':
+        specifier: workspace:^
+        version: link:../../packages/codec-json
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../../packages/codec-msgpack
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
@@ -300,6 +306,18 @@ importers:
       '@quorate/state':
         specifier: workspace:^
         version: link:../../packages/state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../../packages/storage-file
+      '@quorate/storage-sqlite':
+        specifier: workspace:^
+        version: link:../../packages/storage-sqlite
+      '@quorate/transport-nats':
+        specifier: workspace:^
+        version: link:../../packages/transport-nats
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../../packages/transport-tcp
       commander:
         specifier: 'catalog:'
         version: 15.1.0
@@ -313,12 +331,12 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
+      '@nats-io/transport-node':
+        specifier: 'catalog:'
+        version: 3.4.0
       '@quorate/archive-s3':
         specifier: workspace:^
         version: link:../../packages/archive-s3
-      '@quorate/codec-msgpack':
-        specifier: workspace:^
-        version: link:../../packages/codec-msgpack
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory
@@ -331,18 +349,9 @@ importers:
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo
-      '@quorate/storage-sqlite':
-        specifier: workspace:^
-        version: link:../../packages/storage-sqlite
       '@quorate/testkit':
         specifier: workspace:^
         version: link:../../tooling/testkit
-      '@quorate/transport-nats':
-        specifier: workspace:^
-        version: link:../../packages/transport-nats
-      '@quorate/transport-tcp':
-        specifier: workspace:^
-        version: link:../../packages/transport-tcp
       '@seriousme/openapi-schema-validator':
         specifier: 'catalog:'
         version: 2.11.0
@@ -709,9 +718,6 @@ importers:
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../storage-sqlite
-      '@quorate/transport-nats':
-        specifier: workspace:^
-        version: link:../transport-nats
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../transport-tcp
@@ -749,6 +755,9 @@ importers:
       '@quorate/testkit':
         specifier: workspace:^
         version: link:../../tooling/testkit
+      '@quorate/transport-nats':
+        specifier: workspace:^
+        version: link:../transport-nats
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

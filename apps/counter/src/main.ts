@@ -2,16 +2,20 @@
 // registers.
 
 import { type CliOptions, runCli } from "@quorate/cli";
+import { adapters } from "./adapters.ts";
 import { addCounterCommands } from "./commands/counter.ts";
 import { addRegisterCommands } from "./commands/register.ts";
 import { definition } from "./definition.ts";
 import type { ServiceState } from "./state/service-state.ts";
+
+export { adapters };
 
 /** The options of `runCli` that make it this program. */
 export const program: CliOptions<ServiceState> = {
   ...definition,
   name: "quorate-counter",
   description: "Replicated counters and registers.",
+  adapters,
   commands(cli) {
     addCounterCommands(cli);
     addRegisterCommands(cli);

@@ -142,7 +142,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);
   await quorate("token create app --role write --config ~/n1.json --save ~/app");
   let log = "";
-  await using server = await startServer(definition, loadConfig(file, {}, {}), {
+  await using server = await startServer(definition, loadConfig(file, {}, { env: {} }), {
     write: (line) => void (log += line),
   });
   const env = { QUORATE_ENDPOINTS: server.url, QUORATE_CA_FILE: tls.ca };
@@ -173,7 +173,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
     ...at(server.url).members,
     n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" },
   };
-  const corrupted = loadConfig(file, { id: "n2", members, data: directory }, {});
+  const corrupted = loadConfig(file, { id: "n2", members, data: directory }, { env: {} });
   expect(await setCorruptFilesAside(corrupted, { code: "", message: "" })).toMatchObject({
     keptIn: expect.stringContaining("corrupted-"),
   });

@@ -5,18 +5,21 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type StorageType, storesIn } from "@quorate/cli/src/service/compose.ts";
+import { type StorageType, storesIn } from "@quorate/cli/src/offline/storages.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { recoverInto } from "@quorate/cli/src/offline/new-cluster.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../src/definition.ts";
 import { eventually } from "@quorate/cli/test/support/eventually.ts";
+import { adapters } from "../src/adapters.ts";
 
 /** Starts a cluster of one and closes it again. */
 async function startOn(data: string, storage: object, cluster = "demo"): Promise<void> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
-  const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test");
+  const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test", {
+    adapters,
+  });
   await using server = await startServer(definition, config, { write: () => {} });
   // A node that closes before its first entry leaves an empty store.
   await eventually(

@@ -24,6 +24,7 @@ import { definition } from "../src/definition.ts";
 import { initTls } from "@quorate/cli/src/tls/init.ts";
 import { replyOf } from "./http/fake-node.ts";
 import { eventually } from "@quorate/cli/test/support/eventually.ts";
+import { adapters } from "../src/adapters.ts";
 
 const hit = { name: "hits", by: 1 };
 
@@ -48,7 +49,7 @@ function start(overrides: Unchecked = {}): Promise<RunningServer> {
     raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10 },
     ...overrides,
   };
-  return startServer(definition, checkConfig(raw, "test"), {
+  return startServer(definition, checkConfig(raw, "test", { adapters }), {
     write: (line) => void lines.push(JSON.parse(line)),
     onWaiting: skipWait,
   });

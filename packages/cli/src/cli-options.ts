@@ -4,6 +4,7 @@ import type { Transport } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { State } from "@quorate/state";
 import { checkState } from "@quorate/state/internal";
+import type { Adapters } from "./adapters.ts";
 import type { CommandContext } from "./program/command-context.ts";
 import type { ServiceDefinition } from "./service/start-service.ts";
 
@@ -19,6 +20,8 @@ export type CliOptions<S extends State> = Omit<ServiceDefinition<S>, "state"> & 
   readonly name: string;
   /** The first line of the help. Default: none. */
   readonly description?: string;
+  /** The adapters that a configuration can select. Default: `file`, `tcp` and `msgpack`. */
+  readonly adapters?: Adapters;
   /** Adds the commands of the application. It may be `async`. Default: none. */
   readonly commands?: (context: CommandContext<S>) => unknown;
   /** Returns the transport that a node uses in place of the configured transport. For tests. */
@@ -34,6 +37,12 @@ const { anyObject, callback, count, exactObject, is, listOf, optional, port, tex
 
 const honoApp = port("a Hono app", "fetch", "route");
 
+const adapters = exactObject<Adapters>({
+  storages: schema.recordOf(callback),
+  transports: schema.recordOf(exactObject({ create: callback, usesBroker: optional(schema.flag) })),
+  codecs: schema.recordOf(callback),
+});
+
 const cliOptions = exactObject<CliOptions<State>>({
   name: is(
     "a name of lowercase letters, digits and hyphens that begins with a letter",
@@ -47,6 +56,7 @@ const cliOptions = exactObject<CliOptions<State>>({
   ),
   beforeAuthentication: optional(listOf(callback)),
   describeRejection: optional(callback),
+  adapters: optional(adapters),
   commands: optional(callback),
   wrapTransport: optional(callback),
   descriptors: optional(listOf(count)),

@@ -1,6 +1,13 @@
 // The public interface of @quorate/cli.
 
 export { runCli } from "./run-cli.ts";
+export type {
+  AdapterFactory,
+  Adapters,
+  StorageContext,
+  TransportContext,
+  TransportRow,
+} from "./adapters.ts";
 export type { CliOptions } from "./cli-options.ts";
 export type { CommandContext, ReadingClient } from "./program/command-context.ts";
 export type { WriteResult } from "./program/write.ts";

@@ -11,6 +11,7 @@ import { ownProcess } from "./lock/own-process.ts";
 import { type CliIo, UsageError } from "./program/cli.ts";
 import { ProgramName } from "./program/program-name.ts";
 import { hasLocks, runCommand } from "./program/program.ts";
+import { checkAdapters } from "./service/compose.ts";
 import { nodeVersionProblem } from "./service/node-version.ts";
 
 /** How long a node that has stopped waits for the reader of its output. */
@@ -60,7 +61,7 @@ async function startNode<S extends State>(
   file: string | undefined,
   flags: Readonly<Record<string, unknown>>,
 ): Promise<number> {
-  const { state } = options;
+  const { state, adapters } = options;
   if (state === undefined) throw new Error("a program without a state has no command start");
   const problem = nodeVersionProblem(process.versions.node);
   if (problem !== undefined) {
@@ -68,10 +69,12 @@ async function startNode<S extends State>(
       "Use a newer version of Node to start a node. The other commands work with this version.";
     throw new UsageError(problem, hint);
   }
-  // The other commands need neither the server nor the adapters, and start faster without them.
+  // The other commands do not need the server, and start faster without it.
   const { runNode } = await import("./service/run-node.ts");
   const name = new ProgramName(options.name, process.env);
-  return runNode({ ...options, state }, loadConfig(file, flags, name.variables), name);
+  const checked = loadConfig(file, flags, { env: name.variables, adapters });
+  const { warnings } = await checkAdapters(checked);
+  return runNode({ ...options, state }, { ...checked, warnings }, name);
 }
 
 /** Node still prints the exception and ends the process. Only the exit code changes. */

@@ -1,23 +1,26 @@
 // `sqlite(directory)` opens the log and the snapshots of one node in one directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
-import { sqliteLogStorage } from "./log/log-storage.ts";
+import { sqliteLogStorage, type SqliteLogStorageOptions } from "./log/log-storage.ts";
 import { sqliteSnapshotStore } from "./snapshots/snapshot-store.ts";
 
 /**
  * Returns the log storage and the snapshot store of one node. They share a directory, which is
- * created if it does not exist.
+ * created if it does not exist. `options` are those of `sqliteLogStorage`.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` or an option is invalid.
  * @example
  * await start({ state, storage: sqlite("./data") });
  */
-export function sqlite(directory: string): {
+export function sqlite(
+  directory: string,
+  options: Omit<SqliteLogStorageOptions, "directory"> = {},
+): {
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };
 } {
   return {
-    storage: sqliteLogStorage({ directory }),
+    storage: sqliteLogStorage({ ...options, directory }),
     snapshots: { store: sqliteSnapshotStore({ directory }) },
   };
 }

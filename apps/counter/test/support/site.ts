@@ -14,6 +14,7 @@ import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
 import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
 import { bin } from "./bin.ts";
+import { adapters } from "../../src/adapters.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
 
@@ -90,7 +91,7 @@ export class Site {
     this.commands.push(line);
     const words = line.split(" ").map((word) => this.path(word));
     const startNode: CliIo["startNode"] = (file, flags) =>
-      this.#start(words, loadConfig(file, flags, {})).then(() => 0);
+      this.#start(words, loadConfig(file, flags, { env: {}, adapters })).then(() => 0);
     let output = "";
     const write = (text: string): void => void (output += text);
     const io = { stdout: write, stderr: write, env: this.env, isTerminal: false, startNode };

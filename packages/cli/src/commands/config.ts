@@ -2,6 +2,7 @@
 
 import type { Command } from "commander";
 import { archiveAt } from "quorate/internal";
+import type { Adapters } from "../adapters.ts";
 import { configOptions } from "../config/flags.ts";
 import { describeBootstrap } from "../config/bootstrap.ts";
 import type { Unchecked } from "../config/json.ts";
@@ -9,6 +10,7 @@ import { fileJsonSchema } from "../config/keys.ts";
 import { loadConfigs } from "../config/load.ts";
 import type { Cli } from "../program/cli.ts";
 import { addOutputOption } from "../program/options.ts";
+import { checkAdapters } from "../service/compose.ts";
 
 type Flags = Unchecked & { readonly config?: string };
 
@@ -16,24 +18,27 @@ const variablesHelp = `
 Each key of the file is also a variable: --raft-heartbeat-ms is QUORATE_RAFT_HEARTBEAT_MS.
 Flags override variables, and variables override the file. {id} in a path is the id of the node.`;
 
-export function addStartCommand(cli: Cli): void {
-  addConfigOptions(cli.program.command("start"))
+export function addStartCommand(cli: Cli, adapters: Adapters): void {
+  addConfigOptions(cli.program.command("start"), adapters)
     .description("run one node of a cluster")
     .action(async (flags: Flags) => {
       cli.exitCode = await cli.io.startNode(fileOf(cli, flags), flags);
     });
 }
 
-export function addConfigCommands(cli: Cli): void {
+export function addConfigCommands(cli: Cli, adapters: Adapters): void {
   const config = cli.program
     .command("config")
     .description("check a configuration, or print its JSON schema");
-  addConfigOptions(addOutputOption(config.command("check [file]")))
+  addConfigOptions(addOutputOption(config.command("check [file]")), adapters)
     .description(
       "check the configuration and the certificates of a node; " +
         "without an id, the configuration of all",
     )
-    .action((file: string | undefined, flags: Flags) => check(cli, file, flags));
+    .action((file: string | undefined, flags: Flags) => {
+      const program = { env: cli.variables, adapters };
+      return check(cli, loadConfigs(file ?? fileOf(cli, flags), flags, program));
+    });
   config
     .command("schema")
     .description("print the JSON schema of the configuration file, for editors")
@@ -43,10 +48,13 @@ export function addConfigCommands(cli: Cli): void {
     });
 }
 
-async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<void> {
-  const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.variables);
+async function check(
+  cli: Cli,
+  { checked, isShared }: ReturnType<typeof loadConfigs>,
+): Promise<void> {
   const configs = checked.map(({ config }) => config);
-  const warnings = [...new Set(checked.flatMap((each) => each.warnings))];
+  const results = await Promise.all(checked.map(checkAdapters));
+  const warnings = [...new Set(results.flatMap((each) => each.warnings))];
   // Each node has its certificates on its own machine, so a shared file is checked without them.
   if (!isShared) {
     const { checkCertificates } = await import("../config/certificates.ts");
@@ -61,7 +69,8 @@ async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<
     cli.io.stderr(`warning: ${warning}\n`);
   }
   const nodes = configs.flatMap(({ id }) => id ?? []);
-  const { mayBootstrap, line } = describeBootstrap(configs[0] ?? {});
+  const isRemote = results.some((each) => each.isRemote);
+  const { mayBootstrap, line } = describeBootstrap(configs[0] ?? {}, { isRemote });
   const verdict = `The configuration is valid for ${nodes.join(", ") || "any node"}.\n`;
   cli.report({ nodes, warnings, mayBootstrap }, verdict + line);
 }
@@ -70,9 +79,12 @@ function fileOf({ variables }: Cli, flags: Flags): string | undefined {
   return flags.config ?? (variables["QUORATE_CONFIG"] || undefined);
 }
 
-function addConfigOptions(command: Command): Command {
+function addConfigOptions(command: Command, adapters: Adapters): Command {
   for (const option of configOptions()) {
     command.addOption(option);
   }
-  return command.addHelpText("after", variablesHelp);
+  const types = Object.entries(adapters).map(
+    ([kind, rows]) => `\nTypes of ${kind}: ${Object.keys(rows).join(", ")}.`,
+  );
+  return command.addHelpText("after", `${types.join("")}\n${variablesHelp}`);
 }

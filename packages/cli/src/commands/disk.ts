@@ -21,7 +21,7 @@ import {
 import { exitCodes } from "../program/exit-codes.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addOutputOption, wholeNumber } from "../program/options.ts";
-import type { SnapshotReport, SnapshotsReport } from "../service/compose.ts";
+import type { SnapshotReport, SnapshotsReport } from "../offline/storages.ts";
 
 type ShowFlags = { readonly from?: number; readonly to?: number };
 
@@ -115,8 +115,8 @@ async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
 }
 
 async function inspectLogIn(directory: string) {
-  requireDirectory(directory);
-  const { inspectFileLog } = await import("../service/compose.ts");
+  await requireFileStorage(directory);
+  const { inspectFileLog } = await import("../offline/storages.ts");
   const inspection = await inspectFileLog(directory);
   const { metadata, ...found } = inspection.report;
   const { segments, identity, corruption } = found;
@@ -130,11 +130,15 @@ async function inspectLogIn(directory: string) {
 }
 
 async function inspectSnapshotsIn(directory: string): Promise<SnapshotsReport> {
+  await requireFileStorage(directory);
+  const { inspectFileSnapshots } = await import("../offline/storages.ts");
+  return inspectFileSnapshots(directory);
+}
+
+async function requireFileStorage(directory: string): Promise<void> {
   requireDirectory(directory);
-  const { inspectFileSnapshots, storeFiles } = await import("../service/compose.ts");
-  if (storeFiles.typeOf(readdirSync(directory)) === "file") {
-    return inspectFileSnapshots(directory);
-  }
+  const { storageTypeOf } = await import("../offline/storages.ts");
+  if (storageTypeOf(directory, readdirSync(directory)) === "file") return;
   const hint = "Save a snapshot of the running node and inspect it: quorate snapshot save FILE.";
   throw new UsageError(
     `${directory} contains SQLite databases; this command reads only the file storage`,

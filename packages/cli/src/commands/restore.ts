@@ -13,7 +13,7 @@ import { wholeNumber } from "../program/options.ts";
 import { progressPrinter } from "../program/progress.ts";
 import { bytesText } from "../program/table.ts";
 import { parseTime, pointText } from "../program/time.ts";
-import type { StorageType } from "../service/compose.ts";
+import type { StorageType } from "../offline/storages.ts";
 import { defaultArchive } from "./archive.ts";
 import {
   addInitialVoterOptions,

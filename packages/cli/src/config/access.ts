@@ -26,7 +26,8 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
     problems.add({ ...mistake, hint: `${createToken}; see the guide "Control access".` });
     return access;
   }
-  const { certificates = [], insecure = transport.type === "tcp" && transport.insecure } = access;
+  const trustsNetwork = transport.type === "tcp" && transport.insecure === true;
+  const { certificates = [], insecure = trustsNetwork } = access;
   const hasAuthority = (http.tls?.ca ?? client.tls?.ca) !== undefined;
   if (certificates.length > 0 && !hasAuthority) {
     const hint = "Set http.tls.ca or client.tls.ca.";

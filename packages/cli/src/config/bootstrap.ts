@@ -13,7 +13,10 @@ const descriptions = {
 /**
  * Returns whether empty nodes may bootstrap a cluster now, and a line that explains it, if needed.
  */
-export function describeBootstrap(config: Partial<Config>): {
+export function describeBootstrap(
+  config: Partial<Config>,
+  transport: { readonly isRemote: boolean },
+): {
   readonly mayBootstrap: boolean;
   readonly line: string;
 } {
@@ -23,16 +26,15 @@ export function describeBootstrap(config: Partial<Config>): {
     const line = `bootstrapUntil ${bootstrapUntil} ${descriptions[permission]}.\n`;
     return { mayBootstrap: permission === "granted", line };
   }
-  if (isBeyondLoopback(config) && ephemeral !== true) {
+  if ((transport.isRemote || isBeyondLoopback(config)) && ephemeral !== true) {
     const line = "bootstrapUntil is not set: beyond loopback, empty nodes bootstrap no cluster.\n";
     return { mayBootstrap: false, line };
   }
   return { mayBootstrap: true, line: "" };
 }
 
-function isBeyondLoopback({ peers, members = {}, transport }: Partial<Config>): boolean {
+function isBeyondLoopback({ peers, members = {} }: Partial<Config>): boolean {
   if (typeof peers?.names === "string") return true;
   if (peers?.names !== undefined) return peers.names.some(isRemoteAddress);
-  if (transport?.type === "nats" && transport.servers.some(isRemoteAddress)) return true;
   return Object.values(members).some(({ peer, http }) => !isLoopback((peer ?? http).host));
 }

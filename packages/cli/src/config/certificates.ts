@@ -1,7 +1,11 @@
 // Checks the certificate files of a configuration for `config check`. It uses the same code that
 // loads them when a node starts.
 
-import { CertificateFiles, certificateIdentity } from "@quorate/connection/certificates";
+import {
+  CertificateFiles,
+  certificateIdentity,
+  type TlsFiles,
+} from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import type { Config } from "./types.ts";
 
@@ -35,7 +39,9 @@ export async function checkCertificates(config: Config): Promise<readonly string
 
   if (transport.type === "tcp" && transport.tls !== undefined) {
     const identity = id && certificateIdentity({ clusterName: cluster, nodeId: id });
-    await load({ name: "transport.tls", files: transport.tls }, identity);
+    // The transport has checked its section.
+    const { ca, cert, key } = transport.tls as TlsFiles;
+    await load({ name: "transport.tls", files: { ca, cert, key } }, identity);
   }
   for (const port of ["client", "http"] as const) {
     const files = config[port].tls;

@@ -3,6 +3,7 @@
 
 import { DEFAULT_CLUSTER, type Placement } from "@quorate/raft/internal";
 import { checkHttpLimits } from "@quorate/server/internal";
+import { defaultAdapters } from "../adapters.ts";
 import { checkAccess } from "./access.ts";
 import { checkOptionsOfStart, checkOwnCombinations } from "./combinations.ts";
 import { isObject } from "./json.ts";
@@ -12,17 +13,19 @@ import {
   checkListenForms,
   checkMembers,
   checkOwnMember,
+  requirePeerAddresses,
 } from "./members.ts";
 import { parseSettings } from "./parse.ts";
 import { checkPeers } from "./peers.ts";
 import { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
-import { checkTransport } from "./transport.ts";
+import { checkSecret } from "./secret.ts";
+import { checkSections, selectRows } from "./sections.ts";
 import type { CheckedConfig, Config } from "./types.ts";
 
 /**
- * Checks a configuration completely. `source` names it in errors, for example by its file.
- * `machine` supplies the addresses that hints suggest.
+ * Checks a configuration, except for the keys that its adapters check. `source` names it in errors,
+ * for example by its file. `machine` supplies the addresses that hints suggest.
  *
  * Throws one error for all mistakes: `QUORATE_CONFIG_INVALID` if the first is in a key of the
  * command line's own, and otherwise `QUORATE_OPTIONS_INVALID`.
@@ -30,25 +33,30 @@ import type { CheckedConfig, Config } from "./types.ts";
 export function checkConfig(
   unchecked: unknown,
   source: string,
-  machine = { candidateHosts },
+  { adapters = defaultAdapters, machine = { candidateHosts } } = {},
 ): CheckedConfig {
   const problems = new Problems(source);
   const settings = parseSettings(unchecked, problems);
   if (!isObject(unchecked)) throw problems.toError();
-  checkOwnCombinations(unchecked, problems);
+  checkOwnCombinations(unchecked, adapters, problems);
   if (settings === undefined) throw problems.toError();
 
+  const rows = selectRows(settings, adapters, problems);
+  checkSections(settings, problems);
   const { hosts, tls: httpTls, ...httpLimits } = settings.http;
   const { tls: clientTls, ...clientLimits } = settings.client;
   if (!problems.has("http")) problems.collect(() => checkHttpLimits("http.", httpLimits));
   const members = checkMembers(settings, machine.candidateHosts, problems);
   const ownMember = checkOwnMember(settings, members, problems);
   checkListenForms(settings, problems);
-  const placement = checkOptionsOfStart({ unchecked, settings, members }, problems);
+  const placement = checkOptionsOfStart({ unchecked, settings, members, adapters }, problems);
   warnOfRisks(settings, placement, problems);
   const listen = checkListen(settings, { ownMember, placement }, problems);
   const peers = checkPeers(settings, { listen, placement }, problems);
-  const transport = checkTransport(settings, members, problems);
+  const isDirect = rows !== undefined && rows.transport.usesBroker !== true;
+  if (isDirect) requirePeerAddresses(members, problems);
+  const secret = isDirect ? checkSecret(settings, problems) : undefined;
+  if (rows === undefined) throw problems.toError();
   problems.throwIfAny();
 
   // `transport` holds the secrets now, and `peers` holds the advertised addresses.
@@ -59,17 +67,17 @@ export function checkConfig(
     members,
     listen,
     peers,
-    transport,
+    transport: { ...settings.transport, ...(secret !== undefined && { secret }) },
     http: { hosts: hosts.map((host) => host.toLowerCase()), tls: httpTls, limits: httpLimits },
     client: { tls: clientTls, limits: clientLimits },
   };
   const access = checkAccess(config, problems);
   problems.throwIfAny();
-  return { config: { ...config, access }, warnings: problems.warnings };
+  return { config: { ...config, access }, rows, warnings: problems.warnings };
 }
 
 function warnOfRisks(
-  { members = {}, voters, ephemeral }: Settings,
+  { members = {}, voters, ephemeral, transport }: Settings,
   placement: Placement | undefined,
   problems: Problems,
 ): void {
@@ -82,6 +90,11 @@ function warnOfRisks(
     problems.warn(
       `${size} nodes tolerate ${failures}, no more than ${size - 1} nodes would: ` +
         "prefer an odd number",
+    );
+  }
+  if (transport.type === "tcp" && transport.insecure === true) {
+    problems.warn(
+      "plain TCP between the nodes: any device in that network can read and change the data",
     );
   }
   if (ephemeral === true) {

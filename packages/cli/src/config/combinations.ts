@@ -7,10 +7,11 @@
 import { formatHostPort } from "@quorate/contracts/adapter-kit";
 import type { Placement } from "@quorate/raft/internal";
 import { checkCombinations, startOptions } from "quorate/internal";
+import type { Adapters } from "../adapters.ts";
 import { isObject, type Unchecked, valueAt } from "./json.ts";
 import { offeredRows } from "./library-options.ts";
 import type { Problems } from "./problems.ts";
-import { type Settings, transportEntries } from "./schema.ts";
+import type { Settings } from "./schema.ts";
 import type { Config } from "./types.ts";
 
 /** A configuration as it was written, and the parts of it that are parsed. */
@@ -18,6 +19,7 @@ type Parsed = {
   readonly unchecked: Unchecked;
   readonly settings: Settings;
   readonly members: Config["members"];
+  readonly adapters: Adapters;
 };
 
 const OTHER_PROTECTIONS =
@@ -29,7 +31,7 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
   // The rules trust the values.
   if (Object.keys(offeredRows(startOptions)).some((name) => problems.has(name))) return undefined;
   // `checkOwnCombinations` has reported that. `start` would suggest to run alone.
-  if (wouldRunAlone(parsed.unchecked)) return undefined;
+  if (wouldRunAlone(parsed.unchecked, parsed.adapters)) return undefined;
   const options = optionsOfStart(parsed, problems);
   const furtherHints = {
     id: "Select one of the members with --id ID or QUORATE_ID.",
@@ -40,9 +42,13 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
 }
 
 /** Applies the rules that only the command line has. */
-export function checkOwnCombinations(unchecked: Unchecked, problems: Problems): void {
+export function checkOwnCombinations(
+  unchecked: Unchecked,
+  adapters: Adapters,
+  problems: Problems,
+): void {
   // Unlike `start`, a service neither runs alone nor chooses a directory by default.
-  if (wouldRunAlone(unchecked)) {
+  if (wouldRunAlone(unchecked, adapters)) {
     const hint = 'List every node in "members" and set "id", or set "peers" instead.';
     problems.add({ path: "members", message: "is missing, must be an object", hint });
   }
@@ -50,18 +56,22 @@ export function checkOwnCombinations(unchecked: Unchecked, problems: Problems): 
     const hint = "Set it to the directory for this node's files.";
     problems.add({ path: "data", message: "is missing, must be a string", hint });
   }
-  rejectKeysOfOtherTransport(unchecked["transport"], problems);
   rejectReservedIds(unchecked["members"], problems);
 }
 
-/** True with `peers`, and with NATS unless the configuration names the members. */
-export function hasRandomId(unchecked: Unchecked): boolean {
-  const usesBroker = valueAt(unchecked, ["transport", "type"]) === "nats";
-  return unchecked["peers"] !== undefined || (usesBroker && !isNamed(unchecked));
+/** True with `peers`, and with a broker unless the configuration names the members. */
+export function hasRandomId(unchecked: Unchecked, adapters: Adapters): boolean {
+  if (unchecked["peers"] !== undefined) return true;
+  return usesBroker(unchecked, adapters) && !isNamed(unchecked);
 }
 
-function wouldRunAlone(unchecked: Unchecked): boolean {
-  return !isNamed(unchecked) && !hasRandomId(unchecked);
+function usesBroker(unchecked: Unchecked, { transports }: Adapters): boolean {
+  const type = valueAt(unchecked, ["transport", "type"]);
+  return typeof type === "string" && transports[type]?.usesBroker === true;
+}
+
+function wouldRunAlone(unchecked: Unchecked, adapters: Adapters): boolean {
+  return !isNamed(unchecked) && !hasRandomId(unchecked, adapters);
 }
 
 function isNamed(unchecked: Unchecked): boolean {
@@ -69,7 +79,10 @@ function isNamed(unchecked: Unchecked): boolean {
 }
 
 /** The rules only ask whether an adapter is set, so an empty object stands for it. */
-function optionsOfStart({ unchecked, settings, members }: Parsed, problems: Problems): object {
+function optionsOfStart(
+  { unchecked, settings, members, adapters }: Parsed,
+  problems: Problems,
+): object {
   const { secret = settings.secretFile, transport, listen, advertise, ...others } = settings;
   const isPlainTcp = transport.type === "tcp" && !transport.tls && transport.insecure !== true;
   const addresses = Object.entries(members).map(([id, { peer }]) => [
@@ -84,21 +97,8 @@ function optionsOfStart({ unchecked, settings, members }: Parsed, problems: Prob
     address: advertise.peer,
     advertise: unchecked["advertise"],
     storage: unchecked["storage"],
-    transport: isPlainTcp ? undefined : { usesBroker: transport.type === "nats" },
+    transport: isPlainTcp ? undefined : { usesBroker: usesBroker(unchecked, adapters) },
   };
-}
-
-function rejectKeysOfOtherTransport(transport: unknown, problems: Problems): void {
-  if (!isObject(transport) || problems.has("transport.type")) return;
-  const otherType = transport["type"] === "nats" ? "tcp" : "nats";
-  for (const key of Object.keys(transportEntries[otherType])) {
-    if (transport[key] === undefined) continue;
-    problems.add({
-      path: `transport.${key}`,
-      message: `belongs to the transport "${otherType}"`,
-      hint: "Remove it, or change the type.",
-    });
-  }
 }
 
 /** Valibot drops these keys from a record. The member would be missing without any error. */

@@ -1,11 +1,13 @@
-// The entry to the configuration. Loading has three steps:
+// The entry to the configuration. Loading has four steps:
 //
 // 1. flags.ts merges the file, the environment variables and the flags.
 // 2. parse.ts checks each key against schema.ts, or against its row in a library.
 // 3. check.ts applies the rules that involve several keys, and parses the addresses.
+// 4. ../service/compose.ts lets each adapter check its section. The caller takes this step.
 
 import { readFileSync } from "node:fs";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { type Adapters, defaultAdapters } from "../adapters.ts";
 import { checkConfig } from "./check.ts";
 import { hasRandomId } from "./combinations.ts";
 import { type Environment, misspelledVariables, override } from "./flags.ts";
@@ -14,13 +16,17 @@ import { configKeys } from "./keys.ts";
 import { Problems, seeExample } from "./problems.ts";
 import type { CheckedConfig } from "./types.ts";
 
+/** The variables and the adapters of the program. */
+type Program = { readonly env?: Environment; readonly adapters?: Adapters | undefined };
+
 /** Reads and checks the configuration of one node. Throws the errors of `checkConfig`. */
 export function loadConfig(
   file: string | undefined,
   flags: Unchecked,
-  env: Environment = process.env,
+  { env = process.env, adapters }: Program = {},
 ): CheckedConfig {
-  const load = (): CheckedConfig => checkMerged(override(loadRaw(file), env, flags), file, env);
+  const load = (): CheckedConfig =>
+    checkMerged(override(loadRaw(file), env, flags), file, { env, adapters });
   return file === undefined ? load() : { ...load(), source: { file, load } };
 }
 
@@ -28,12 +34,16 @@ export function loadConfig(
  * Reads a configuration that all nodes may share. If it has members but no id, `isShared` is true
  * and `checked` has the configuration of each member. Throws the errors of `checkConfig`.
  */
-export function loadConfigs(file: string | undefined, flags: Unchecked, env: Environment) {
-  const merged = override(loadRaw(file), env, flags);
+export function loadConfigs(
+  file: string | undefined,
+  flags: Unchecked,
+  program: Required<Program>,
+) {
+  const merged = override(loadRaw(file), program.env, flags);
   const memberIds = isObject(merged["members"]) ? Object.keys(merged["members"]) : [];
   const isShared = merged["id"] === undefined && memberIds.length > 0;
   const ids = isShared ? memberIds : [merged["id"]];
-  return { checked: ids.map((id) => checkMerged({ ...merged, id }, file, env)), isShared };
+  return { checked: ids.map((id) => checkMerged({ ...merged, id }, file, program)), isShared };
 }
 
 /** Reads a file and checks only that it is a JSON object. Throws `QUORATE_CONFIG_INVALID`. */
@@ -55,12 +65,16 @@ export function loadRaw(file: string | undefined): Unchecked {
   throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: seeExample });
 }
 
-function checkMerged(merged: Unchecked, file: string | undefined, env: Environment): CheckedConfig {
+function checkMerged(
+  merged: Unchecked,
+  file: string | undefined,
+  { env, adapters = defaultAdapters }: Required<Program>,
+): CheckedConfig {
   const { $schema: _forEditors, ...unchecked } = merged;
   const hasVariables = Object.keys(override({}, env, {})).length > 0;
   const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
-  const { config, warnings } = checkConfig(fillInId(unchecked, source), source);
-  return { config, warnings: [...warnings, ...misspelledVariables(env)] };
+  const checked = checkConfig(fillInId(unchecked, source, adapters), source, { adapters });
+  return { ...checked, warnings: [...checked.warnings, ...misspelledVariables(env)] };
 }
 
 /**
@@ -69,14 +83,14 @@ function checkMerged(merged: Unchecked, file: string | undefined, env: Environme
  * With `peers`, `{id}` is an error: a node reads its random id from its data directory, so the path
  * of that directory cannot depend on the id.
  */
-function fillInId(unchecked: Unchecked, source: string): Unchecked {
+function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unchecked {
   const problems = new Problems(source);
   let filled = unchecked;
   for (const { path, name, schema } of configKeys) {
     const value = valueAt(unchecked, path);
     const isPath = schema.argument === "file" || schema.argument === "directory";
     if (!isPath || typeof value !== "string" || !value.includes("{id}")) continue;
-    if (hasRandomId(unchecked)) {
+    if (hasRandomId(unchecked, adapters)) {
       problems.add({
         path: name,
         message: "contains {id}, but with peers the id is random",

@@ -7,7 +7,7 @@ import type { Placement } from "@quorate/raft/internal";
 import { type HttpAddress, parseHttpAddress } from "@quorate/server/internal";
 import { startOptions } from "quorate/internal";
 import { defaultPeerHost, defaultPeerListen } from "./peers.ts";
-import { didYouMean, type Problem, type Problems } from "./problems.ts";
+import { didYouMean, type Problem, type Problems, seeExample } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Config, Member } from "./types.ts";
 import { nameHint, namePattern } from "./values.ts";
@@ -170,4 +170,13 @@ function unreachable(
       "Advertise an address of the node itself; " +
       `to listen on all interfaces, set "listen" instead.${suggestion}`,
   };
+}
+
+/** Without a broker, the nodes connect to each other. */
+export function requirePeerAddresses(members: Config["members"], problems: Problems): void {
+  for (const [id, { peer }] of Object.entries(members)) {
+    if (peer !== undefined) continue;
+    const message = "is missing, must be a string";
+    problems.add({ path: `members.${id}.peer`, message, hint: seeExample });
+  }
 }

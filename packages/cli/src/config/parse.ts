@@ -102,7 +102,7 @@ function formatPath(path: Path): string {
 }
 
 /** Returns a value as short JSON, without the part of a URL that may contain a password. */
-function quote(value: unknown): string {
+export function quote(value: unknown): string {
   const json = (JSON.stringify(value) ?? "nothing").replaceAll(/[^"]*@/g, "...@");
   return json.length > MAX_QUOTED_LENGTH ? `${json.slice(0, MAX_QUOTED_LENGTH - 3)}...` : json;
 }

@@ -27,6 +27,13 @@ export function checkPeers(
   if (Array.isArray(names) && names.length < voters) {
     problems.warn(`peers lists fewer than ${voters} nodes, so they bootstrap no cluster`);
   }
+  if (settings.transport.type === "tcp" && settings.transport.tls !== undefined) {
+    problems.add({
+      path: "transport.tls",
+      message: "cannot be combined with peers",
+      hint: 'A certificate names its node, but with peers ids are random. Set "secret" instead.',
+    });
+  }
   if (settings.storage.onCorruption === "rebuild") {
     problems.add({
       path: "storage.onCorruption",

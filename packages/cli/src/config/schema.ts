@@ -4,9 +4,8 @@
 // To add a key of the command line's own:
 //
 // 1. Add its entry here. Its type, flag, variable, help text and JSON schema derive from the entry.
-// 2. Use it in ../service/server.ts, or for a storage or transport in ../service/compose.ts. In
-//    `http` and `client`, also add it beside `tls` in check.ts and types.ts, which collect the
-//    remaining keys of these two sections in `limits`.
+// 2. Use it in ../service/server.ts. In `http` and `client`, also add it beside `tls` in check.ts
+//    and types.ts, which collect the remaining keys of these two sections in `limits`.
 // 3. Run `vitest run documents -u` in this package, which updates the table of keys in docs/.
 
 import { clientLimitOptions, httpLimitOptions, roles } from "@quorate/server/internal";
@@ -16,6 +15,8 @@ import { startOptions } from "quorate/internal";
 import * as v from "valibot";
 import { entriesOf } from "./library-options.ts";
 import {
+  adapterKey,
+  adapterSection,
   address,
   described,
   file,
@@ -63,47 +64,38 @@ const advertise = section({
   client: v.optional(described(address, "with peers: address for the binary protocol")),
 });
 
-/** The keys of `transport` that only one type of transport accepts. */
-export const transportEntries = {
-  tcp: {
-    insecure: v.optional(described(v.boolean(), "allow plain TCP beyond loopback addresses")),
-    tls: v.optional(
-      section({
-        ca: described(file, "authorities that sign the nodes' certificates (PEM)"),
-        cert: described(file, "this node's certificate"),
-        key: described(file, "this node's private key"),
-      }),
-    ),
-  },
-  nats: {
-    servers: v.optional(
-      v.pipe(
-        v.array(v.string(), "must be an array of strings"),
-        v.description("NATS servers, such as nats://127.0.0.1:4222; passwords belong in the file"),
-        v.metadata({ argument: "url,url" }),
-      ),
-    ),
-    subjectPrefix: v.optional(
-      v.pipe(
-        v.string(),
-        v.regex(
-          /^[\w-]+(?:\.[\w-]+)*$/,
-          ({ received }) => `${received} is not a valid subject prefix`,
-        ),
-        v.description("first tokens of every NATS subject; required beyond loopback"),
-        v.metadata({
-          argument: "prefix",
-          hint: "Use letters, digits, '_' and '-', with dots between.",
-        }),
-      ),
-    ),
-  },
-};
+const fileKey = { type: "string", argument: "file" };
 
-const transport = section({
-  type: v.optional(described(v.picklist(["tcp", "nats"]), "transport between the nodes"), "tcp"),
-  ...transportEntries.tcp,
-  ...transportEntries.nats,
+/** A transport may have any keys. These are listed only to give them a flag and a variable. */
+const transport = adapterSection({
+  type: v.optional(described(text("type"), "transport between the nodes"), "tcp"),
+  insecure: adapterKey({
+    type: "boolean",
+    description: "allow plain TCP beyond loopback addresses",
+  }),
+  tls: adapterKey({
+    properties: {
+      ca: { ...fileKey, description: "authorities of the nodes, or of the broker (PEM)" },
+      cert: { ...fileKey, description: "this node's certificate" },
+      key: { ...fileKey, description: "this node's private key" },
+    },
+  }),
+  servers: adapterKey({
+    type: "array",
+    items: { type: "string" },
+    argument: "url,url",
+    description: "brokers, such as nats://127.0.0.1:4222; passwords belong in the file",
+  }),
+  subjectPrefix: adapterKey({
+    type: "string",
+    argument: "prefix",
+    description: "first tokens of every subject at the broker; required beyond loopback",
+  }),
+  credentialsFile: adapterKey({ ...fileKey, description: "file with the login for the broker" }),
+});
+
+const codec = adapterSection({
+  type: v.optional(described(text("type"), "format of messages, the same on all nodes"), "msgpack"),
 });
 
 const rateLimits = section({
@@ -166,13 +158,15 @@ const http = section({
   ...entriesOf(httpLimitOptions),
 });
 
+/** The storages whose files the command line can handle itself: see ../offline/storages.ts. */
 export const storageTypes = ["file", "sqlite"] as const;
 
-const storage = section({
-  type: v.optional(
-    described(v.picklist(storageTypes), "storage of the log and the snapshots"),
-    "file",
-  ),
+export function isOwnStorage(type: string): boolean {
+  return storageTypes.some((own) => own === type);
+}
+
+const storage = adapterSection({
+  type: v.optional(described(text("type"), "storage of the log and the snapshots"), "file"),
   convert: v.optional(
     described(v.boolean(), "convert the data of another storage at the start"),
     false,
@@ -202,6 +196,7 @@ export const configSchema = section({
   listen: v.optional(listen, {}),
   advertise: v.optional(advertise, {}),
   transport: v.optional(transport, {}),
+  codec: v.optional(codec, {}),
   access: v.optional(access),
   client: v.optional(client, {}),
   http: v.optional(http, {}),

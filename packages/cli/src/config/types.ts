@@ -5,14 +5,23 @@ import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { Advertised } from "@quorate/raft";
 import type { Access, ClientLimits, HttpLimits } from "@quorate/server";
 import type { HttpAddress } from "@quorate/server/internal";
+import type { Adapters } from "../adapters.ts";
 import type { Settings } from "./schema.ts";
 
 /** A checked configuration, and the risks in it that do not prevent the start. */
 export type CheckedConfig = {
   readonly config: Config;
+  readonly rows: Rows;
   readonly warnings: readonly string[];
   /** The file of the configuration. `load` reads it again, with the same flags and variables. */
   readonly source?: { readonly file: string; readonly load: () => CheckedConfig };
+};
+
+/** The rows of the program's adapters that a configuration selects. */
+export type Rows = {
+  readonly storage: Adapters["storages"][string];
+  readonly transport: Adapters["transports"][string];
+  readonly codec: Adapters["codecs"][string];
 };
 
 /** Everything that a node needs to start. */
@@ -35,7 +44,8 @@ type Derived = {
   /** Set instead of `id` and `members`. */
   readonly peers?: Peers | undefined;
   readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
-  readonly transport: TcpTransport | NatsTransport;
+  /** Also has the list of secrets, as `secret`. Never print it. */
+  readonly transport: Settings["transport"];
   readonly access?: Access | undefined;
   readonly client: {
     readonly tls: Settings["client"]["tls"];
@@ -56,20 +66,4 @@ type Peers = {
   /** This node's address for other nodes. Undefined if the node detects the address. */
   readonly address: string | undefined;
   readonly advertise: Advertised;
-};
-
-type TcpTransport = {
-  readonly type: "tcp";
-  /** True if plain TCP may leave this machine. */
-  readonly insecure: boolean;
-  /** The paths of PEM files. */
-  readonly tls: Settings["transport"]["tls"];
-  /** The node presents the first secret and accepts all of them. Never print them. */
-  readonly secrets?: readonly string[] | undefined;
-};
-
-type NatsTransport = {
-  readonly type: "nats";
-  readonly servers: readonly string[];
-  readonly subjectPrefix: string | undefined;
 };

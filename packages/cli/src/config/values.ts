@@ -31,6 +31,16 @@ export function section<Entries extends v.ObjectEntries>(entries: Entries) {
   return v.pipe(jsonObject, v.strictObject(entries));
 }
 
+/** An object whose other keys go to an adapter, which checks them. */
+export function adapterSection<Entries extends v.ObjectEntries>(entries: Entries) {
+  return v.pipe(jsonObject, v.looseObject(entries));
+}
+
+/** A key that its adapter checks. `json` describes it in JSON Schema, for flags and editors. */
+export function adapterKey(json: Readonly<Record<string, unknown>>) {
+  return v.optional(v.pipe(v.unknown(), v.metadata(json)));
+}
+
 /** A string. `argument` names it in the help text. */
 export function text(argument: string) {
   return v.pipe(v.string(), v.metadata({ argument }));

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import type { Archive } from "@quorate/contracts";
 import { archiveAt, parseLocation } from "quorate/internal";
 import { UsageError } from "../program/cli.ts";
-import { storeFiles } from "../service/compose.ts";
+import { markedKind } from "./storages.ts";
 
 export async function openArchive(text: string): Promise<Archive> {
   const location = parseLocation(text);
@@ -25,7 +25,7 @@ function checkDirectory(path: string): void {
   }
   const names = readdirSync(path).toSorted();
   if (names.some((name) => isFolderOfCluster(join(path, name)))) return;
-  if (names.some((name) => storeFiles.identities.includes(name))) {
+  if (markedKind(names) !== undefined) {
     const hint = `To use its data, run quorate recover --data ${path} --into NEW_DIRECTORY`;
     throw new UsageError(`${path} is the data directory of a node, not an archive`, hint);
   }

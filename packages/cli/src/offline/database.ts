@@ -7,7 +7,7 @@ import { QuorateError } from "@quorate/contracts";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { copyDurably, syncDirectory } from "../files/output-file.ts";
-import { DatabaseFolder } from "../service/compose.ts";
+import { DatabaseFolder } from "./storages.ts";
 import { type DatabaseReport, EXPORT_REMEDY, inspectDatabase } from "./inspect-database.ts";
 import { copySqliteFile } from "./sqlite-file.ts";
 

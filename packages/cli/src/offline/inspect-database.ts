@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { codeOf } from "@quorate/contracts";
 import { formatUnsupported } from "@quorate/contracts/adapter-kit";
-import { type Corruption, DatabaseFolder } from "../service/compose.ts";
+import { type Corruption, DatabaseFolder } from "./storages.ts";
 import { checksumOf, PAGE_BYTES, pageCountOf, RECORD_BYTES } from "./replay/format.ts";
 
 /** The database as of a snapshot. */

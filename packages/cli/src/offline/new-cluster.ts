@@ -16,7 +16,13 @@ import {
   writeNewCluster,
 } from "@quorate/raft";
 import { DisplayNames } from "@quorate/raft/internal";
-import { DatabaseFolder, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
+import {
+  DatabaseFolder,
+  type StorageType,
+  storageTypeOf,
+  storeFiles,
+  storesIn,
+} from "./storages.ts";
 import { createScratch, renameDurably } from "../files/output-file.ts";
 import { copyDatabase } from "./database.ts";
 import { replay } from "./replay/replay.ts";
@@ -161,22 +167,23 @@ async function write(
 
 /** Opens a copy of the stores, because opening a store may change it to repair a torn write. */
 async function openCopy(data: string, scratch: string) {
-  const type = storeFiles.typeOf(await storeFilesIn(data));
+  const { type } = await storeFilesIn(data);
   await rejectRunning(data, type);
   // List the files again: the node may have changed them before it stopped.
-  const names = await storeFilesIn(data);
+  const { names } = await storeFilesIn(data);
   const copy = join(scratch, "old");
   await mkdir(copy);
   for (const name of names) await cp(join(data, name), join(copy, name));
   return { ...storesIn(type, copy), type };
 }
 
-async function storeFilesIn(data: string): Promise<readonly string[]> {
+async function storeFilesIn(data: string) {
   const names = await readdir(data).catch((cause: unknown) => {
     throw noStore(data, cause);
   });
+  const type = storageTypeOf(data, names);
   if (names.some((name) => storeFiles.identities.includes(name))) {
-    return names.filter(storeFiles.isOne);
+    return { type, names: names.filter(storeFiles.isOne) };
   }
   throw noStore(data);
 }

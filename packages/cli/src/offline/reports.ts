@@ -10,7 +10,7 @@ import type {
   ReportedEntry,
   SegmentReport,
   SnapshotsReport,
-} from "../service/compose.ts";
+} from "./storages.ts";
 import type { DatabaseReport } from "./inspect-database.ts";
 
 /** Describes files that are intact, but do not belong together. */

@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { dataLocked } from "@quorate/contracts/adapter-kit";
-import { filesOfStorage, inspectFileLog, type StorageType } from "../service/compose.ts";
+import { filesOfStorage, inspectFileLog, type StorageType } from "./storages.ts";
 
 const SQLITE_BUSY = 5;
 

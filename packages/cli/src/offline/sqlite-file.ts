@@ -9,7 +9,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { copyDurably } from "../files/output-file.ts";
-import { checkNoWalIsMissing, DatabaseFolder } from "../service/compose.ts";
+import { checkNoWalIsMissing, DatabaseFolder } from "./storages.ts";
 
 /** "Database File Format", section 1.3. */
 const MAGIC = "SQLite format 3\0";

@@ -1,14 +1,12 @@
-// Creates the log storage, the snapshot store and the transport that a configuration selects. This
-// is the only file of the package that imports adapters.
+// The two storages whose files the command line can read and write without a node. A running node
+// takes its storage from the table of its program instead: see ../adapters.ts.
 
-import { msgpackCodec } from "@quorate/codec-msgpack";
-import type { LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
+import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { markerFileName } from "@quorate/contracts/adapter-kit";
-import { type FileLogEvent, fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
+import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
-import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
 import { storageTypes } from "../config/schema.ts";
-import type { Config } from "../config/types.ts";
+import { UsageError } from "../program/cli.ts";
 
 // For commands that inspect a data directory.
 export {
@@ -24,7 +22,7 @@ export {
   type SnapshotsReport,
 } from "@quorate/storage-file/internal";
 
-export type StorageType = Config["storage"]["type"];
+export type StorageType = (typeof storageTypes)[number];
 
 /**
  * The names of the files of each storage. A storage rejects a data directory that contains the
@@ -42,32 +40,45 @@ export const filesOfStorage: Readonly<
 };
 
 /**
- * Recognizes the files of the log and of the snapshots in a data directory. A directory without one
- * of the `identities` has never been used.
+ * Recognizes the files of the log and of the snapshots in a data directory. Neither storage has
+ * used a directory without one of the `identities`.
  */
 export const storeFiles = {
   isOne: (name: string): boolean =>
     Object.values(filesOfStorage).some(({ names }) => names.test(name)),
   identities: Object.values(filesOfStorage).map(({ identity }) => identity) as readonly string[],
-  /** Returns the storage that has created the files with these names. */
-  typeOf: (names: readonly string[]): StorageType =>
-    storageTypes.findLast((type) => names.includes(filesOfStorage[type].identity)) ?? "file",
 };
+
+/** Returns the kind of storage, ours or not, that has left its marker among these files. */
+export function markedKind(names: readonly string[]): string | undefined {
+  return names.flatMap((name) => /^raft-log\.([a-z\d]+)$/.exec(name)?.[1] ?? []).at(-1);
+}
+
+/**
+ * Returns the storage that has written a directory with these files. Throws for any other storage,
+ * because an operator who is told that a directory has no data may delete it.
+ */
+export function storageTypeOf(directory: string, names: readonly string[]): StorageType {
+  const kind = markedKind(names);
+  const type = storageTypes.find((each) => each === kind);
+  if (type !== undefined) return type;
+  // The file storage reports an empty directory, and the loss of its own marker.
+  if (kind === undefined && (names.length === 0 || names.some(storeFiles.isOne))) return "file";
+  const found = kind === undefined ? "files of no known storage" : `the storage "${kind}"`;
+  throw new UsageError(
+    `${directory} contains ${found}; this command cannot read that data`,
+    "Check that this is the data directory of a node, and keep it. " +
+      "With a storage other than file and sqlite, run quorate backup while the node runs.",
+  );
+}
 
 type Stores = AsyncDisposable & { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
-/**
- * Creates the stores for a directory without opening them. `onEvent` receives the events of the
- * storage that are not errors.
- */
-export function storesIn(
-  type: StorageType,
-  directory: string,
-  onEvent = (_event: FileLogEvent) => {},
-): Stores {
+/** Creates the stores for a directory without opening them. */
+export function storesIn(type: StorageType, directory: string): Stores {
   switch (type) {
     case "file":
-      return storesOf(fileLogStorage({ directory, onEvent }), fileSnapshotStore({ directory }));
+      return storesOf(fileLogStorage({ directory }), fileSnapshotStore({ directory }));
     case "sqlite":
       return storesOf(sqliteLogStorage({ directory }), sqliteSnapshotStore({ directory }));
   }
@@ -78,45 +89,4 @@ function storesOf(storage: LogStorage, snapshots: SnapshotStore): Stores {
     await Promise.allSettled([storage.close(), snapshots.close()]);
   };
   return { storage, snapshots, [Symbol.asyncDispose]: close };
-}
-
-export async function composeTransport({
-  transport,
-  id,
-  listen,
-  members,
-}: Config): Promise<Transport> {
-  switch (transport.type) {
-    case "tcp":
-      return tcpTransport({
-        listen: addressOf(listen.peer),
-        peers: peersOf(members, id),
-        codec: msgpackCodec(),
-        insecure: transport.insecure,
-        ...(transport.tls !== undefined && { tls: transport.tls }),
-        ...(transport.secrets !== undefined && { secret: transport.secrets }),
-      });
-    case "nats": {
-      // Loaded only here, because the NATS client would delay the start of every node.
-      const { nats } = await import("@quorate/transport-nats");
-      const { servers, subjectPrefix } = transport;
-      return nats({ servers, subjectPrefix, codec: msgpackCodec() });
-    }
-  }
-}
-
-function peersOf(
-  members: Config["members"],
-  id: Config["id"],
-): Readonly<Record<string, TcpAddress>> {
-  const others = Object.entries(members).filter(([member]) => member !== id);
-  return Object.fromEntries(others.map(([member, { peer }]) => [member, addressOf(peer)]));
-}
-
-/** A checked configuration has all addresses that its transport needs. */
-function addressOf(address: TcpAddress | undefined): TcpAddress {
-  if (address === undefined) {
-    throw new Error("a configuration without peer addresses was accepted for TCP");
-  }
-  return address;
 }

@@ -2,6 +2,7 @@
 
 import type { State } from "@quorate/state";
 import type { Command } from "commander";
+import { defaultAdapters } from "../adapters.ts";
 import type { CliOptions } from "../cli-options.ts";
 import { addArchiveCommands } from "../commands/archive.ts";
 import { addCompletion } from "../commands/completion.ts";
@@ -75,7 +76,8 @@ export function hasLocks(state: object | undefined): boolean {
 /** The help lists the commands in this order. */
 async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): Promise<void> {
   const startsNodes = options.state !== undefined;
-  if (startsNodes) addStartCommand(cli);
+  const { adapters = defaultAdapters } = options;
+  if (startsNodes) addStartCommand(cli, adapters);
   addStatusCommand(cli);
   addDoctorCommand(cli);
   addLeaderCommands(cli);
@@ -96,7 +98,7 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   addRecoverCommand(cli);
   addTlsCommands(cli);
   addTokenCommands(cli);
-  if (startsNodes) addConfigCommands(cli);
+  if (startsNodes) addConfigCommands(cli, adapters);
   addCompletion(cli);
 }
 

@@ -11,7 +11,7 @@ import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterPredecessor, type PredecessorOptions } from "@quorate/contracts/adapter-kit";
 import { copyStores } from "@quorate/raft";
-import { filesOfStorage, type StorageType, storesIn } from "./compose.ts";
+import { filesOfStorage, type StorageType, storesIn } from "../offline/storages.ts";
 import { storageTypes } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";
 import { renameDurably, syncDirectory } from "../files/output-file.ts";

@@ -4,7 +4,7 @@
 import { statSync } from "node:fs";
 import { chmod, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { storeFiles } from "./compose.ts";
+import { storeFiles } from "../offline/storages.ts";
 
 const GROUP_AND_OTHERS = 0o077;
 

@@ -11,7 +11,8 @@ import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { urlOf } from "@quorate/server/internal";
 import type { Logger } from "pino";
-import { storeFiles } from "./compose.ts";
+import { storeFiles } from "../offline/storages.ts";
+import { isOwnStorage } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";
 import { syncDirectory } from "../files/output-file.ts";
 
@@ -89,7 +90,7 @@ function withAdvice(cause: Corruption, { data, storage, peers }: Config): Quorat
   const canInspect = storage.type === "file" && cause.code !== "QUORATE_STORE_OUTDATED";
   const inspection = canInspect ? `To inspect the corruption: quorate log verify ${data}. ` : "";
   const remedy =
-    peers === undefined
+    peers === undefined && isOwnStorage(storage.type)
       ? 'with --rebuild, or with "storage": {"onCorruption": "rebuild"}. It moves the files to a ' +
         "folder in the data directory, and copies all data from the other nodes."
       : "after you have moved its directory aside. It joins as a new member, and copies all data.";

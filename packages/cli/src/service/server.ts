@@ -12,7 +12,8 @@ import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { startOptions } from "quorate/internal";
 import { AccessFiles } from "./access-files.ts";
-import { composeTransport, DatabaseFolder, storesIn } from "./compose.ts";
+import { composeStores, composeTransport } from "./compose.ts";
+import { DatabaseFolder } from "../offline/storages.ts";
 import { offeredRows } from "../config/library-options.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
@@ -69,13 +70,13 @@ export async function startServer<S extends State>(
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit, monitor);
   const start = async (): Promise<RunningService<S>> => {
-    const transport = await composeTransport(config);
+    const transport = await composeTransport(checked);
     return startService(definition, {
       ...sharedOptionsOf(config),
       ...placeOptionsOf(config),
       name: nameForHost(hostname()),
       version: definition.version,
-      ...(await storeOptionsOf(config, logger, monitor)),
+      ...(await storeOptionsOf(checked, logger, monitor)),
       transport: wrapTransport(transport),
       ...portOptionsOf(config, access, logger),
       access: config.access,
@@ -98,7 +99,7 @@ export async function startServer<S extends State>(
   }
   access.follow(service);
   const identity = { nodeId: service.node.id, version: definition.version };
-  audit.info({ ...readyFieldsOf(config, service), ...identity }, "ready");
+  audit.info({ ...readyFieldsOf(checked, service), ...identity }, "ready");
 
   let closing: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
@@ -113,11 +114,8 @@ export async function startServer<S extends State>(
 }
 
 /** Also converts the data directory, if the configuration asks for that. */
-async function storeOptionsOf(
-  { data, storage, snapshots }: Config,
-  logger: Logger,
-  monitor: NodeMonitor,
-) {
+async function storeOptionsOf(checked: CheckedConfig, logger: Logger, monitor: NodeMonitor) {
+  const { data, storage, snapshots } = checked.config;
   // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return {};
   await convertStorage({ data, storage }, (details) => logger.info(details, "convertingStorage"), {
@@ -125,9 +123,11 @@ async function storeOptionsOf(
   });
   // A conversion keeps the database, and this command is the only one that converts.
   new DatabaseFolder(data).checkUnmarked();
-  const stores = storesIn(storage.type, data, ({ type, ...details }) => logger.warn(details, type));
-  const store = stores.snapshots;
-  return { storage: stores.storage, snapshots: { ...snapshots, store } };
+  const stores = await composeStores(checked, {
+    directory: data,
+    onEvent: ({ type, ...details }) => logger.warn(details, type),
+  });
+  return { storage: stores.storage, snapshots: { ...stores.snapshots, ...snapshots } };
 }
 
 function placeOptionsOf({ id, members, peers, listen }: Config) {
@@ -164,11 +164,11 @@ function portOptionsOf({ listen, http, client }: Config, { ports }: AccessFiles,
 
 /** Returns the fields of the line `ready`. The logger omits fields that are undefined. */
 function readyFieldsOf(
-  { transport, listen, data, members, peers, ephemeral }: Config,
+  { config, rows }: CheckedConfig,
   { url, clientUrl }: Pick<RunningService<State>, "url" | "clientUrl">,
 ): object {
-  // Only the TCP transport listens on a port.
-  const peer = transport.type === "tcp" ? listen.peer && formatHostPort(listen.peer) : undefined;
+  const { transport, listen, data, members, peers, ephemeral } = config;
+  const peer = rows.transport.usesBroker ? undefined : listen.peer && formatHostPort(listen.peer);
   return {
     http: url,
     client: clientUrl,

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { LogStorage } from "@quorate/contracts";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { storesIn } from "../../src/service/compose.ts";
+import { type StorageType, storesIn } from "../../src/offline/storages.ts";
 import { checkConfig } from "../../src/config/check.ts";
 import { FakeService } from "../support/fake-node.ts";
 import { run } from "../support/run.ts";
@@ -42,7 +42,7 @@ function storesOn(data: string): ReturnType<typeof storesIn> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const { config } = checkConfig({ cluster: "demo", id: "n1", data, members }, "test");
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
-  return storesIn(config.storage.type, String(config.data));
+  return storesIn(config.storage.type as StorageType, String(config.data));
 }
 
 async function append(storage: LogStorage, index: number): Promise<void> {

@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { configOptions, override } from "../../src/config/flags.ts";
 import type { Unchecked } from "../../src/config/json.ts";
+import { adapters } from "../support/adapters.ts";
 
 const machine = { candidateHosts: () => ["192.0.2.7", "2001:db8::7"] };
 
@@ -36,7 +37,7 @@ function withValue(path: readonly string[], value: unknown): Unchecked {
 }
 
 function check(config: unknown) {
-  return checkConfig(config, "n1.json", machine);
+  return checkConfig(config, "n1.json", { adapters, machine });
 }
 
 test("a minimal configuration gets the defaults of its own keys, and leaves the others to the node", () => {
@@ -172,11 +173,6 @@ const bad: readonly {
     text: 'n1.json: members.constructor: "constructor" is a reserved name',
   },
   {
-    path: ["transport"],
-    value: { type: "nats", servers: "nats://n1:password@h:4222" },
-    text: 'n1.json: transport.servers: must be an array of strings, found "...@h:4222"',
-  },
-  {
     path: ["access"],
     value: { tokens: ["quorate_token"] },
     text: "n1.json: access.tokens[0]: must be an object",
@@ -267,51 +263,6 @@ const bad: readonly {
     path: ["members", "n2", "peer"],
     value: undefined,
     text: "n1.json: members.n2.peer: is missing, must be a string",
-  },
-  {
-    path: ["transport"],
-    value: { type: "nats" },
-    text: "n1.json: transport.servers: is empty",
-    hint: 'Add at least one broker, such as ["nats://127.0.0.1:4222"].',
-  },
-  {
-    path: ["transport"],
-    value: { type: "nats", servers: ["nats://n1:secret@localhost:4222", "n1:secret@h"] },
-    text: "n1.json: transport.servers[1]: is not the address of a NATS server",
-    hint:
-      "Write brokers as nats://HOST:PORT or tls://HOST:PORT, " +
-      "with USER:PASSWORD@ before the host if needed.",
-  },
-  {
-    path: ["transport"],
-    value: { type: "nats", servers: ["nats://h:4222"], subjectPrefix: "raft.>" },
-    text: 'n1.json: transport.subjectPrefix: "raft.>" is not a valid subject prefix',
-  },
-  {
-    path: ["transport"],
-    value: { type: "nats", servers: "nats://h:4222" },
-    text: 'n1.json: transport.servers: must be an array of strings, found "nats://h:4222"',
-  },
-  {
-    path: ["transport"],
-    value: { type: "nats", servers: ["nats://localhost:4222"], insecure: true },
-    text: 'n1.json: transport.insecure: belongs to the transport "tcp"',
-    hint: "Remove it, or change the type.",
-  },
-  {
-    path: ["transport"],
-    value: { type: "tcp", insecure: true, tls: { ca: "ca.pem", cert: "c.pem", key: "k.pem" } },
-    text: "n1.json: transport.insecure: cannot be combined with transport.tls",
-  },
-  {
-    path: ["transport"],
-    value: { type: "tcp", tls: { ca: "ca.pem", cert: "c.pem" } },
-    text: "n1.json: transport.tls.key: is missing, must be a string",
-  },
-  {
-    path: ["transport"],
-    value: { type: "tcp", subjectPrefix: "raft" },
-    text: 'n1.json: transport.subjectPrefix: belongs to the transport "nats"',
   },
   {
     path: ["storage"],
@@ -431,7 +382,7 @@ test("TLS is accepted beyond loopback, without a warning about the nodes' networ
     ...config,
     access: { tokens: [{ name: "a", role: "read", hash: `sha256:${"0".repeat(64)}` }] },
   });
-  expect(checked.config.transport).toEqual({ type: "tcp", insecure: false, tls });
+  expect(checked.config.transport).toEqual({ type: "tcp", tls });
   expect(checked.warnings).toEqual([]);
 });
 
@@ -458,20 +409,6 @@ test("NATS accepts members with and without peer addresses", () => {
       transport,
     },
     warnings: [],
-  });
-});
-
-test("NATS without TLS is accepted beyond loopback, with a warning", () => {
-  const config = {
-    ...valid(),
-    transport: { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" },
-  };
-  expect(check(config)).toMatchObject({
-    config: { transport: { subjectPrefix: "prod.raft" } },
-    warnings: [
-      "NATS without tls:// beyond this machine: " +
-        "any device in that network can read and change the data",
-    ],
   });
 });
 

@@ -7,6 +7,7 @@ import { Command } from "commander";
 import { afterAll, expect, test } from "vitest";
 import { configOptions } from "../../src/config/flags.ts";
 import { loadConfig } from "../../src/config/load.ts";
+import { adapters } from "../support/adapters.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-config-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -63,7 +64,7 @@ const everyFlag = [
 
 test("every key can be a flag, and no file is needed", () => {
   const given = flags(...everyFlag.split(" "));
-  expect(loadConfig(undefined, given).config).toEqual({
+  expect(loadConfig(undefined, given, { adapters }).config).toEqual({
     log: { level: "info", format: "auto" },
     cluster: "demo",
     id: "n2",
@@ -95,7 +96,8 @@ test("every key can be a flag, and no file is needed", () => {
       tls: { cert: "h.pem", key: "k.pem" },
       limits: { maxConnections: 512, maxWatches: 13 },
     },
-    transport: { type: "tcp", insecure: true, tls: undefined },
+    transport: { type: "tcp", insecure: true },
+    codec: { type: "msgpack" },
     storage: { type: "sqlite", convert: false, onCorruption: "halt" },
     raft: expect.objectContaining({
       electionTimeoutMs: [300, 900],
@@ -130,7 +132,7 @@ test("the brokers of a cluster can be flags", () => {
     `--transport-type nats --transport-servers ${servers} ` +
     "--transport-subject-prefix raft.test";
   const given = flags(...line.split(" "));
-  expect(loadConfig(file, given).config.transport).toEqual({
+  expect(loadConfig(file, given, { adapters }).config.transport).toEqual({
     type: "nats",
     servers: ["nats://127.0.0.1:1", "nats://127.0.0.1:2"],
     subjectPrefix: "raft.test",
@@ -142,7 +144,9 @@ test.each(["--transport", "--transport-type"])("the transport is chosen with %s"
     "nats.json",
     JSON.stringify({ ...minimal, transport: { servers: ["nats://127.0.0.1:1"] } }),
   );
-  expect(loadConfig(file, flags(flag, "nats")).config.transport).toMatchObject({ type: "nats" });
+  expect(loadConfig(file, flags(flag, "nats"), { adapters }).config.transport).toMatchObject({
+    type: "nats",
+  });
 });
 
 test("a flag wins over the file and leaves the keys beside it alone", () => {

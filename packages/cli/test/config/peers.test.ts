@@ -7,6 +7,7 @@ import { afterAll, expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { run } from "../support/run.ts";
+import { adapters } from "../support/adapters.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-peers-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -40,7 +41,9 @@ test("a node listens at the port of peers, and advertises the ports at which it 
 
 test.each([valid.peers, undefined])("with NATS, a node uses no peers and no port: %s", (peers) => {
   const transport = { type: "nats", servers: ["tls://a"], subjectPrefix: "prod" };
-  const { config } = checkConfig({ ...valid, peers, secret: undefined, transport }, "test");
+  const { config } = checkConfig({ ...valid, peers, secret: undefined, transport }, "test", {
+    adapters,
+  });
   expect(config).toMatchObject({ listen: { peer: undefined }, peers: { names: undefined } });
 });
 
@@ -53,12 +56,13 @@ test("variables give a name or a list of peers, and several secrets", () => {
     QUORATE_LISTEN_HTTP: "127.0.0.1:8101",
     QUORATE_CERT_FILE: "of another command",
   };
-  const load = (peers: string) => loadConfig(undefined, {}, { ...env, QUORATE_PEERS: peers });
+  const load = (peers: string) =>
+    loadConfig(undefined, {}, { env: { ...env, QUORATE_PEERS: peers } });
   expect(load("a:1").config.peers?.names).toBe("a:1");
   expect(load('["a:1"]').config.peers?.names).toEqual(["a:1"]);
   expect(load("a:1,b:1").config.peers?.names).toEqual(["a:1", "b:1"]);
   expect(load("[::1]:1,[::2]:1").config.peers?.names).toEqual(["[::1]:1", "[::2]:1"]);
-  expect(load("a:1").config.transport).toMatchObject({ secrets: [OLD, NEW] });
+  expect(load("a:1").config.transport).toMatchObject({ secret: [OLD, NEW] });
   expect(load("a:1").warnings).toEqual([expect.stringContaining("two holders")]);
 });
 
@@ -66,7 +70,7 @@ test("a file has one secret on each line", () => {
   const secretFile = join(directory, "secret");
   writeFileSync(secretFile, `${NEW}\r\n${OLD}\n`);
   const { config } = checkConfig({ ...valid, secret: undefined, secretFile }, "test");
-  expect(config.transport).toMatchObject({ secrets: [NEW, OLD] });
+  expect(config.transport).toMatchObject({ secret: [NEW, OLD] });
 });
 
 test("a DNS name without bootstrapUntil bootstraps no cluster", async () => {
@@ -101,11 +105,14 @@ test.each([
   [{ storage: { onCorruption: "rebuild" } }, "joins as a new member"],
   [{ secret: undefined }, "the option secret is missing"],
   [{ secret: undefined, transport: { type: "tcp", tls } }, "tls: cannot be combined with peers"],
-  [{ transport: { type: "tcp", insecure: true } }, "secret: cannot be combined"],
+  [{ transport: { type: "tcp", insecure: true } }, "insecure has no meaning together with secret"],
   [{ transport: { type: "nats", servers: ["tls://a"] } }, "accounts and TLS protect"],
   [{ secret: [OLD, "password"] }, "secret[1] must be 32 random bytes"],
   [{ secret: { first: OLD } }, "secret must be a string or strings"],
-  [{ transport: { type: "nats", servers: ["tls://a"] } }, "subjectPrefix: is missing"],
+  [
+    { secret: undefined, transport: { type: "nats", servers: ["tls://a"] } },
+    "subjectPrefix is missing",
+  ],
   [{ secret: undefined, secretFile: OLD }, "secretFile: cannot be read"],
   [{ transport: { type: "tcp", secret: OLD } }, "unknown key"],
 ])("%j is rejected, and the secret is not printed", async (changes, message) => {

@@ -17,6 +17,7 @@ import { configOptions, flagOf, override, variablesOf } from "../../src/config/f
 import { type Unchecked, withValue } from "../../src/config/json.ts";
 import { type ConfigKey, configKeys } from "../../src/config/keys.ts";
 import { offeredRows } from "../../src/config/library-options.ts";
+import { adapters } from "../support/adapters.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-mistakes-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -88,7 +89,7 @@ function errorsOfService(file: Unchecked, { name, value }: { name: string; value
     const word = flag.required ? `${flag.long}=${String(value)}` : String(flag.long);
     configurations.push(override(file, {}, command.parse([word], { from: "user" }).opts()));
   }
-  return configurations.map((each) => thrownBy(() => checkConfig(each, "source")));
+  return configurations.map((each) => thrownBy(() => checkConfig(each, "source", { adapters })));
 }
 
 /** The command line names its source first, and may add a remedy that only it offers. */

@@ -12,6 +12,7 @@ import { loadConfig } from "../../src/config/load.ts";
 import { parseSettings } from "../../src/config/parse.ts";
 import { Problems } from "../../src/config/problems.ts";
 import { run } from "../support/run.ts";
+import { adapters } from "../support/adapters.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-shared-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -34,12 +35,15 @@ const check = (env: Record<string, string>, ...flags: readonly string[]) =>
 
 test("flags override variables, variables override the file, and the id completes paths", () => {
   const env = { QUORATE_ID: "n2", QUORATE_RAFT_HEARTBEAT_MS: "30", QUORATE_CLUSTER: "" };
-  expect(loadConfig(file, {}, env).config).toMatchObject({
+  expect(loadConfig(file, {}, { env, adapters }).config).toMatchObject({
     cluster: "demo",
     data: "data/n2",
     raft: { heartbeatMs: 30 },
   });
-  expect(loadConfig(file, { id: "n3" }, env).config).toMatchObject({ id: "n3", data: "data/n3" });
+  expect(loadConfig(file, { id: "n3" }, { env, adapters }).config).toMatchObject({
+    id: "n3",
+    data: "data/n3",
+  });
 });
 
 test("another transport than that of the file replaces its keys, and the same one keeps them", () => {
@@ -53,7 +57,9 @@ test("another transport than that of the file replaces its keys, and the same on
 
 test("the error for a missing id names the flag and the variable", () => {
   const hint = expect.stringContaining("--id ID or QUORATE_ID");
-  expect(() => loadConfig(file, {}, {})).toThrow(expect.objectContaining({ hint }));
+  expect(() => loadConfig(file, {}, { env: {}, adapters })).toThrow(
+    expect.objectContaining({ hint }),
+  );
 });
 
 const samples: Record<string, unknown> = {
@@ -141,8 +147,11 @@ test("the schema accepts a shared file, and rejects unknown keys and incomplete 
   expect(files.map((one) => accepts(one))).toEqual([true, false, false]);
 });
 
-// The JSON schema does not know the form of an address or of a time.
-const exactKeys = configKeys.filter(({ name }) => name !== "peers" && name !== "bootstrapUntil");
+// The JSON schema does not know the form of an address or of a time. A transport checks its own
+// keys: see adapters.test.ts.
+const exactKeys = configKeys.filter(
+  ({ name }) => !/^(peers$|bootstrapUntil$|transport\.(?!type))/.test(name),
+);
 
 test.each(exactKeys)("the JSON schema and the check of $name agree", ({ path, name, schema }) => {
   const numbers = [-1, 0, 0.5, 1, 3_600_001, 2 ** 53];

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import { DatabaseFolder, storesIn } from "../../src/service/compose.ts";
+import { DatabaseFolder, storesIn } from "../../src/offline/storages.ts";
 import { run } from "../support/run.ts";
 
 function newDirectory(): string {

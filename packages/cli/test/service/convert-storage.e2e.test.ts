@@ -6,7 +6,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { filesOfStorage, type StorageType, storesIn } from "../../src/service/compose.ts";
+import { filesOfStorage, type StorageType, storesIn } from "../../src/offline/storages.ts";
 import { convertStorage } from "../../src/service/convert-storage.ts";
 
 /**

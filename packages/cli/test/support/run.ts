@@ -5,6 +5,7 @@ import type { CliOptions } from "../../src/cli-options.ts";
 import type { CliIo } from "../../src/program/cli.ts";
 import { runCommand } from "../../src/program/program.ts";
 import { locksService } from "./locks-service.ts";
+import { adapters } from "./adapters.ts";
 
 /** How a command ended. */
 export type Run = { readonly exitCode: number; readonly stdout: string; readonly stderr: string };
@@ -14,7 +15,7 @@ export type Nodes = Readonly<
   Record<string, { handle(request: Request): Response | Promise<Response> }>
 >;
 
-const quorate = { ...locksService, name: "quorate" };
+const quorate = { ...locksService, name: "quorate", adapters };
 
 /** Runs a built-in command. `QUORATE_ENDPOINTS` lists the nodes. */
 export function run(

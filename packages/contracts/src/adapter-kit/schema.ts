@@ -191,7 +191,7 @@ export function exactObject<T>(
 ): Schema {
   const values = object<T>(properties);
   const names = new Set(Object.keys(properties));
-  const known = oneOf(...names);
+  const known = names.size === 0 ? is("absent", () => false) : oneOf(...names);
   return (value, path) => {
     const mismatch = values(value, path);
     if (mismatch !== undefined || !isObject(value)) return mismatch;

@@ -17,6 +17,7 @@ import { decodeManifest, encodeManifest, MANIFEST_BYTES } from "../../src/store/
 import { temporaryDirectory } from "../support/directories.ts";
 import { quorate } from "./commands.ts";
 import { state } from "./notes.ts";
+import { adapters } from "../../../cli/test/support/adapters.ts";
 
 const found = { code: "QUORATE_STORAGE_MISMATCH", details: { reason: "database" } };
 
@@ -201,7 +202,9 @@ describe("a directory with a database", () => {
     const before = checksumsOfFilesIn(data);
     const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
     const storage = { type: "file", onCorruption: "rebuild" };
-    const config = checkConfig({ cluster: "quorate", id: "n1", data, members, storage }, "test");
+    const config = checkConfig({ cluster: "quorate", id: "n1", data, members, storage }, "test", {
+      adapters,
+    });
 
     const service = startServer({ state, version: "1.0.0" }, config, { write: () => {} });
 

@@ -70,10 +70,9 @@ const table: Readonly<Record<string, Arrows>> = {
       "state",
       "storage-file",
       "storage-sqlite",
-      "transport-nats",
       "transport-tcp",
     ],
-    testsMayImport: ["memory"],
+    testsMayImport: ["memory", "transport-nats"],
     outsideLibraries: 7,
   },
   "packages/quorate": {

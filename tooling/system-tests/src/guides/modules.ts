@@ -59,6 +59,10 @@ function completed({ path, code }: Snippet): string {
   const option = /^(\w+): /.exec(code)?.[1] ?? "";
   const call = callsByOption[option];
   if (call !== undefined) return `${call} ${code}\n});`;
+  if (path.startsWith("docs/extend/adapter")) {
+    const template = join(root, "packages/create-quorate/templates/storage/src/index.ts");
+    return code.replace("./dist/src/index.js", template);
+  }
   // The README of a template imports the package that the template becomes.
   return code.replace("PACKAGE_NAME", join(root, dirname(path), "src/index.ts"));
 }

@@ -4,17 +4,30 @@
 // This file only reads and writes the disk. `createLogStorage` keeps the log in memory, orders the
 // calls, validates them and creates the errors.
 
-import { type FileHandle, open } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir } from "node:fs/promises";
+import { join } from "node:path";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
-import { changeLog, createLogStorage, emptyLog } from "@quorate/contracts/adapter-kit";
+import {
+  changeLog,
+  checkStorageKind,
+  createLogStorage,
+  emptyLog,
+  markerFileName,
+} from "@quorate/contracts/adapter-kit";
 import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile, sync } from "./disk.ts";
 
-/** Keeps one node's log in the file at `path`. */
-export function journalLogStorage(path: string): LogStorage {
+/** Other storages recognise the directory by this name, and do not take it for empty. */
+const kind = "journal";
+
+/** Keeps one node's log in a file in `directory`. */
+export function journalLogStorage(directory: string): LogStorage {
+  const path = join(directory, markerFileName(kind));
   let file: FileHandle | undefined;
   return createLogStorage({
     async load() {
+      await mkdir(directory, { recursive: true, mode: 0o700 });
+      checkStorageKind({ directory, names: await readdir(directory), kind });
       const content = emptyLog();
       for (const change of await readJournal(path)) changeLog(content, change);
       await rewrite(path, content);

@@ -1,0 +1,67 @@
+// The service on a real broker that requires TLS and a login, and its output if that broker fails.
+
+import { writeFileSync } from "node:fs";
+import { Authority } from "@quorate/testkit/certificates";
+import { NatsServer } from "@quorate/transport-nats/test-server";
+import { expect, onTestFinished, test } from "vitest";
+import { NatsAccounts } from "./support/nats-accounts.ts";
+import { Site, until } from "./support/site.ts";
+
+const timeout = 240_000;
+const ids = ["n1", "n2", "n3"];
+/** Matches a seed or a JWT. */
+const secrets = /SU[A-Z2-7]{56}|eyJ/;
+const accounts = new NatsAccounts();
+const authority = new Authority();
+
+/** Starts the broker, and writes `~/cluster.json`. `changedFiles` replace correct files. */
+async function prepare(changedFiles: Readonly<Record<string, string>> = {}) {
+  const site = await Site.create();
+  const { cert, key } = authority.issue({ name: "broker", dnsNames: ["localhost"] });
+  const files = { cert, key, ca: authority.pem, creds: accounts.credentials(), ...changedFiles };
+  for (const [name, text] of Object.entries(files)) writeFileSync(site.path(`~/${name}`), text);
+  const tls = `tls { cert_file: "${site.path("~/cert")}", key_file: "${site.path("~/key")}" }`;
+  const broker = await NatsServer.start({ config: tls + accounts.config });
+  onTestFinished(() => broker.close());
+  const httpOf = (id: string): string => site.addressOf(id).http.replace("https", "http");
+  site.env["QUORATE_ENDPOINTS"] = ids.map(httpOf).join(",");
+  site.configure("~/cluster.json", {
+    data: site.path("~/{id}"),
+    members: Object.fromEntries(ids.map((id) => [id, { http: httpOf(id) }])),
+    codec: { type: "json" },
+    transport: {
+      type: "nats",
+      servers: [`tls://localhost:${broker.port}`],
+      credentialsFile: site.path("~/creds"),
+      tls: { ca: site.path("~/ca") },
+    },
+  });
+  const untilLogged = (text: string) => until(() => site.logs["n1"]?.includes(text) === true);
+  return { site, broker, untilLogged };
+}
+
+test("three nodes count, name a lost broker, and continue after it", { timeout }, async () => {
+  const { site, broker, untilLogged } = await prepare();
+  await site.start(ids, "~/cluster.json");
+  await site.quorate("members wait");
+  expect(await site.quorate("counter add hits 5")).toMatch(/^5$/m);
+  await broker.kill();
+  await untilLogged("n1 has no leader, because it has no broker");
+  await broker.restart();
+  expect(await site.quorate("counter add hits 1")).toMatch(/^6$/m);
+  expect(Object.values(site.logs).join("")).not.toMatch(secrets);
+});
+
+test.for([
+  ["its certificate is of an unknown authority", { ca: new Authority("Another").pem }],
+  ["rejected the login", { creds: new NatsAccounts().credentials() }],
+  ["permit this user to subscribe", { creds: accounts.credentials({ sub: { allow: ["x"] } }) }],
+  ["permit this user to publish", { creds: accounts.credentials({ pub: { allow: ["x"] } }) }],
+  ["does not contain the JWT and the seed", { creds: accounts.credentials().slice(0, -30) }],
+  ["tls.ca, for the NATS broker, is not in the format PEM", { ca: "" }],
+] as const)("the output says: %s", { timeout }, async ([cause, files]) => {
+  const { site, untilLogged } = await prepare(files);
+  await site.quorate("start --config ~/cluster.json --id n1", new RegExp(cause));
+  await untilLogged(cause);
+  expect(site.logs["n1"]).not.toMatch(secrets);
+});

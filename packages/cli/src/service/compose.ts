@@ -1,0 +1,75 @@
+// Creates the adapters that a configuration selects. Each receives its section, and checks it.
+
+import { isQuorateError, messageOf, QuorateError, type Transport } from "@quorate/contracts";
+import { check, schema } from "@quorate/contracts/adapter-kit";
+import type { NodeStores } from "@quorate/raft";
+import type { StorageContext } from "../adapters.ts";
+import type { CheckedConfig, Rows } from "../config/types.ts";
+
+/** With a broker, a configuration may have no address for peers. */
+const NO_ADDRESS = { host: "127.0.0.1", port: 0 };
+
+const results: Readonly<Record<keyof Rows, schema.Schema>> = {
+  storage: schema.object({
+    storage: schema.port("a log storage", "load", "write"),
+    snapshots: schema.object({ store: schema.anyObject }),
+  }),
+  transport: schema.port("a transport", "start", "send"),
+  codec: schema.port("a codec", "encode", "decode"),
+};
+
+/**
+ * Lets the adapters check their sections, and opens nothing. Resolves with all warnings about the
+ * configuration, and with `isRemote` of its transport. Rejects with `QUORATE_CONFIG_INVALID`.
+ */
+export async function checkAdapters(
+  checked: CheckedConfig,
+): Promise<{ readonly warnings: readonly string[]; readonly isRemote: boolean }> {
+  const directory = checked.config.data;
+  if (directory !== undefined) await composeStores(checked, { directory, onEvent: () => {} });
+  const { warnings = [], isRemote = false } = await composeTransport(checked);
+  return { warnings: [...checked.warnings, ...warnings], isRemote };
+}
+
+export function composeStores(
+  checked: CheckedConfig,
+  context: StorageContext,
+): Promise<NodeStores> {
+  const { type: _type, convert: _convert, onCorruption: _on, ...options } = checked.config.storage;
+  return create(checked, "storage", () => checked.rows.storage({ ...context, options }));
+}
+
+export async function composeTransport(checked: CheckedConfig): Promise<Transport> {
+  const { config, rows } = checked;
+  const { type: _codec, ...codecOptions } = config.codec;
+  const codec = await create(checked, "codec", () => rows.codec({ options: codecOptions }));
+  const { type: _transport, ...options } = config.transport;
+  const listen = config.listen.peer ?? NO_ADDRESS;
+  const others = Object.entries(config.members).flatMap(([id, { peer }]) =>
+    id === config.id || peer === undefined ? [] : [[id, peer] as const],
+  );
+  const context = { options, codec, listen, peers: Object.fromEntries(others) };
+  return create(checked, "transport", () => rows.transport.create(context));
+}
+
+/** Calls a row. The error of an adapter names only its option, so this adds the section. */
+async function create<Adapter>(
+  { config, source }: CheckedConfig,
+  section: keyof Rows,
+  callRow: () => Adapter | Promise<Adapter>,
+): Promise<Adapter> {
+  try {
+    const adapter = await callRow();
+    const hint = "Correct this row in the option adapters of runCli.";
+    check(results[section], { name: "result", value: adapter, hint });
+    return adapter;
+  } catch (cause) {
+    const file = source === undefined ? "" : `${source.file}: `;
+    throw new QuorateError<string>({
+      code: "QUORATE_CONFIG_INVALID",
+      message: `${file}${section} "${config[section].type}": ${messageOf(cause)}`,
+      hint: isQuorateError(cause) ? cause.hint : `Correct the section "${section}".`,
+      cause,
+    });
+  }
+}

@@ -1,0 +1,56 @@
+// Runs the program of the guide to adapters: the counter service on the storage of the template.
+
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+
+const root = new URL("../../../../", import.meta.url);
+const sources = {
+  "@quorate/cli": "packages/cli/src/index.ts",
+  "@quorate/counter/main": "apps/counter/src/main.ts",
+  "./dist/src/index.js": "packages/create-quorate/templates/storage/src/index.ts",
+};
+const start = [
+  "--conditions=quorate-source service.mjs start --id n1 --data data",
+  "--members n1=127.0.0.1:1,127.0.0.1:2 --listen-peer 127.0.0.1:0 --listen-http 127.0.0.1:0",
+].flatMap((words) => words.split(" "));
+const patience = { timeout: 60_000 };
+
+test("a generated storage keeps the counters of a killed service", async () => {
+  const cwd = mkdtempSync(join(tmpdir(), "quorate-own-adapter-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  writeFileSync(join(cwd, "service.mjs"), programOfGuide());
+  expect(await countAndKill(cwd)).toMatchObject({ value: 1 });
+  expect(await countAndKill(cwd)).toMatchObject({ value: 2 });
+  const withFiles = spawnSync(process.execPath, start, { cwd, encoding: "utf8", ...patience });
+  expect(withFiles.stderr).toContain('holds a log of the storage "journal"');
+}, 180_000);
+
+function programOfGuide(): string {
+  const guide = readFileSync(new URL("docs/extend/adapter.md", root), "utf8");
+  let program = /\/\/ service\.js\n([^]*?)```/.exec(guide)?.[1] ?? "";
+  for (const [name, source] of Object.entries(sources)) {
+    program = program.replace(`"${name}"`, `"${new URL(source, root).href}"`);
+  }
+  return program;
+}
+
+async function countAndKill(cwd: string): Promise<unknown> {
+  const child = spawn(process.execPath, [...start, "--storage", "journal"], { cwd });
+  const closed = once(child, "close");
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
+  try {
+    await expect.poll(() => output, patience).toContain('"msg":"ready"');
+    const url = /"http":"([^"]+)".*"msg":"ready"/.exec(output)?.[1];
+    await vi.waitUntil(async () => (await fetch(`${url}/readyz`)).ok, patience);
+    const response = await fetch(`${url}/v1/counters/hits/increments`, { method: "POST" });
+    return await response.json();
+  } finally {
+    child.kill("SIGKILL");
+    await closed;
+  }
+}
