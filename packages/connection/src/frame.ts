@@ -28,6 +28,7 @@ const frameTypes = [
 
 /** The version of the frame format and of the handshake. */
 export const protocolVersion = 1;
+/** The size of the header that precedes the payload of every frame. */
 export const headerBytes = 20;
 
 const magic = 0x51_52_46_54;

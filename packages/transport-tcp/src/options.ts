@@ -222,7 +222,7 @@ function areDnsServers(value: unknown): boolean {
 
 function readTls({ ca, cert, key, ...given }: TcpTls): Required<TcpTls> {
   const { reloadMs = 5000, expiryWarningDays = 14, wallClock = Date.now } = given;
-  const paths = object({ ca: schema.text, cert: schema.text, key: schema.text });
+  const paths = object({ ca: schema.string, cert: schema.string, key: schema.string });
   check(paths, { name: "tls", value: { ca, cert, key }, hint });
   check(wholeNumber({ from: 100, to: 3_600_000 }), { name: "tls.reloadMs", value: reloadMs, hint });
   check(wholeNumber({ from: 0, to: 365 }), {

@@ -80,11 +80,16 @@ function fileOf({ variables }: Cli, flags: Flags): string | undefined {
 }
 
 function addConfigOptions(command: Command, adapters: Adapters): Command {
+  const rowsByFlag: Readonly<Record<string, object>> = {
+    "storage-type": adapters.storages,
+    "transport-type": adapters.transports,
+    "codec-type": adapters.codecs,
+  };
   for (const option of configOptions()) {
+    const rows = rowsByFlag[option.name()];
+    // Only for the help and the completion. The check of the configuration rejects other types.
+    if (rows !== undefined) option.argChoices = Object.keys(rows);
     command.addOption(option);
   }
-  const types = Object.entries(adapters).map(
-    ([kind, rows]) => `\nTypes of ${kind}: ${Object.keys(rows).join(", ")}.`,
-  );
-  return command.addHelpText("after", `${types.join("")}\n${variablesHelp}`);
+  return command.addHelpText("after", variablesHelp);
 }

@@ -74,6 +74,7 @@ const transport = adapterSection({
     description: "allow plain TCP beyond loopback addresses",
   }),
   tls: adapterKey({
+    type: "object",
     properties: {
       ca: { ...fileKey, description: "authorities of the nodes, or of the broker (PEM)" },
       cert: { ...fileKey, description: "this node's certificate" },

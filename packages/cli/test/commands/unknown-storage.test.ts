@@ -12,7 +12,7 @@ describe.each([
 ])("a directory with %s", (file, message) => {
   test.each([
     "log verify ROOT/data",
-    "log dump ROOT/data",
+    "log show ROOT/data",
     "snapshot inspect ROOT/data",
     "recover --data ROOT/data --into ROOT/new",
   ])("is rejected by %s", async (line) => {
