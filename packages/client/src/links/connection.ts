@@ -3,13 +3,14 @@
 
 import {
   encodeFrame,
+  type FrameLimits,
   FrameReader,
+  type FrameType,
   Liveness,
   maxHandshakeBytes,
   type Overdue,
   readRejection,
 } from "@quorate/connection";
-import type { FrameLimits, FrameType } from "@quorate/connection";
 import { fullCodeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { ConnectSettings } from "../options.ts";

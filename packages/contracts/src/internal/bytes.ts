@@ -1,12 +1,12 @@
 // Functions on byte arrays that Node's `Buffer` has, but browsers lack.
 
-import { bytes, checkArgument, listOf } from "../adapter-kit/schema.ts";
+import * as schema from "../adapter-kit/schema.ts";
 
-const partsSchema = listOf(bytes);
+const partsSchema = schema.listOf(schema.bytes);
 
 /** Returns a new array with the bytes of all parts, in order. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  checkArgument(partsSchema, "parts", parts);
+  schema.checkArgument(partsSchema, "parts", parts);
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let offset = 0;
   for (const part of parts) {

@@ -35,7 +35,8 @@ describe.each([
     const output = captureOutput();
     await using broker = await NatsServer.start();
     await broker.kill();
-    await using _node = await startOn(broker.url);
+    const node = await startOn(broker.url);
+    onTestFinished(() => node.close());
     await expect.poll(output, patience).toContain("bootstraps no cluster: it has no broker");
     expect(output()).toContain(`QUORATE_BROKER_FAILED/unavailable: cannot reach ${broker.url}`);
     expect(output()).not.toContain("initial voters");
@@ -45,7 +46,8 @@ describe.each([
     const output = captureOutput();
     const user = '{ user: a, password: hunter2, permissions: { publish: "x" } }';
     await using broker = await NatsServer.start({ config: `authorization { users: [${user}] }` });
-    await using _node = await startOn(`a:hunter2@127.0.0.1:${broker.port}`);
+    const node = await startOn(`a:hunter2@127.0.0.1:${broker.port}`);
+    onTestFinished(() => node.close());
     await expect.poll(output, patience).toMatch(/BROKER_FAILED\/rejected: .* user to publish/);
     await broker.configure("authorization { user: a, password: another }");
     await broker.restart();
