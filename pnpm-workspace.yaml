@@ -85,6 +85,9 @@ cleanupUnusedCatalogs: true
 nodeVersion: 26.10.0
 engineStrict: true
 
+# That Node needs a library that a minimal Debian lacks. This shell provides it to every script.
+scriptShell: ./tooling/repo/script-shell.sh
+
 # The field "packageManager" stays for turbo; pnpm does not try to install itself from it.
 pmOnFail: ignore
 

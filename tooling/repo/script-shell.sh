@@ -1,4 +1,5 @@
-# Starts a command with the workspace's own Node: sh with-node.sh COMMAND [ARGUMENT...]
+#!/bin/sh
+# The shell of every script in this workspace: sh, after a check that the workspace's Node starts.
 #
 # That Node needs libatomic, which a minimal Debian lacks. This script then unpacks the library from
 # Debian's package into a cache folder, which needs no root. It is written in sh, because Node
@@ -37,7 +38,9 @@ fetch_libatomic() (
   mv -T tree/usr/lib/*-linux-gnu* "$cache" || [ -d "$cache" ]
 )
 
-if ! start_node && lacks_libatomic; then
+start_node && exec sh "$@"
+
+if lacks_libatomic; then
   # All processes that the command starts inherit this variable.
   export LD_LIBRARY_PATH="$cache${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
   if [ ! -d "$cache" ]; then
@@ -53,4 +56,4 @@ if ! start_node; then
   fi
   exit 1
 fi
-exec "$@"
+exec sh "$@"

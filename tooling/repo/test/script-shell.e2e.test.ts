@@ -1,4 +1,4 @@
-// Tests with-node.sh on a machine that lacks libatomic. Small scripts replace Node and apt.
+// Tests script-shell.sh on a machine that lacks libatomic. Small scripts replace Node and apt.
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 
-const startFile = resolve(import.meta.dirname, "../with-node.sh");
+const startFile = resolve(import.meta.dirname, "../script-shell.sh");
 
 /** Fails with the message of the dynamic loader, unless LD_LIBRARY_PATH has the library. */
 const nodeThatNeedsIt = `
@@ -45,17 +45,17 @@ function machine({
   readonly node: string;
   readonly aptGet?: string;
 }) {
-  const root = mkdtempSync(join(tmpdir(), "quorate with-node-"));
+  const root = mkdtempSync(join(tmpdir(), "quorate script-shell-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const programs = join(root, "programs");
   const caches = join(root, "node_modules/.cache/quorate");
   writeProgram(join(root, "node_modules/.bin/node"), node);
   writeProgram(join(programs, "dpkg-deb"), dpkgDeb);
-  cpSync(startFile, join(root, "tooling/repo/with-node.sh"));
+  cpSync(startFile, join(root, "tooling/repo/script-shell.sh"));
   const start = (apt: string, ...command: readonly string[]) => {
     writeProgram(join(programs, "apt-get"), apt);
     const env = { PATH: `${programs}:${process.env["PATH"]}`, LD_LIBRARY_PATH: "/opt/before" };
-    return spawnSync("sh", [join(root, "tooling/repo/with-node.sh"), ...command], {
+    return spawnSync(join(root, "tooling/repo/script-shell.sh"), ["-c", ...command], {
       encoding: "utf8",
       env,
     });
@@ -76,7 +76,7 @@ function writeProgram(path: string, script: string): void {
 
 test("where Node starts, the command gets its arguments and its environment as they are", () => {
   const { start, cached } = machine({ node: "exit 0" });
-  const ended = start("sh", "-c", 'echo "$1|$LD_LIBRARY_PATH"; exit 7', "sh", "two words");
+  const ended = start('echo "$1|$LD_LIBRARY_PATH"; exit 7', "sh", "two words");
   expect(ended).toMatchObject({ status: 7, stdout: "two words|/opt/before\n", stderr: "" });
   expect(cached()).toEqual([]);
 });
@@ -86,7 +86,7 @@ test.each([
   ["lists of its own", aptWithoutLists],
 ])("a missing libatomic is unpacked from Debian's package, found by %s", (_, aptGet) => {
   const { start, library, cached } = machine({ node: nodeThatNeedsIt, aptGet });
-  const ended = start("sh", "-c", 'echo "$LD_LIBRARY_PATH"');
+  const ended = start('echo "$LD_LIBRARY_PATH"');
   expect(ended).toMatchObject({ status: 0, stdout: `${library}:/opt/before\n` });
   expect(ended.stderr).toContain("Debian's package libatomic1");
   expect(cached()).toEqual(["libatomic"]);
@@ -100,7 +100,7 @@ test("what was unpacked once is used from then on, without a word", () => {
 
 test("where the package cannot be had, the text names the library and what to install", () => {
   const { startOffline, cached } = machine({ node: nodeThatNeedsIt });
-  const ended = startOffline("echo", "started");
+  const ended = startOffline("echo started");
   expect(ended).toMatchObject({ status: 1, stdout: "" });
   expect(ended.stderr).toContain("E: Failed to fetch");
   expect(ended.stderr).toContain("libatomic.so.1");
@@ -112,7 +112,7 @@ test("a Node that does not start for another reason, or that the guard rejects, 
   const { startOffline } = machine({
     node: 'echo "This workspace needs another Node" >&2; exit 1',
   });
-  expect(startOffline("echo", "started")).toMatchObject({
+  expect(startOffline("echo started")).toMatchObject({
     status: 1,
     stdout: "",
     stderr: "This workspace needs another Node\n",
