@@ -97,17 +97,17 @@ blockExoticSubdeps: true
 minimumReleaseAge: 1440
 saveExact: true
 
-# msgpackr works without its native helper, and better-sqlite3 comes with its binary, so nothing
-# has to be compiled.
+# better-sqlite3 comes with its binary, so nothing has to be compiled.
 allowBuilds:
   better-sqlite3: false
-  msgpackr-extract: false
   protobufjs: false
 
 # Quint's range also admits 0.5.0-dev, which fails to load.
 overrides:
   antlr4ts: 0.5.0-alpha.4
 
-# Astro would resize pictures with it. The site serves its pictures as they are.
 ignoredOptionalDependencies:
+  # The native helper of msgpackr. It would be packed into the codec, which does not load it.
+  - msgpackr-extract
+  # Astro would resize pictures with it. The site serves its pictures as they are.
   - sharp

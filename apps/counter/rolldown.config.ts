@@ -17,11 +17,6 @@ const licences = (fileName: string): Plugin => ({
       const name = folder.split("node_modules/").at(-1);
       return `## ${name}\n\n${readFileSync(`${folder}/${file}`, "utf8")}`;
     });
-    // A module that is itself a bundle has the licence in its first comment, which is not kept.
-    for (const id of this.getModuleIds()) {
-      const notice = /^\/\*! ([^]*?)\*\//.exec(this.getModuleInfo(id)?.code ?? "")?.[1];
-      if (notice !== undefined) texts.push(`## ${notice}`);
-    }
     if (texts.length > 0) this.emitFile({ type: "asset", fileName, source: texts.join("\n") });
   },
 });

@@ -20,15 +20,3 @@ test.each(bundles.map((bundle, at) => ({ ...bundle, at })))(
     ]);
   },
 );
-
-test("a library that another package has bundled brings its licence", async () => {
-  const bundled: Plugin = {
-    name: "bundled",
-    resolveId: (id) => id,
-    load: () => "/*! library 1.0.0\n\nMIT License*/ export const one = 1;",
-  };
-  const plugins = bundles.flatMap((bundle) => bundle.plugins as Plugin[]);
-  const licences = plugins.find(({ name }) => name === "licences");
-  const { output } = await build({ input: "one.js", plugins: [bundled, licences], write: false });
-  expect(output.at(-1)).toMatchObject({ source: "## library 1.0.0\n\nMIT License" });
-});

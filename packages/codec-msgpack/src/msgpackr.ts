@@ -1,5 +1,11 @@
-// The only file that uses msgpackr. The build replaces it with a bundle that contains the library;
-// `rolldown.config.ts` gives the reasons.
+// The only file that uses msgpackr. The package lists it in `bundleDependencies`, because a copy
+// that the package manager installs would cause two failures:
+//
+// - Its optional native helper has an install script, so `pnpm add` fails until the user decides
+//   whether that script may run.
+// - All its instances share their extensions and their buffer. An application that calls
+//   `addExtension` for `Uint8Array` would change our messages, and `useBuffer` would make us write
+//   into the application's memory.
 
 import type * as Msgpackr from "msgpackr";
 // This entry point contains no `new Function`, and does not load the native helper.

@@ -1,44 +1,21 @@
 // The codec and the application that it runs in do not affect each other.
 
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { runInNewContext } from "node:vm";
-import { build } from "rolldown";
-import { describe, expect, onTestFinished, test } from "vitest";
-import config from "../rolldown.config.ts";
+import { expect, onTestFinished, test } from "vitest";
 import { msgpackCodec } from "../src/index.ts";
 import { fieldsOf } from "./forge.ts";
 
 const codec = msgpackCodec();
 const { envelope } = fieldsOf.append;
 
-describe("the published copy of msgpackr", async () => {
-  const { output } = await build({ ...config, write: false });
-  const [{ code, imports }] = output;
-
-  test("loads no other module, and compiles no code", () => {
-    expect(imports).toEqual([]);
-    expect(code).not.toMatch(/\b(Function|eval|require|import)\s*\(/);
-  });
-
-  test("begins with its version and licence", () => {
-    expect(code).toMatch(/^\/\*! msgpackr \d\S+\s+MIT License/);
-  });
-
-  test.each(["msgpackr", "msgpackr/index-no-eval"])(
-    "shares no extension and no buffer with the application's %s",
-    async (entryPoint) => {
-      const ours = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-      const theirs = createRequire(import.meta.url)(entryPoint);
-      class Bytes extends Uint8Array {}
-      theirs.addExtension({ Class: Bytes, write: () => "replaced" });
-      const buffer = Buffer.alloc(8192);
-      new theirs.Packr().useBuffer(buffer);
-
-      expect([...ours.pack(Bytes.of(7), 0)]).toEqual([0xc4, 1, 7]);
-      expect(buffer.every((byte) => byte === 0)).toBe(true);
-      expect(theirs.unpack(theirs.pack(Bytes.of(7)))).toBe("replaced");
-    },
-  );
+// The rehearsal of a release checks that the installed codec has its own copy of msgpackr.
+test("the entry point of msgpackr that the codec uses loads no module, and compiles no code", () => {
+  const source = readFileSync(new URL("../src/msgpackr.ts", import.meta.url), "utf8");
+  const [, entryPoint = ""] = /^import (?!type).* from "(.+)"/m.exec(source) ?? [];
+  const code = readFileSync(createRequire(import.meta.url).resolve(entryPoint), "utf8");
+  expect(code).not.toMatch(/\b(Function|eval|require|import)\s*\(/);
 });
 
 test("writes bytes as bytes, even if the application gives them a toJSON", () => {

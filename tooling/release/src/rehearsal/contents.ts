@@ -48,8 +48,12 @@ async function checkPackage(
   source: WorkspacePackage,
   host: Host,
 ): Promise<void> {
-  const { tarball, unpacked, files } = await download(rehearsal, source.manifest);
+  const { tarball, unpacked, files: allFiles } = await download(rehearsal, source.manifest);
   const manifest = JSON.parse(readText(unpacked, "package.json"));
+  const bundled: readonly string[] = manifest.bundleDependencies ?? [];
+  const isBundled = (file: string) =>
+    bundled.some((name) => file.startsWith(`node_modules/${name}/`));
+  const files = allFiles.filter((file) => !isBundled(file));
   const isLibrary = "." in manifest.exports;
   const dependencies = Object.keys({
     ...manifest.dependencies,

@@ -167,7 +167,6 @@ export function arrowsOf(folder: string, packageNames: readonly string[]): Arrow
       testsMayImport: ["conformance", "memory"],
     };
   }
-  if (folder === "packages/codec-msgpack") return { ...adapter, bundles: ["msgpackr", "rolldown"] };
   if (/^packages\/(archive|storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
   if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity };
