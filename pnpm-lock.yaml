@@ -81,6 +81,9 @@ catalogs:
     '@types/pg':
       specifier: 8.23.1
       version: 8.23.1
+    '@types/semver':
+      specifier: 7.8.0
+      version: 7.8.0
     '@valibot/to-json-schema':
       specifier: ^1.8.1
       version: 1.8.1
@@ -201,6 +204,9 @@ catalogs:
     rolldown-plugin-dts:
       specifier: 0.30.5
       version: 0.30.5
+    semver:
+      specifier: 7.8.6
+      version: 7.8.6
     shell-quote:
       specifier: 1.12.0
       version: 1.12.0
@@ -532,9 +538,6 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../packages/codec-msgpack
-      '@quorate/conformance':
-        specifier: workspace:^
-        version: link:../packages/conformance
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../packages/contracts
@@ -1627,6 +1630,12 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      '@types/semver':
+        specifier: 'catalog:'
+        version: 7.8.0
+      create-quorate:
+        specifier: workspace:^
+        version: link:../../packages/create-quorate
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3
@@ -1639,9 +1648,15 @@ importers:
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19
+      semver:
+        specifier: 'catalog:'
+        version: 7.8.6
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
 
   tooling/repo:
     devDependencies:
@@ -4312,6 +4327,9 @@ packages:
 
   '@types/seedrandom@3.0.8':
     resolution: {integrity: sha512-TY1eezMU2zH2ozQoAFAQFOPpvP15g+ZgSfTZt31AUUH/Rxtnz3H+A/Sv1Snw2/amp//omibc+AEkTaA8KUeOLQ==}
+
+  '@types/semver@7.8.0':
+    resolution: {integrity: sha512-1mAINjtQCXXeLkJ9ehXkwOcBpqtLxiVtKhpUf83DdRNdQKV0iXZpaHYqRr7nj+wvxuJzoAmAwXI+sCNMv1CzLQ==}
 
   '@types/supports-color@8.1.3':
     resolution: {integrity: sha512-Hy6UMpxhE3j1tLpl27exp1XqHD7n8chAiNPzWfz16LPZoMMoSc4dzLl6w9qijkEb/r5O1ozdu1CWGA2L83ZeZg==}
@@ -9311,6 +9329,8 @@ snapshots:
       '@types/node': 26.6.6
 
   '@types/seedrandom@3.0.8': {}
+
+  '@types/semver@7.8.0': {}
 
   '@types/supports-color@8.1.3': {}
 

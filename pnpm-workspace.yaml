@@ -26,6 +26,7 @@ catalog:
   "@stryker-mutator/core": 10.1.1
   "@types/node": ^26.0.0
   "@types/pg": 8.23.1
+  "@types/semver": 7.8.0
   "@seriousme/openapi-schema-validator": 2.11.0
   "@valibot/to-json-schema": ^1.8.1
   "@vitest/coverage-v8": 5.1.1
@@ -61,6 +62,7 @@ catalog:
   remark-validate-links: 13.1.0
   rolldown: 1.2.19
   rolldown-plugin-dts: 0.30.5
+  semver: 7.8.6
   shell-quote: 1.12.0
   turbo: 2.11.11
   typescript: 7.0.2

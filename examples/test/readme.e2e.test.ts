@@ -1,5 +1,5 @@
 // Runs the programs of the repository's README with the scripts that it names. The tests of the
-// demo run its curl lines.
+// demo run its curl lines, and the rehearsal of a release runs `pack-all` and `create-quorate`.
 import { execFile } from "node:child_process";
 import {
   cpSync,
@@ -77,14 +77,6 @@ test("with the README's change, the example's cluster survives its leader over N
   expect(await run(`${pnpm} example ${file}`)).toContain("without the leader: 4, and read: 4");
 });
 
-test.each(["storage", "transport", "codec"])("a new %s passes its suite", async (template) => {
-  const [create = "", runSuite = ""] = commands
-    .filter((line) => line.includes("my-storage"))
-    .map((line) => line.replaceAll("storage", template));
-  expect(await run(create)).toContain(runSuite);
-  expect(await run(runSuite)).toMatch(/ pass \d\d+\n. fail 0\n/);
-});
-
 function blocksOf(markdown: string, language: string): readonly string[] {
   return markdown.match(new RegExp(`(?<=^\`\`\`${language}\n).*?(?=^\`\`\`$)`, "gms")) ?? [];
 }
@@ -92,7 +84,7 @@ function blocksOf(markdown: string, language: string): readonly string[] {
 /** Runs a script as pnpm does, but installs nothing. Resolves with its output. */
 async function run(command: string): Promise<string> {
   const [name = "", ...args] = command.replace(`${pnpm} `, "").split(" ");
-  const env = { ...process.env, NO_COLOR: "1", npm_lifecycle_event: name };
+  const env = { ...process.env, NO_COLOR: "1" };
   const line = [scripts[name], ...args].join(" ");
   const { stdout } = await promisify(execFile)("sh", ["-c", line], { cwd: clone, env });
   return stdout.trim();

@@ -10,6 +10,7 @@ import { checkContents } from "./contents.ts";
 import { checkHosts } from "./hosts.ts";
 import { checkInstalls } from "./install.ts";
 import { checkMix } from "./mix.ts";
+import { checkOwnProjects } from "./own-projects.ts";
 import { checkPatch, publish } from "./publish.ts";
 import { type Rehearsal, startRehearsal } from "./rehearsal.ts";
 import { checkClient, checkRuntimes } from "./runtimes.ts";
@@ -23,6 +24,7 @@ const stages: Readonly<Record<string, (rehearsal: Rehearsal) => Promise<void>>> 
   client: checkClient,
   hosts: checkHosts,
   templates: checkTemplates,
+  clone: checkOwnProjects,
   mix: checkMix,
   patch: checkPatch,
 };

@@ -1,0 +1,65 @@
+// The command line: its arguments, its questions, and its exit codes.
+
+import { createInterface } from "node:readline/promises";
+import { parseArgs } from "node:util";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { type NewPackage, reject, templates } from "./create-package.ts";
+
+const templateList = Object.entries(templates)
+  .map(([name, { description }]) => `  ${name.padEnd(11)}${description}`)
+  .join("\n");
+const help = `Usage: npm create quorate [FOLDER] -- [--template TEMPLATE] [--name PACKAGE]
+
+Creates a package in FOLDER, which must be new or empty. The default name is that of the folder.
+
+Templates (default: app):
+${templateList}`;
+
+/** Prints an error that has a code, and sets the exit code. Throws any other error. */
+export function reportError(error: unknown): void {
+  const code = codeOf(error);
+  if (code === undefined || !(error instanceof Error)) throw error;
+  const hint = error instanceof QuorateError ? error.hint : "See --help.";
+  console.error(`${error.message} (${code})\n${hint}`);
+  const isUsageError = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code);
+  process.exitCode = isUsageError ? 2 : 1;
+}
+
+/** Passes the choices of the user to `create`, and prints the next steps. */
+export async function runCommand(create: (wanted: NewPackage) => unknown): Promise<void> {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      template: { type: "string" },
+      name: { type: "string" },
+      help: { type: "boolean", short: "h" },
+    },
+  });
+  if (positionals.length > 1) {
+    reject(
+      `Expected one folder, but got ${positionals.join(" and ")}.`,
+      'With npm, write "--" before the options.',
+    );
+  }
+  if (values.help === true) {
+    console.log(help);
+    return;
+  }
+  const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
+  const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
+  await create({ folder, template, name: values.name });
+  console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
+}
+
+/**
+ * Asks a question in the terminal. Returns the default if the reply is empty, or if there is no
+ * terminal.
+ */
+async function ask(question: string, byDefault: string): Promise<string> {
+  if (!process.stdin.isTTY) return byDefault;
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  const answer = await terminal
+    .question(`${question} (${byDefault}): `)
+    .finally(() => terminal.close());
+  return answer.trim() === "" ? byDefault : answer.trim();
+}

@@ -1,0 +1,48 @@
+// The program behind `pnpm pack-all`: puts packages of this clone into a new or existing project.
+import { parseArgs } from "node:util";
+import { reportError } from "create-quorate/src/command.ts";
+import { reject } from "create-quorate/src/create-package.ts";
+import { hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
+import { projectFolder, readProject } from "./project.ts";
+import { ours, select } from "./selection.ts";
+import { VENDOR, vendor } from "./vendor.ts";
+
+const help = `Usage: pnpm pack-all FOLDER [PACKAGE…]
+
+Packs each PACKAGE and all that it needs into FOLDER/${VENDOR}, and adds them to the
+package.json in FOLDER. Also refreshes the packages that the project already has.
+If it has none and you name none, it gets all packages.`;
+const newProject = { private: true, type: "module" };
+
+await main().catch(reportError);
+
+async function main(): Promise<void> {
+  const options = { help: { type: "boolean", short: "h" } } as const;
+  const { values, positionals } = parseArgs({ allowPositionals: true, options });
+  if (values.help === true) {
+    console.log(help);
+    return;
+  }
+  const [path, ...added] = positionals;
+  if (path === undefined || ours.has(path)) reject("The project's folder is missing.", help);
+  const folder = projectFolder(path);
+  const existing = readProject(folder);
+  let project = existing ?? newProject;
+  const wanted = select(project, added);
+  const selection = wanted.size > 0 ? wanted : select(project, [...ours.keys()]);
+
+  const hasOwnNode = nodePackage.name in (existing?.optionalDependencies ?? {});
+  const needsNode = !hasOwnNode && isTooOld(hostVersion(), selection);
+  if (needsNode && existing === undefined) project = withOwnNode(project);
+  await vendor(folder, project, selection);
+
+  console.log(`Packed into ${VENDOR}. Next, with npm or pnpm:\n\n  cd ${path}\n  npm install`);
+  // Another Node could break an existing project, so its owner decides.
+  if (needsNode && existing !== undefined) {
+    console.log(
+      "\nYour Node is too old for these packages. Update it, or give the project its own,\n" +
+        "which its scripts and `npx node FILE` then use:\n\n" +
+        `  npm install --save-optional "${nodePackage.name}@${nodePackage.range}"`,
+    );
+  }
+}

@@ -1,0 +1,86 @@
+// The stage `clone`: `create-quorate` and `pack-all` give projects that need neither the clone nor
+// the local registry. The stage `templates` covers the code of the other templates.
+import assert from "node:assert/strict";
+import { cpSync, renameSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import { run } from "@quorate/testkit/processes";
+import { check, forAll } from "./checks.ts";
+import { readText, type Rehearsal, writeFiles } from "./rehearsal.ts";
+
+export async function checkOwnProjects(rehearsal: Rehearsal): Promise<void> {
+  await check("an adapter from the clone installs and passes its suite", async () => {
+    const cwd = join(rehearsal.projects, "own-adapter");
+    await inClone(rehearsal, ["create-quorate", cwd, "--template", "storage"]);
+    await installAndTest(cwd);
+  });
+  await check("an application from the clone passes its tests, and installs as in its image", () =>
+    tryApplication(rehearsal),
+  );
+  await check("npm and pnpm install one package, then another one and a change", () =>
+    tryPackages(rehearsal),
+  );
+}
+
+async function tryApplication(rehearsal: Rehearsal): Promise<void> {
+  const created = join(rehearsal.projects, "own-app");
+  await inClone(rehearsal, ["create-quorate", created]);
+  // No path may lead out of the project.
+  const project = `${created}-moved`;
+  renameSync(created, project);
+  await installAndTest(project);
+
+  // The build of the image installs with only the files that it has copied so far.
+  const cwd = `${created}-image`;
+  const [beforeInstall = ""] = readText(project, "Dockerfile").split("RUN npm ci");
+  const copies = beforeInstall.match(/(?<=^COPY ).+(?= )/gm) ?? [];
+  for (const path of copies.flatMap((line) => line.split(" "))) {
+    cpSync(join(project, path), join(cwd, path), { recursive: true });
+  }
+  // A filled cache would hide a missing file.
+  const flags = ["--omit=dev", "--omit=optional", "--no-audit", `--cache=${cwd}/cache`];
+  await run(["npm", "ci", "--ignore-scripts", ...flags], { cwd });
+  assert.match(await run([join(cwd, "node_modules/.bin/quorate"), "--help"]), /usage/i);
+}
+
+async function tryPackages(rehearsal: Rehearsal): Promise<void> {
+  const managers = ["npm", "pnpm"];
+  const folderOf = (manager: string) => join(rehearsal.projects, `own-${manager}`);
+  const add = async (name: string): Promise<void> => {
+    for (const manager of managers) await inClone(rehearsal, ["pack-all", folderOf(manager), name]);
+    await run(["npm", "install", "--no-audit"], { cwd: folderOf("npm") });
+    await run(["pnpm", "install", "--no-frozen-lockfile"], { cwd: folderOf("pnpm") });
+  };
+  for (const manager of managers) {
+    writeFiles(folderOf(manager), {
+      "package.json": { type: "module", dependencies: { msgpackr: "2" } },
+      "pnpm-workspace.yaml": { allowBuilds: { "msgpackr-extract": false } },
+      "own-msgpackr.ts": readText(import.meta.dirname, "../../programs/own-msgpackr.ts"),
+    });
+  }
+  await add("@quorate/raft");
+
+  // As after `git pull`, a package has new content under the same version.
+  const readme = join(rehearsal.checkout, "packages/core/README.md");
+  const original = readText(readme);
+  writeFileSync(readme, "changed");
+  await add("@quorate/codec-msgpack").finally(() => writeFileSync(readme, original));
+
+  await forAll(managers.map(folderOf), async (cwd) => {
+    assert.equal(readText(cwd, "node_modules/@quorate/core/README.md"), "changed");
+    await run([process.execPath, "--import=@quorate/raft", "own-msgpackr.ts"], { cwd });
+  });
+}
+
+function inClone({ checkout }: Rehearsal, args: readonly string[]): Promise<string> {
+  const env = { TURBO_CACHE_DIR: join(root, ".turbo/cache") };
+  return run(["pnpm", ...args], { cwd: checkout, env });
+}
+
+/** Runs without the Node and the compiler of the workspace. */
+async function installAndTest(cwd: string): Promise<void> {
+  const folders = (process.env["PATH"] ?? "").split(delimiter);
+  const env = { PATH: folders.filter((folder) => !folder.startsWith(root)).join(delimiter) };
+  await run(["npm", "install", "--no-audit"], { cwd, env });
+  assert.match(await run(["npm", "test"], { cwd, env }), /pass [1-9]\d*\n. fail 0/);
+}

@@ -1,0 +1,50 @@
+// The choices of `pack-all` and `create-quorate`. The rehearsal installs their results.
+import { root } from "@quorate/repo/workspace";
+import { expect, test } from "vitest";
+import { isTooOld } from "../src/own-project/host-node.ts";
+import { projectFolder } from "../src/own-project/project.ts";
+import { select, withFiles } from "../src/own-project/selection.ts";
+
+test("production gets all that an added package needs, and other entries stay", () => {
+  const project = {
+    dependencies: { hono: "4" },
+    peerDependencies: { "@quorate/contracts": "^0.1.0" },
+    devDependencies: { "@quorate/contracts": "file:old", "@quorate/memory": "file:old" },
+  };
+  const selection = select(project, ["@quorate/raft"]);
+  const files = new Map([...selection.keys()].map((name) => [name, "new"]));
+  expect(withFiles(project, selection, files)).toEqual({
+    dependencies: {
+      "@quorate/contracts": "file:new",
+      "@quorate/core": "file:new",
+      "@quorate/raft": "file:new",
+      hono: "4",
+    },
+    peerDependencies: { "@quorate/contracts": "^0.1.0" },
+    devDependencies: { "@quorate/memory": "file:new" },
+  });
+});
+
+test("an optional peer is left out", () => {
+  expect(select({}, ["quorate"]).has("@quorate/archive-s3")).toBe(false);
+});
+
+test("a package that the clone lacks is rejected, in the command and in the project", () => {
+  expect(() => select({}, ["raft"])).toThrow('no package "raft"');
+  expect(() => select({ dependencies: { "@quorate/gone": "1" } }, [])).toThrow("@quorate/gone");
+});
+
+test("a project may be beside the clone, but not inside it", () => {
+  expect(projectFolder(`${root}-app`)).toBe(`${root}-app`);
+  expect(() => projectFolder(root)).toThrow("inside the clone");
+  expect(() => projectFolder(`${root}/packages/raft`)).toThrow("inside the clone");
+});
+
+test.each([
+  ["v20.20.0", "@quorate/raft", true],
+  ["v22.18.0", "@quorate/raft", false],
+  ["v22.18.0", "@quorate/sqlite", true],
+  ["v24.16.0", "@quorate/sqlite", false],
+])("Node %s is too old for %s: %s", (version, name, expected) => {
+  expect(isTooOld(version, select({}, [name]))).toBe(expected);
+});
