@@ -235,6 +235,9 @@ catalogs:
 overrides:
   antlr4ts: 0.5.0-alpha.4
 
+patchedDependencies:
+  msgpackr: da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241
+
 importers:
 
   .:
@@ -828,7 +831,7 @@ importers:
         version: link:../contracts
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.3
+        version: 2.1.3(patch_hash=da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241)
     devDependencies:
       '@quorate/conformance':
         specifier: workspace:^
@@ -1572,7 +1575,7 @@ importers:
         version: 6.2.0(supports-color@7.2.0)
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.3
+        version: 2.1.3(patch_hash=da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241)
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -1638,7 +1641,7 @@ importers:
         version: link:../../packages/create-quorate
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.3
+        version: 2.1.3(patch_hash=da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241)
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1
@@ -10799,7 +10802,7 @@ snapshots:
 
   ms@2.1.3: {}
 
-  msgpackr@2.1.3: {}
+  msgpackr@2.1.3(patch_hash=da1b56e73aebdfebca9dea2f719562c2fa2bb26c83a724f62643c5b71ae96241): {}
 
   mutation-server-protocol@0.4.1:
     dependencies:

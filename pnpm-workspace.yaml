@@ -113,3 +113,8 @@ ignoredOptionalDependencies:
   - msgpackr-extract
   # Astro would resize pictures with it. The site serves its pictures as they are.
   - sharp
+
+# The codec bundles msgpackr without its helper. If the bundled package.json still named it,
+# `npm ci` would reject the lockfile of every project that uses the codec.
+patchedDependencies:
+  msgpackr: packages/codec-msgpack/patches/msgpackr.patch
