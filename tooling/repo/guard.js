@@ -14,7 +14,7 @@ if (isTooOld) {
     `This workspace needs Node ${engines.node}, but its scripts run on Node ` +
       `${process.versions.node} (${process.execPath}).\n` +
       `It installs its own Node as an optional dependency, and that package was skipped.\n` +
-      `Remove node_modules and run "npx -y pnpm@12.21.0 install" without --no-optional.\n` +
+      `Remove node_modules and run "pnpm install" without --no-optional.\n` +
       `If optionalDependencies in package.json has no Node for this platform, ` +
       `put a newer Node on PATH.\n`,
   );

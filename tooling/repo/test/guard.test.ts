@@ -22,7 +22,7 @@ test.each(["20.20.2", "22.17.1"])("Node %s is rejected with what to do", (versio
   const { status, stderr } = runGuard(version);
   expect(status).toBe(1);
   expect(stderr).toContain(version);
-  expect(stderr).toContain("pnpm@12.21.0 install");
+  expect(stderr).toContain("pnpm install");
 });
 
 test.each(["22.18.0", "24.0.0", process.versions.node])("Node %s is accepted", (version) => {
