@@ -1,15 +1,20 @@
-// The program behind `pnpm demo`: builds the demo, and runs it.
+// The program behind `pnpm demo`. It runs the demo from the sources, because a build would take
+// longer than the demo.
+import { spawnSync } from "node:child_process";
+import { shareCompileCache } from "@quorate/repo/compile-cache";
 import { run } from "@quorate/repo/run";
+import { root } from "@quorate/repo/workspace";
 import { setup as provideNatsServer } from "@quorate/testkit/provide-nats-server";
 
+const fromSources = "--conditions=quorate-source";
 const demoArgs = process.argv.slice(2);
-const buildArgs = ["run", "build", "--filter=@quorate/demo", "--output-logs=errors-only"];
-console.error("Building the packages. The first time, this takes up to a minute…");
-process.exitCode = await run({ program: "turbo", args: buildArgs, output: "onFailure" });
-if (process.exitCode === 0) {
-  if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
-  process.exitCode = await run({
-    program: process.execPath,
-    args: ["apps/demo/dist/main.js", ...demoArgs],
-  });
-}
+
+// One process fills the cache. The nodes start together, so each would compile the same sources.
+shareCompileCache();
+spawnSync(process.execPath, [fromSources, "apps/counter/src/bin.ts", "--version"], { cwd: root });
+
+if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
+process.exitCode = await run({
+  program: process.execPath,
+  args: [fromSources, "apps/demo/src/main.ts", ...demoArgs],
+});

@@ -88,7 +88,6 @@ async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> 
   }
   await mkdir(dirname(cache), { recursive: true });
   const work = await mkdtemp(`${cache}-`);
-  // This is not a `using`, because `pnpm demo` also loads this file in Node 22.
   try {
     // If apt runs as root, it may download as another user, who needs access to this folder.
     await chmod(work, 0o755);

@@ -1,6 +1,6 @@
 // Uses a cache that already contains an unpacked program and its libraries.
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
@@ -40,9 +40,4 @@ test("a program in the cache also gets the library folders of this process", asy
 test("a system without apt-get gets the advice to use its own package manager", async () => {
   vi.stubEnv("PATH", "");
   await expect(provideProgram(wanted, join(filledCache(), "empty"))).rejects.toThrow("brew");
-});
-
-test("`pnpm demo` can load it in Node 22, which has no `using`", () => {
-  const source = readFileSync(join(import.meta.dirname, "../src/debian-package.ts"), "utf8");
-  expect(source.match(/^ *(await )?using .*/gm)).toBeNull();
 });
