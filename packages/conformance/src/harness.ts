@@ -253,9 +253,7 @@ export async function forEachSeed(
 function findDifference(actual: unknown, expected: unknown, path: string): string | undefined {
   if (Object.is(actual, expected)) return undefined;
   if (actual instanceof Uint8Array && expected instanceof Uint8Array) {
-    const same =
-      actual.length === expected.length && actual.every((byte, index) => byte === expected[index]);
-    return same
+    return areSameBytes(actual, expected)
       ? undefined
       : `${path}: got bytes ${describe(actual)}, expected ${describe(expected)}`;
   }
@@ -274,6 +272,15 @@ function findDifference(actual: unknown, expected: unknown, path: string): strin
     if (difference !== undefined) return difference;
   }
   return undefined;
+}
+
+/** The suites compare hundreds of megabytes, and `every` takes several times as long. */
+function areSameBytes(actual: Uint8Array, expected: Uint8Array): boolean {
+  if (actual.length !== expected.length) return false;
+  for (let index = 0; index < actual.length; index += 1) {
+    if (actual[index] !== expected[index]) return false;
+  }
+  return true;
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

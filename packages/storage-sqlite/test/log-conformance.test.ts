@@ -2,10 +2,12 @@
 
 import { logStorageConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
-import { sqliteLogStorage } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log/log-storage.ts";
+import { bundledPackage } from "./bundled-package.ts";
 import { directoryFiles } from "./medium.ts";
 import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
+
+const { sqliteLogStorage } = await bundledPackage();
 
 logStorageConformance(
   { describe, test },

@@ -2,10 +2,12 @@
 
 import { snapshotStoreConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
-import { sqliteSnapshotStore } from "../src/index.ts";
 import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
+import { bundledPackage } from "./bundled-package.ts";
 import { directoryFiles } from "./medium.ts";
 import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
+
+const { sqliteSnapshotStore } = await bundledPackage();
 
 snapshotStoreConformance(
   { describe, test },

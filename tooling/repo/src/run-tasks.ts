@@ -1,11 +1,15 @@
 // Runs `turbo run` with the given arguments, and ends with one line that sums up all tasks.
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { shareCompileCache } from "./compile-cache.ts";
 import { countRun, finish, type TurboRun } from "./report.ts";
 import { run } from "./run.ts";
 import { root } from "./workspace.ts";
 
 const turboSummaries = () => globSync(".turbo/runs/*.json", { cwd: root });
+
+// Without the cache, Node would compile vitest itself again for each package.
+shareCompileCache();
 
 const earlier = turboSummaries();
 const args = ["run", "--continue=always", "--log-order=grouped", "--summarize=true"];

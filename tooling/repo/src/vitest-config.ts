@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { TestUserConfig, ViteUserConfig } from "vitest/config";
+import { shareCompileCache } from "./compile-cache.ts";
 import { ReporterWithErrors } from "./reporter.ts";
 import { reportPath, type Tier, tierOfTask, tiers } from "./tiers.ts";
 
@@ -16,18 +17,14 @@ const turboTier =
 // Turbo builds before this tier, so its tests can use the built service and the built site.
 if (turboTier?.name === "e2e") process.env["QUORATE_BUILT"] = "true";
 
-// Node caches compiled modules here. Tests start hundreds of processes and threads from TypeScript
-// sources, and each would otherwise spend most of its time on stripping the types.
-process.env["NODE_COMPILE_CACHE"] ??= resolve(
-  import.meta.dirname,
-  "../../../node_modules/.cache/quorate/compiled",
-);
+shareCompileCache();
 
 // The same commit gives the same result. Another seed tries other random inputs.
 process.env["QUORATE_SEED"] ??= "1";
-const setupFiles = existsSync("node_modules/fast-check")
-  ? [resolve(import.meta.dirname, "seed-properties.ts")]
-  : [];
+const setupFiles = [resolve(import.meta.dirname, "compare-bytes.ts")];
+if (existsSync("node_modules/fast-check")) {
+  setupFiles.push(resolve(import.meta.dirname, "seed-properties.ts"));
+}
 
 // Without "module": it selects files that only bundlers can load, for example in the AWS SDK.
 const conditions = ["quorate-source", "node", "development|production"];

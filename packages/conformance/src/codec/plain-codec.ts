@@ -52,10 +52,11 @@ function decode(bytes: Uint8Array): Envelope {
   }
 }
 
+/** Writes one string, because JSON would call this function again for each element of an array. */
 function wrapBytes(_key: string, value: unknown): unknown {
-  return value instanceof Uint8Array ? { bytes: [...value] } : value;
+  return value instanceof Uint8Array ? { bytes: `[${value.join()}]` } : value;
 }
 
-function unwrapBytes(_key: string, value: { readonly bytes?: readonly number[] } | null): unknown {
-  return value?.bytes === undefined ? value : Uint8Array.from(value.bytes);
+function unwrapBytes(_key: string, value: { readonly bytes?: string } | null): unknown {
+  return value?.bytes === undefined ? value : Uint8Array.from(JSON.parse(value.bytes));
 }

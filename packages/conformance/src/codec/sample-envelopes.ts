@@ -80,7 +80,10 @@ export function randomEnvelope(random: SeededRandom): Envelope {
 
 /** Returns a message from n1 to n2 with one entry of `dataBytes` bytes. */
 export function appendRequest(dataBytes: number): Message {
-  const data = new Uint8Array(dataBytes).map((_byte, position) => (position * 31) % 251);
+  const data = new Uint8Array(dataBytes);
+  for (let position = 0; position < dataBytes; position += 1) {
+    data[position] = (position * 31) % 251;
+  }
   const entries = [{ index: 10, term: 3, kind: "command", data }] as const;
   return {
     type: "appendRequest",

@@ -1,5 +1,6 @@
 // Compares RecentMap with a `Map` after the same calls.
 
+import assert from "node:assert/strict";
 import { expect, test } from "vitest";
 import { RecentMap } from "../../src/internal/index.ts";
 
@@ -37,8 +38,9 @@ test.each([1, 2, 3, 4])(
         recent.delete(number);
         map.delete(number);
       }
-      expect(recent.get(number)).toBe(map.get(number));
-      expect(recent.size).toBe(map.size);
+      // `expect` would take most of the time of this loop.
+      assert.equal(recent.get(number), map.get(number));
+      assert.equal(recent.size, map.size);
     }
     for (const [number, value] of map) expect(recent.get(number)).toBe(value);
     expect(map.size).toBeGreaterThan(50);

@@ -2,10 +2,10 @@
 // reject. Node generates the keys. node-forge writes the certificates, because Node can only read
 // them.
 
-import { createPublicKey, generateKeyPairSync, randomBytes } from "node:crypto";
+import { createPublicKey, generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import forge from "node-forge";
 
-const { pki } = forge;
+const { asn1, pki } = forge;
 const dayMs = 24 * 60 * 60 * 1000;
 
 /** A certificate and its private key, as PEM strings. */
@@ -106,11 +106,18 @@ function makePair(
   certificate.setSubject(details.name === "" ? [] : [{ name: "commonName", value: details.name }]);
   certificate.setIssuer((issuer?.certificate ?? certificate).subject.attributes);
   certificate.setExtensions(details.extensions);
-  certificate.sign(
-    pki.privateKeyFromPem(issuer?.privateKey ?? privateKey),
-    forge.md.sha256.create(),
-  );
+  signWith(issuer?.privateKey ?? privateKey, certificate);
   return { certificate, privateKey };
+}
+
+/** Node computes the signature, because node-forge takes many times as long. */
+function signWith(privateKey: string, certificate: forge.pki.Certificate): void {
+  const signer = pki.privateKeyFromPem(privateKey);
+  signer.sign = () => {
+    const content = Buffer.from(asn1.toDer(certificate.tbsCertificate).getBytes(), "binary");
+    return sign("sha256", content, privateKey).toString("binary");
+  };
+  certificate.sign(signer, forge.md.sha256.create());
 }
 
 function newKey(): string {
