@@ -35,7 +35,7 @@ export const targets: Readonly<Record<string, Target>> = {
       "packages/node/test/state-node.test.ts",
     ],
     omittedTests: [
-      "packages/node/test/calls/hard-commands.test.ts",
+      "packages/node/test/calls/hard-commands.search.test.ts",
       "packages/node/test/state/memory.test.ts",
     ],
     omittedTitles: [
