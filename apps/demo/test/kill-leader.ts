@@ -4,12 +4,10 @@ import { Ledger } from "../src/ledger.ts";
 import { proveReplicas } from "../src/replicas.ts";
 import { until } from "../src/wait.ts";
 import { Workload } from "../src/workload.ts";
-import { type allTransports, startCluster } from "./e2e/harness.ts";
+import { startCluster, type TransportName } from "./e2e/harness.ts";
 
 /** Kills the leader and restarts it. Returns the problems that the proof finds afterwards. */
-export async function killLeader(
-  transport: (typeof allTransports)[number],
-): Promise<readonly unknown[]> {
+export async function killLeader(transport: TransportName): Promise<readonly unknown[]> {
   const { cluster, observer } = await startCluster(3, transport);
   const ledger = new Ledger();
   const workload = new Workload({

@@ -1,4 +1,4 @@
-// What `lost-clients.search.test.ts` shows for a `Request`, over the real sockets of Node's HTTP server.
+// The cases of `lost-clients.search.test.ts`, over the real sockets of Node's HTTP server.
 
 import { once } from "node:events";
 import { connect } from "node:net";

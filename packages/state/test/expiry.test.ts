@@ -1,4 +1,4 @@
-// Records with a time to live. model.test.ts mixes expiry with pending writes.
+// Records with a time to live. model.search.test.ts mixes expiry with pending writes.
 import { expect, test, vi } from "vitest";
 import { Member } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";

@@ -1,4 +1,5 @@
 // Runs the conformance suite of `LogStorage`. crash-conformance.e2e.test.ts adds the crashes.
+// random-conformance.search.test.ts tries more samples.
 
 import { logStorageConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
@@ -16,8 +17,8 @@ logStorageConformance(
     newLocation: temporaryDirectory,
     open: (directory) => sqliteLogStorage({ directory }),
     supports: { durable: true, reservesSpace: false },
-    runs: 8,
-    flipsPerFile: 30,
+    runs: 1,
+    flipsPerFile: 3,
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteLogStorage({ directory }, 500),
     readOnlyLocation: readOnlyDirectory,

@@ -1,4 +1,5 @@
 // Runs the conformance suite of `SnapshotStore`. crash-conformance.e2e.test.ts adds the crashes.
+// random-conformance.search.test.ts tries more samples.
 
 import { snapshotStoreConformance } from "@quorate/conformance";
 import { describe, test } from "vitest";
@@ -16,7 +17,7 @@ snapshotStoreConformance(
     newLocation: temporaryDirectory,
     open: (directory) => sqliteSnapshotStore({ directory }),
     isDurable: true,
-    flipsPerFile: 30,
+    flipsPerFile: 3,
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteSnapshotStore({ directory }, 500),
     readOnlyLocation: readOnlyDirectory,

@@ -15,6 +15,7 @@ const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=22.12";
 /** Every package may use these in its tests: tools, and other implementations to compare with. */
 const testTools = new Set([
+  "rolldown",
   "vitest",
   "typescript",
   "fast-check",
