@@ -28,12 +28,13 @@ const commands = blocksOf(readme, "sh")
 const programs = [
   { file: "examples/embed.ts", prints: ["2\n4\n6", "2\n4\n6"] },
   { file: "examples/own-state.ts", prints: ["1\n1", "2\n2"] },
-  { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] },
   {
     file: "examples/sqlite.ts",
     prints: ["[ { id: 1, item: 'tea' } ]", "[ { id: 2, item: 'tea' } ]"],
   },
 ];
+
+const ofHomePage = { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] };
 
 /** A partial copy of the repository, so that the commands write nothing into the real one. */
 let clone = "";
@@ -60,7 +61,7 @@ test("every command calls a script of the workspace with its version of pnpm", (
 });
 
 test("the programs run in one clone, and keep their data over a restart", async () => {
-  for (const { file, prints } of programs) {
+  for (const { file, prints } of [...programs, ofHomePage]) {
     const first = await run(`${pnpm} example ${file}`);
     const second = await run(`${pnpm} example ${file}`);
     expect({ file, prints: [first, second] }).toEqual({ file, prints });
