@@ -1,12 +1,15 @@
 // `run` resolves with an exit code, however the program ends.
-import { ChildProcess } from "node:child_process";
+import { ChildProcess, spawnSync } from "node:child_process";
+import { resolve } from "node:path";
 import { expect, test, vi } from "vitest";
 import { run } from "../src/run.ts";
 
 const node = process.execPath;
 
 test.each([0, 3])("exit code %i is passed on", async (code) => {
-  expect(await run({ program: node, args: ["--eval", `process.exit(${code})`] })).toBe(code);
+  expect(
+    await run({ program: node, args: ["--eval", `process.exit(${code})`], output: "onFailure" }),
+  ).toBe(code);
 });
 
 test("a program that a signal ended has failed", async () => {
@@ -14,6 +17,7 @@ test("a program that a signal ended has failed", async () => {
     await run({
       program: node,
       args: ["--eval", 'process.kill(process.pid, "SIGKILL")'],
+      output: "onFailure",
     }),
   ).toBe(1);
 });
@@ -28,4 +32,17 @@ test("SIGTERM is passed on to the program", async () => {
 
 test("a program that cannot be started has failed", async () => {
   expect(await run({ program: "./no-such-program", args: [] })).toBe(1);
+});
+
+test.each([
+  [0, ""],
+  [2, "said\n"],
+])("what a quiet program says is shown only if it fails: exit code %i", (code, shown) => {
+  const runPath = JSON.stringify(resolve(import.meta.dirname, "../src/run.ts"));
+  const inner = JSON.stringify(`console.log("said"); process.exit(${code})`);
+  const script = `import { run } from ${runPath}; await run({ program: process.execPath, args: ["--eval", ${inner}], output: "onFailure" });`;
+  const { stdout, stderr } = spawnSync(node, ["--input-type=module", "--eval", script], {
+    encoding: "utf8",
+  });
+  expect({ stdout, stderr }).toEqual({ stdout: "", stderr: shown });
 });
