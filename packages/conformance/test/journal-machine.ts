@@ -9,8 +9,11 @@ import type {
   SnapshotStore,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { createSnapshotStore, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import {
+  concatBytes,
+  createSnapshotStore,
+  type SnapshotDraft,
+} from "@quorate/contracts/adapter-kit";
 
 export type Mistake =
   | "none"

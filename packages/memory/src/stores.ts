@@ -19,7 +19,7 @@ import {
   portable,
   readLog,
   schema,
-  snapshotBytes,
+  concatBytes,
   type SnapshotDraft,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
@@ -96,7 +96,7 @@ function draftOn(disk: MemoryDisk): SnapshotDraft {
     },
     async install(stored) {
       // One assignment replaces the latest snapshot, so no reader sees an incomplete snapshot.
-      disk.snapshot = { stored, content: snapshotBytes(blocks.splice(0)) };
+      disk.snapshot = { stored, content: concatBytes(blocks.splice(0)) };
     },
     async discard() {
       blocks.length = 0;

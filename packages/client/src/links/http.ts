@@ -1,7 +1,7 @@
 // Sends requests over HTTP with `fetch`: for browsers, and for networks that allow only HTTP.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { concatBytes } from "@quorate/contracts/internal";
+import { concatBytes } from "@quorate/contracts/adapter-kit";
 import type { ConnectSettings } from "../options.ts";
 import { maxFrameBytes } from "../protocol/frames.ts";
 import {

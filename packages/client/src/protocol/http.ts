@@ -4,7 +4,7 @@
 // Watches share a streamed response: see `watch-streams.ts`. It consists of frames, each preceded
 // by its length (4 bytes). Empty frames are heartbeats.
 
-import { concatBytes } from "@quorate/contracts/internal";
+import { concatBytes } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
 
 /** The path for requests of clients. */

@@ -1,7 +1,7 @@
 // The setup of the suite for archives, and the fixture of one law.
 
 import type { Archive, ArchiveListOptions } from "@quorate/contracts";
-import { concatBytes } from "@quorate/contracts/internal";
+import { concatBytes } from "@quorate/contracts/adapter-kit";
 import type { Suite } from "../harness.ts";
 
 export type ArchiveConformance<Location> = {

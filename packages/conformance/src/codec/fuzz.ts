@@ -3,8 +3,8 @@
 // hundred such inputs.
 
 import { type Codec, type Envelope, messageOf, systemClock } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { concatBytes, findMalformed, hex } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
+import { findMalformed, hex } from "@quorate/contracts/internal";
 import { assertCode, assertEqual, assertThat, SeededRandom } from "../harness.ts";
 import { sampleEnvelopes } from "./sample-envelopes.ts";
 

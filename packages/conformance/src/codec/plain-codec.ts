@@ -2,8 +2,7 @@
 // bytes of its entries.
 
 import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
 
 const { number, object, optional, text } = schema;
 

@@ -9,8 +9,7 @@ import type {
   SnapshotStore,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { crc32 } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import { concatBytes, crc32 } from "@quorate/contracts/adapter-kit";
 import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
 
 /** The place where one node's machine keeps its state, such as a directory. */

@@ -49,9 +49,8 @@ export {
 export * from "./log-content.ts";
 export { checkStorageKind, markerFileName, type StorageDirectory } from "./storage-kind.ts";
 export { crc32 } from "./crc32.ts";
-export { concatBytes } from "../internal/bytes.ts";
-export { snapshotBytes } from "../internal/snapshot-content.ts";
-export { Channel, type ChannelMessage } from "../internal/channel.ts";
+export { concatBytes } from "./bytes.ts";
+export { Channel, type ChannelMessage, type Port } from "./channel.ts";
 
 // Archives
 export { archiveFailed, type ArchiveFailure, archiveFolder, archiveKey } from "./archive-errors.ts";

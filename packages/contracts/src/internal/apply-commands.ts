@@ -3,7 +3,7 @@
 
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
-import { hex } from "./bytes.ts";
+import { hex } from "../adapter-kit/bytes.ts";
 import { inEmptyContext } from "./empty-context.ts";
 
 /** The maximum number of commands that an error quotes. */

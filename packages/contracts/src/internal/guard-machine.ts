@@ -6,7 +6,7 @@ import { BytePool } from "../adapter-kit/byte-pool.ts";
 import { QuorateError } from "../errors.ts";
 import type { CommittedCommand, SnapshotContent, StateMachine } from "../state-machine.ts";
 import { applyCommands } from "./apply-commands.ts";
-import { concatBytes } from "./bytes.ts";
+import { concatBytes } from "../adapter-kit/bytes.ts";
 import { snapshotChunks } from "./snapshot-content.ts";
 
 type Calls<Q, A, R> = Pick<StateMachine<Q, A, R>, "apply" | "query">;

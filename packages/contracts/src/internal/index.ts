@@ -21,12 +21,11 @@ export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 
 // Bytes, and containers that reduce garbage collection under load
-export { concatBytes, hex } from "./bytes.ts";
+export { hex } from "../adapter-kit/bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
 // Calls between threads
 export { aborted } from "./aborted.ts";
-export { Channel, type ChannelMessage, type Port } from "./channel.ts";
 export { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 
 // Stores that wrap other stores

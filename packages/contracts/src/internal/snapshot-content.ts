@@ -2,7 +2,7 @@
 // comes from a user's code, so its type is checked.
 
 import type { SnapshotContent } from "../state-machine.ts";
-import { concatBytes } from "./bytes.ts";
+import { concatBytes } from "../adapter-kit/bytes.ts";
 import { bytes, check, is, type Schema } from "../adapter-kit/schema.ts";
 
 const contentSchema = is(

@@ -15,7 +15,8 @@ import type {
   SnapshotPosition,
   StoredSnapshot,
 } from "@quorate/contracts";
-import type { Channel, EncodedError } from "@quorate/contracts/internal";
+import type { Channel } from "@quorate/contracts/adapter-kit";
+import type { EncodedError } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type {
   ElectionCompleted,

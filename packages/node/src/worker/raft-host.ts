@@ -9,13 +9,8 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import {
-  Channel,
-  type ChannelMessage,
-  decodeError,
-  needsLeader,
-  type Port,
-} from "@quorate/contracts/internal";
+import { Channel, type ChannelMessage, type Port } from "@quorate/contracts/adapter-kit";
+import { decodeError, needsLeader } from "@quorate/contracts/internal";
 import { type QueryOptions, RaftNode } from "@quorate/raft";
 import { failureOf } from "@quorate/raft/internal";
 import { isIdleEntry } from "../calls/format/idle-entry.ts";

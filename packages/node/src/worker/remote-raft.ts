@@ -2,14 +2,8 @@
 // documents the methods.
 
 import { type EntryId, type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
-import { checkArgument } from "@quorate/contracts/adapter-kit";
-import {
-  aborted,
-  Channel,
-  encodeError,
-  type Port,
-  rethrowAtCaller,
-} from "@quorate/contracts/internal";
+import { Channel, checkArgument, type Port } from "@quorate/contracts/adapter-kit";
+import { aborted, encodeError, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving, NodeLimits } from "@quorate/raft";
 import {

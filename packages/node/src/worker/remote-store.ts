@@ -9,7 +9,7 @@ import {
   type SnapshotWriter,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import type { Channel } from "@quorate/contracts/internal";
+import type { Channel } from "@quorate/contracts/adapter-kit";
 import { withOwnBuffer } from "./port-values.ts";
 
 type Expected = Parameters<SnapshotWriter["commit"]>[0];

@@ -2,7 +2,7 @@
 // application's side while the worker's side continues.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import type { ChannelMessage } from "@quorate/contracts/internal";
+import type { ChannelMessage } from "@quorate/contracts/adapter-kit";
 import { memorySnapshotStore } from "@quorate/memory";
 import type { CommonSetup, RaftSetup } from "../../src/state/state-raft.ts";
 import type { StartNodeOptions } from "../../src/index.ts";

@@ -1,8 +1,7 @@
 // A small key-value state machine and its clients, for simulations of Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
 import type { Json, Recorded, Workload } from "./operation.ts";
 
 type RegisterCommand =

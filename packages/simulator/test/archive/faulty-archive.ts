@@ -2,8 +2,7 @@
 // and take effect again much later.
 
 import type { Archive } from "@quorate/contracts";
-import { archiveFailed } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import { archiveFailed, concatBytes } from "@quorate/contracts/adapter-kit";
 import type { Host } from "../../src/builds/build.ts";
 import type { SeededRandom } from "../../src/world/random.ts";
 

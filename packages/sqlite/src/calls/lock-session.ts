@@ -2,7 +2,8 @@
 // request releases it. See engine/requests.ts.
 
 import { codeOf, isQuorateError, messageOf, type QuorateError } from "@quorate/contracts";
-import { aborted, concatBytes, copyError } from "@quorate/contracts/internal";
+import { concatBytes } from "@quorate/contracts/adapter-kit";
+import { aborted, copyError } from "@quorate/contracts/internal";
 import type { RequestType, Step, Ticket } from "../engine/requests.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { LeaderLink, SendOptions } from "./leader-link.ts";

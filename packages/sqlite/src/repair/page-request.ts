@@ -3,7 +3,7 @@
 //   request    type · page numbers (4 bytes each)
 //   response   the records of page-stream.ts, for those pages that the peer has intact
 
-import { concatBytes } from "@quorate/contracts/internal";
+import { concatBytes } from "@quorate/contracts/adapter-kit";
 import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { checksumOf } from "../pages/page.ts";

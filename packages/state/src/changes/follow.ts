@@ -1,8 +1,7 @@
 // The reader's side of the change feed. It requests each page with a new watch, and joins the pages
 // to one stream of items. `page.ts` describes the protocol.
 
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
 import type { Change, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
 import type { Call } from "../protocol/call.ts";

@@ -5,8 +5,7 @@
 // The checksum of the body comes last, because a snapshot is uploaded while it is read.
 
 import { type Archive, type Configuration, QuorateError } from "@quorate/contracts";
-import { crc32, schema } from "@quorate/contracts/adapter-kit";
-import { concatBytes } from "@quorate/contracts/internal";
+import { concatBytes, crc32, schema } from "@quorate/contracts/adapter-kit";
 import { configurationSchema } from "../../driver/arguments.ts";
 import { decodeJson, encodeJson } from "../../driver/json.ts";
 

@@ -1,13 +1,13 @@
 // Calls between two threads. The messages of one turn travel as one batch, and the other thread
 // handles them in the order in which they were sent.
 
-import * as schema from "../adapter-kit/schema.ts";
+import * as schema from "./schema.ts";
 import type { Clock } from "../clock.ts";
 import type { Outcome } from "../error-catalogue.ts";
 import type { QuorateError } from "../errors.ts";
-import { aborted } from "./aborted.ts";
-import { RecentMap } from "./recent-map.ts";
-import { decodeError, type EncodedError, encodeError } from "./thrown.ts";
+import { aborted } from "../internal/aborted.ts";
+import { RecentMap } from "../internal/recent-map.ts";
+import { decodeError, type EncodedError, encodeError } from "../internal/thrown.ts";
 
 /** One end of the boundary between two threads. It delivers copies, in order and without loss. */
 export type Port = {

@@ -1,6 +1,6 @@
 // Functions on byte arrays that Node's `Buffer` has, but browsers lack.
 
-import * as schema from "../adapter-kit/schema.ts";
+import * as schema from "./schema.ts";
 
 const partsSchema = schema.listOf(schema.bytes);
 
