@@ -54,9 +54,12 @@ export type StateMachine<Query, QueryResult, Result> = {
    */
   restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void>;
   /**
-   * Turns off the node's copies, for a state that is too large to copy at once. Default false.
+   * Turns off the node's copies, and passes many commands to each `apply` instead of one. It is for
+   * a large state, or for one disk write for many commands. Default false.
+   *
    * If the program then breaks one of these rules, the nodes diverge without an error:
    *
+   * - `apply` runs one command after the other, wherever the batches are cut.
    * - Neither the machine nor a caller changes a command, a query, a result or a chunk after it was
    *   passed on. Bytes may be a view of a larger buffer.
    * - The chunks of `snapshot` describe the state at the time of its call, although the node calls

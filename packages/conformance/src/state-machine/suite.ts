@@ -199,8 +199,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
 }
 
 /**
- * Returns a machine behind the copies that a node makes. `restore` still gets random chunks, because
- * the port promises no boundaries.
+ * Returns a machine behind the copies that a node makes. `restore` still gets random chunks,
+ * because the port promises no boundaries.
  */
 function newMachine(options: Setup): Machine {
   const machine = options.newMachine();

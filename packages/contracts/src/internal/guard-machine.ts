@@ -7,8 +7,10 @@ import { QuorateError } from "../errors.ts";
 import type { CommittedCommand, SnapshotContent, StateMachine } from "../state-machine.ts";
 import { applyCommands } from "./apply-commands.ts";
 import { concatBytes } from "../adapter-kit/bytes.ts";
+import { copyValue } from "./copy-value.ts";
 import { snapshotChunks } from "./snapshot-content.ts";
 
+type Commands = readonly CommittedCommand[];
 type Calls<Q, A, R> = Pick<StateMachine<Q, A, R>, "apply" | "query">;
 
 /** Returns a machine that follows the rules of `zeroCopy`, whether or not `machine` does. */
@@ -23,16 +25,36 @@ export function guardMachine<Q, A, R>(machine: StateMachine<Q, A, R>): StateMach
 
 /** Guards the two methods that a `DurableStateMachine` has too. */
 export function guardCalls<Q, A, R>(machine: Calls<Q, A, R>): Calls<Q, A, R> {
-  const copying = {
-    apply: (commands: readonly CommittedCommand[]) => machine.apply(commands.map(copyCommand)),
-  };
+  const copying = { apply: (commands: Commands) => machine.apply(commands.map(copyCommand)) };
+  const applyOne = (command: CommittedCommand) => applyCommands(copying, [command]);
   return {
-    apply(commands) {
-      const results = applyCommands(copying, commands);
-      return results instanceof Promise ? results.then(checkResults) : checkResults(results);
-    },
-    query: (query) => checkQueryResult(machine.query(query)),
+    apply: (commands) => applyInTurn(commands, applyOne),
+    query: (query) => ownQueryResult(machine.query(query)),
   };
+}
+
+/**
+ * Batches have other boundaries on each node, so the machine must not see them. If it ran a batch
+ * with `Promise.all`, each node would get another state. If it returned an object of its state,
+ * each caller would get the result of the batch's last command.
+ */
+function applyInTurn<Result>(
+  commands: Commands,
+  applyOne: (command: CommittedCommand) => readonly Result[] | Promise<readonly Result[]>,
+): readonly Result[] | Promise<readonly Result[]> {
+  const results: Result[] = [];
+  const keep = (applied: readonly Result[]) => results.push(...applied.map(ownCommandResult));
+  const continueAfter = async (applying: Promise<readonly Result[]>) => {
+    keep(await applying);
+    for (const command of commands.slice(results.length)) keep(await applyOne(command));
+    return results;
+  };
+  for (const command of commands) {
+    const applied = applyOne(command);
+    if (applied instanceof Promise) return continueAfter(applied);
+    keep(applied);
+  }
+  return results;
 }
 
 /**
@@ -44,24 +66,21 @@ function copyCommand({ index, term, data }: CommittedCommand): CommittedCommand 
   return { index, term, data: new Uint8Array(data) };
 }
 
-/** With `commands.map(async …)`, each node would apply the commands in an order of its own. */
-function checkResults<Result>(results: readonly Result[]): readonly Result[] {
-  const unfinished = results.filter(isUnfinished);
-  if (unfinished.length === 0) return results;
-  ignoreRejections(unfinished);
+/** With `commands.map(async …)`, the next command would begin before this command has ended. */
+function ownCommandResult<Result>(result: Result): Result {
+  if (!isUnfinished(result)) return copyValue(result);
+  ignoreRejection(result);
   throw new QuorateError({
     code: "QUORATE_APPLY_FAILED",
     message: "apply of the state machine returned a promise or an iterator as a command's result",
-    hint:
-      "return finished values. For asynchronous work, make apply itself async, " +
-      "and await one command after the other",
+    hint: "return finished values. For asynchronous work, make apply itself async",
   });
 }
 
 /** An unfinished query would read the state later, in the middle of an `apply` or a `restore`. */
-function checkQueryResult<Result>(result: Result): Result {
-  if (!isUnfinished(result)) return result;
-  ignoreRejections([result]);
+function ownQueryResult<Result>(result: Result): Result {
+  if (!isUnfinished(result)) return copyValue(result);
+  ignoreRejection(result);
   throw new QuorateError({
     code: "QUORATE_STATE_INVALID",
     message: "query of the state machine returned a promise or an iterator",
@@ -75,9 +94,9 @@ function isUnfinished(value: unknown): boolean {
   return has("then") || has(Symbol.asyncIterator) || (has("next") && has(Symbol.iterator));
 }
 
-/** No caller receives these promises, and an unhandled rejection would end the process. */
-function ignoreRejections(values: readonly unknown[]): void {
-  void Promise.allSettled(values);
+/** No caller receives this promise, and an unhandled rejection would end the process. */
+function ignoreRejection(value: unknown): void {
+  void Promise.allSettled([value]);
 }
 
 /**
@@ -99,7 +118,7 @@ async function restoreWhole(
 ): Promise<void> {
   // The reading is not awaited here, so that it outlasts a `restore` that does not wait for it.
   const reading = readAll(chunks);
-  ignoreRejections([reading]);
+  ignoreRejection(reading);
   let isRead = false;
   await restore({
     async *[Symbol.asyncIterator]() {

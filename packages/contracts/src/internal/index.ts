@@ -16,6 +16,7 @@ export { nodeOf } from "./node-of.ts";
 
 // Driving a state machine
 export { applyCommands } from "./apply-commands.ts";
+export { copyValue } from "./copy-value.ts";
 export { guardCalls, guardMachine } from "./guard-machine.ts";
 export { inEmptyContext, inInterruptibleContext } from "./empty-context.ts";
 export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";

@@ -94,6 +94,7 @@ export class ForwardedChanges {
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
     const request = Uint8Array.of(CALL_TYPE, ...encodeJson({ ...task, term, timeoutMs }));
     const bytes = await this.#peers.call(leaderId, request, options);
-    return resultOf<Result>(bytes, expected, leaderId);
+    // `resultOf` validates the value.
+    return resultOf(bytes, expected, leaderId) as Result;
   }
 }

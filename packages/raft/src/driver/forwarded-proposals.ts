@@ -11,7 +11,6 @@ import { schema } from "@quorate/contracts/adapter-kit";
 import type { Entry, EntryId, NodeId, Ready } from "@quorate/core";
 import type { Condition, Proposed } from "../api.ts";
 import { busy, commandTooLarge, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
-import type { Copy } from "./copy-data.ts";
 import { respondWith, resultOf } from "./leader-response.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerCalls } from "./peer-calls.ts";
@@ -22,7 +21,6 @@ import { Waiting } from "./waiting.ts";
 type Host<Result> = {
   readonly peerCalls: PeerCalls;
   readonly proposals: Proposals<Result>;
-  readonly copy: Copy;
   readonly propose: (proposal: Proposal<Result>) => void;
   readonly lastApplied: () => number;
   readonly lastLedTerm: () => number | undefined;
@@ -45,7 +43,7 @@ type Request = { readonly term: number; readonly timeoutMs: number; readonly dat
 const CALL_TYPE = 0x82;
 /** The type, and the term and the timeout as 64-bit floats. The command follows. */
 const HEADER_BYTES = 17;
-/** Half of a transport's usual queue. A full queue drops requests, whose outcome is then unknown. */
+/** Half of a transport's usual queue. A full queue drops requests, with an unknown outcome. */
 const MAX_SENT_BYTES = 8 * 2 ** 20;
 /** Limits the results that one lost response can keep in memory. */
 const MAX_KEPT_RESULTS = 100_000;
@@ -95,7 +93,7 @@ export class ForwardedProposals<Result> {
   onApplied({ index, term, kind }: Entry, result: Result | undefined): void {
     if (this.#sent.size === 0 || kind !== "command") return;
     // A command has a result.
-    this.#kept.set(index, { index, term, result: this.#host.copy(result as Result) });
+    this.#kept.set(index, { index, term, result: result as Result });
   }
 
   /** Shortens the deadlines when another leader is elected. The old one responds soon, or never. */
@@ -143,7 +141,7 @@ export class ForwardedProposals<Result> {
     try {
       const options = { timeoutMs: caller.timeoutMs, signal: cancellation.signal };
       const response = await this.#host.peerCalls.call(leaderId, request, options);
-      const index = resultOf<number>(response, schema.count, leaderId);
+      const index = Number(resultOf(response, schema.count, leaderId));
       this.#onCommitted({ index, term }, caller);
     } catch (error) {
       caller.reject(error);

@@ -7,7 +7,7 @@ import type { NodeId } from "@quorate/core";
 import { failureOf, outcomeUnknown } from "../errors.ts";
 import { decodeJson, encodeJson } from "./json.ts";
 
-type Response<Result> = { readonly result?: Result; readonly failure?: ErrorData };
+type Response = { readonly result?: unknown; readonly failure?: ErrorData };
 
 const { anyObject, flag, object, oneOf, optional, text } = schema;
 const failureSchema = object<ErrorData>({
@@ -30,10 +30,10 @@ export async function respondWith(run: () => Promise<unknown>): Promise<Uint8Arr
 }
 
 /** Returns the result in a response, or throws its error. */
-export function resultOf<Result>(bytes: Uint8Array, expected: schema.Schema, from: NodeId): Result {
+export function resultOf(bytes: Uint8Array, expected: schema.Schema, from: NodeId): unknown {
   const responseSchema = object({ result: optional(expected), failure: optional(failureSchema) });
   // `decodeJson` validates the value.
-  const response = decodeJson(bytes, responseSchema) as Response<Result> | undefined;
+  const response = decodeJson(bytes, responseSchema) as Response | undefined;
   if (response?.failure !== undefined) throw new QuorateError(response.failure);
   if (response?.result === undefined) throw outcomeUnknown(`${from} has sent no readable response`);
   return response.result;

@@ -7,7 +7,6 @@ import { RecentMap } from "@quorate/contracts/internal";
 import type { Entry, EntryId, Raft, Ready } from "@quorate/core";
 import type { Proposed } from "../api.ts";
 import { busy, commandTooLarge, notLeader, outcomeUnknown, transferring } from "../errors.ts";
-import type { Copy } from "./copy-data.ts";
 import type { Waiting } from "./waiting.ts";
 
 /** A command that the core has not received yet. */
@@ -25,7 +24,6 @@ type Appended<Result> = { readonly term: number; readonly caller: Waiting<Propos
 /** The proposals of one node that have not ended. */
 export class Proposals<Result> {
   readonly #raft: Raft;
-  readonly #copy: Copy;
   /** The proposals that wait for the end of a disk write. They share the next write. */
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
@@ -37,9 +35,8 @@ export class Proposals<Result> {
   /** The size of the commands that this node appended in its latest term, and has not applied. */
   #unapplied = { term: 0, sizeBytes: 0 };
 
-  constructor(raft: Raft, copy: Copy) {
+  constructor(raft: Raft) {
     this.#raft = raft;
-    this.#copy = copy;
   }
 
   get size(): number {
@@ -97,7 +94,7 @@ export class Proposals<Result> {
     for (const { term, caller } of waiting) {
       if (term === entry.term) {
         // Index and term identify an entry, so this is the caller's command, and it has a result.
-        caller.resolve({ index: entry.index, term, result: this.#copy(result as Result) });
+        caller.resolve({ index: entry.index, term, result: result as Result });
       } else {
         caller.reject(dropped(entry, term));
       }

@@ -17,7 +17,7 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { checkArgument } from "@quorate/contracts/adapter-kit";
-import { aborted, rethrowAtCaller } from "@quorate/contracts/internal";
+import { aborted, copyValue, rethrowAtCaller } from "@quorate/contracts/internal";
 import {
   type Entry,
   type EntryId,
@@ -51,7 +51,6 @@ import { measure, type Measurements, type Operation } from "../monitor/measureme
 import { SlownessEvents } from "../monitor/slowness-events.ts";
 import { checkCall, checkConstruction, optionsOf } from "./arguments.ts";
 import { PendingChanges } from "./changes.ts";
-import { type Copy, copyData } from "./copy-data.ts";
 import { Broadcast, endlessLog, printEvent } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { ForwardedProposals } from "./forwarded-proposals.ts";
@@ -86,7 +85,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   readonly #options: RaftNodeOptions<Query, QueryResult, Result>;
   readonly #identity: StoreIdentity;
   readonly #zeroCopy: boolean;
-  readonly #copy: Copy;
   readonly #raft: Raft;
   readonly #loop: Loop;
   readonly #turns: Turns;
@@ -342,7 +340,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       return Promise.reject(error);
     }
     const { consistency = "linearizable" } = options;
-    const run = () => this.#reads.run(this.#copy(query), options);
+    const run = () => this.#reads.run(this.#zeroCopy ? query : copyValue(query), options);
     const result = measure(this.#operations?.[consistency], run);
     return result.catch(rethrowAtCaller);
   }
@@ -605,7 +603,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     this.#options = options;
     this.#identity = identity;
     this.#zeroCopy = options.stateMachine.zeroCopy === true;
-    this.#copy = this.#zeroCopy ? (value) => value : copyData;
     this.#raft = new Raft(coreOptions(options, identity), restored);
     const loop = this.#newLoop();
     const replica = this.#newReplica(machine, lastApplied);
@@ -616,7 +613,7 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
       turn: () => this.#run(() => this.#turn()),
     });
     this.#log = new LogWork(loop);
-    this.#proposals = new Proposals(this.#raft, this.#copy);
+    this.#proposals = new Proposals(this.#raft);
     this.#readyCalls = new ReadyCalls(loop, this);
     this.#reads = new PendingReads(loop, replica, () => this.#members.conditions);
     this.#changes = new PendingChanges(loop);
@@ -680,7 +677,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
   #newReplica(machine: DurableStateMachine<Query, QueryResult, Result>, lastApplied: EntryId) {
     return new Replica(machine, lastApplied, {
       resume: (work) => this.#resume(work),
-      copy: this.#copy,
       onEntry: (entry, result) => {
         this.#proposals.onApplied(entry, result);
         this.#forwardedProposals.onApplied(entry, result);
@@ -695,7 +691,6 @@ export class RaftNode<Query, QueryResult, Result> implements AsyncDisposable {
     return new ForwardedProposals(this.#loop, {
       peerCalls: this.peerCalls,
       proposals: this.#proposals,
-      copy: this.#copy,
       propose: (proposal) => this.#proposeHere(proposal),
       lastApplied: () => this.#replica.last.index,
       lastLedTerm: () => this.#changes.lastLedTerm,

@@ -8,7 +8,6 @@ import { inEmptyContext, applyCommands } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";
-import type { Copy } from "./copy-data.ts";
 
 /** The node, as its replica uses it. */
 type Host<Result> = {
@@ -20,7 +19,6 @@ type Host<Result> = {
   readonly onInstalled: (index: number) => void;
   /** Called between two asynchronous tasks, while the machine can serve queries. */
   readonly onIdle: () => void;
-  readonly copy: Copy;
 };
 
 /** Work that waits for the machine. */
@@ -121,7 +119,7 @@ export class Replica<Query, QueryResult, Result> {
   serve(query: Query, consistency: Consistency): Queried<QueryResult> {
     const { index, term } = this.last;
     const result = inEmptyContext(() => this.machine.query(query));
-    return { result: this.#host.copy(result), index, term, consistency };
+    return { result, index, term, consistency };
   }
 
   /** Begins no more work, and rejects the work that waits. */

@@ -1,5 +1,5 @@
-// Ordinary JavaScript in a state machine or in its caller is either right, or rejected with the name
-// of the method.
+// Ordinary JavaScript in a state machine or in its caller is either right, or rejected with the
+// name of the method.
 import { buffer, text } from "node:stream/consumers";
 import type { CommittedCommand, DurableStateMachine, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
@@ -97,9 +97,29 @@ describe("commands", () => {
     const { leader, followerId } = await cluster.roles();
     await cluster.node(followerId).close();
     const bytes = new Uint8Array(1);
-    for (const amount of [1, 2, 3, 4])
+    for (const amount of [1, 2, 3, 4]) {
       await cluster.clock.settle(leader.propose(bytes.fill(amount)));
+    }
     expect(await sumAt(await start(followerId, changes))).toBe(10);
+  });
+
+  test.each<[string, Changes]>([
+    ["returns its state", {}],
+    [
+      "runs them concurrently",
+      {
+        apply(commands: Commands) {
+          const increment = async () =>
+            this.state.fill(1 + (await Promise.resolve(this.state[0] ?? 0)));
+          return Promise.all(commands.map(increment));
+        },
+      },
+    ],
+  ])("that commit together have their own results, if the machine %s", async (_, changes) => {
+    const node = await startAlone(changes);
+    const calls = Array.from({ length: 3 }, () => node.propose(Uint8Array.of(1)));
+    const proposed = await cluster.clock.settle(Promise.all(calls));
+    expect(proposed.map(({ result }) => String(result))).toEqual(["1", "2", "3"]);
   });
 
   test("are not copied for a machine with zeroCopy", async () => {

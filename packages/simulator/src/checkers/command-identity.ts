@@ -1,6 +1,6 @@
 // The checkers identify a command by the array that its client has proposed, because two commands
-// may have the same bytes. The entry of a forwarded command has another array: a view of the request
-// that carried the command to the leader.
+// may have the same bytes. The entry of a forwarded command has another array: a view of the
+// request that carried the command to the leader.
 
 import { isSameBytes } from "./checker.ts";
 

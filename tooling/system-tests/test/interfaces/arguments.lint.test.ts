@@ -57,6 +57,7 @@ const acceptingAnything = [
   "contracts fullCodeOf",
   "contracts reasonOf",
   "contracts isQuorateError",
+  "raft isQuorateError",
   "contracts rootCauseOf",
   "contracts messageOf",
   "contracts/adapter-kit archiveFolder",

@@ -1,6 +1,6 @@
 // A copy equals its original, and shares no plain data with it.
 import { expect, test } from "vitest";
-import { copyData } from "../../src/driver/copy-data.ts";
+import { copyValue } from "../../src/internal/copy-value.ts";
 
 test("a change of the original does not reach the copy, at any depth", () => {
   const around = (bytes: Buffer) => ({
@@ -8,24 +8,24 @@ test("a change of the original does not reach the copy, at any depth", () => {
     bare: Object.assign(Object.create(null), { bytes, date: new Date(1) }),
   });
   const bytes = Buffer.of(1);
-  const copy = copyData(around(bytes));
+  const copy = copyValue(around(bytes));
   bytes.fill(2);
   expect(copy).toStrictEqual(around(Buffer.of(1)));
 });
 
 test.each([new Error("no such key"), new URL("file:///"), () => {}, null])(
   "%s is passed on as it is",
-  (value) => expect(copyData([value])[0]).toBe(value),
+  (value) => expect(copyValue([value])[0]).toBe(value),
 );
 
 test("a cycle stays a cycle", () => {
   const cycle: unknown[] = [];
   cycle.push(cycle);
-  const copy = copyData(cycle);
+  const copy = copyValue(cycle);
   expect(copy[0]).toBe(copy);
 });
 
 test("hostile JSON neither overflows the stack nor sets a prototype", () => {
   const json = `{"__proto__": ${"[".repeat(20_000)}${"]".repeat(20_000)}}`;
-  expect(Object.getPrototypeOf(copyData(JSON.parse(json)))).toBe(Object.prototype);
+  expect(Object.getPrototypeOf(copyValue(JSON.parse(json)))).toBe(Object.prototype);
 });

@@ -4,10 +4,8 @@
 // `structuredClone` does not fit: it throws at a function, and turns a `Buffer` or an instance of a
 // class into something else.
 
-export type Copy = <Value>(value: Value) => Value;
-
 /** Copies typed arrays, dates, arrays, maps, sets and plain objects, and passes on all else. */
-export function copyData<Value>(value: Value): Value {
+export function copyValue<Value>(value: Value): Value {
   if (typeof value !== "object") return value;
   const copies = new Map<object, object>();
   const copyOf = (original: unknown): unknown => {
@@ -32,7 +30,7 @@ function copyShallowly(original: object): object {
   if (prototype === Object.prototype) return { ...original };
   if (prototype === null) return Object.assign(Object.create(null), original);
   const isExactly = (type: { readonly prototype: unknown }) => prototype === type.prototype;
-  if (original instanceof Array && isExactly(Array)) return original.slice();
+  if (Array.isArray(original) && isExactly(Array)) return original.slice();
   if (original instanceof Map && isExactly(Map)) return new Map(original);
   if (original instanceof Set && isExactly(Set)) return new Set(original);
   if (original instanceof Date && isExactly(Date)) return new Date(original);
